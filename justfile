@@ -37,7 +37,7 @@ lint:
 # What takes longer than CI may: every configuration, and every stored path proved again to be the shortest.
 nightly:
     cargo run --release -p fencepost-model -- check --all
-    cargo test --release -p fencepost-model --test tla_parity -- --include-ignored
+    cargo test --release -p fencepost-model --test protocols tla_parity -- --include-ignored
     cargo run --release -p fencepost-model -- export --check --prove-all
 
 # Fuzz the readers of fixtures, of record batches and of index files, a minute each (needs a nightly toolchain and cargo-fuzz).

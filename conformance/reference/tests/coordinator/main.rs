@@ -1,0 +1,12 @@
+//! Tests of the group coordinator.
+
+mod durability;
+mod group;
+mod members;
+mod mutations;
+mod properties;
+mod records_kafka_bytes;
+mod records_properties;
+mod records_refused;
+mod tables;
+mod traces;

@@ -1,0 +1,9 @@
+//! Tests of the log, its files and its cleaner.
+
+mod faults;
+mod log;
+mod partition;
+mod properties;
+mod round;
+mod tables;
+mod vectors;

@@ -1,0 +1,196 @@
+//! Random lives of a partition: appends, transactions, rounds that end well, are aborted or lose their checkpoint, stops with
+//! and without loss in the middle of anything. After each step the log is held against an oracle that forgets nothing.
+//!
+//! Under Kafka's rules the offset map is ample, since a small one leads to N1 and N2, and under protocol 1 each round gets to
+//! its checkpoint, since N2 arises without that too; under the repairs anything goes.
+
+use fencepost_reference::storage::log_rules::LogRules;
+use fencepost_reference::storage::memory_fs::Loss;
+use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::producer_append::TransactionProtocol;
+use fencepost_reference::storage::rules::{Rules, Stamping};
+use proptest::prelude::*;
+use proptest::strategy::ValueTree;
+use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
+
+use super::files::Files;
+use super::life::{Life, Mode, Op, live, live_on};
+
+fn loss() -> impl Strategy<Value = Loss> {
+    prop_oneof![Just(Loss::Nothing), Just(Loss::Everything), any::<u64>().prop_map(|seed| Loss::Some { seed })]
+}
+
+fn op() -> impl Strategy<Value = Op> {
+    let map = 1_usize..5;
+    prop_oneof![
+        6 => (0_u8..3, any::<bool>()).prop_map(|(key, tombstone)| Op::Put { key, tombstone }),
+        6 => (0_u8..2, 0_u8..3, any::<bool>())
+            .prop_map(|(producer, key, tombstone)| Op::PutInTransaction { producer, key, tombstone }),
+        6 => (0_u8..2, any::<bool>()).prop_map(|(producer, commit)| Op::End { producer, commit }),
+        5 => Just(Op::Roll),
+        3 => (1_i64..80).prop_map(|add| Op::Clock { add }),
+        2 => map.clone().prop_map(|map| Op::Clean { map }),
+        8 => map.clone().prop_map(|map| Op::RollAndClean { map }),
+        2 => map.clone().prop_map(|map| Op::CleanWithoutCheckpoint { map }),
+        2 => (map.clone(), 0_u32..6).prop_map(|(map, at)| Op::CleanAborted { map, at }),
+        2 => (prop::collection::vec((0_u8..3, any::<bool>()), 1..3), map.clone())
+            .prop_map(|(keys, map)| Op::CleanBehind { keys, map }),
+        2 => map.clone().prop_map(|map| Op::CleanTwice { map }),
+        1 => Just(Op::ConsumerBegins),
+        4 => (1_usize..200).prop_map(|bytes| Op::ConsumerReads { bytes }),
+        1 => Just(Op::ReplayProducers),
+        1 => Just(Op::Expire),
+        1 => Just(Op::Checkpoint),
+        1 => Just(Op::Close),
+        1 => loss().prop_map(|loss| Op::Stop { loss }),
+        3 => (0_u64..60, loss()).prop_map(|(after, loss)| Op::PowerOff { after, loss }),
+    ]
+}
+
+fn protocol() -> impl Strategy<Value = TransactionProtocol> {
+    prop_oneof![Just(TransactionProtocol::One), Just(TransactionProtocol::Two)]
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { max_shrink_iters: 20_000, ..ProptestConfig::default() })]
+
+    #[test]
+    fn kafkas_rules_hold_with_an_ample_map_under_protocol_2(ops in prop::collection::vec(op(), 1..60)) {
+        let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+        prop_assert_eq!(live(mode, &ops), Ok(()));
+    }
+
+    /// Under protocol 1 they do not if a round swaps and loses its checkpoint: see N2 in `findings`.
+    #[test]
+    fn kafkas_rules_hold_with_an_ample_map_if_every_round_ends_well(
+        ops in prop::collection::vec(op().prop_filter("ends early", |op| !op.may_end_a_round_early()), 1..60),
+        protocol in protocol(),
+    ) {
+        let mode = Mode { rules: LogRules::kafka_4_4(), protocol, ample_map: true };
+        prop_assert_eq!(live(mode, &ops), Ok(()));
+    }
+
+    #[test]
+    fn the_repaired_rules_hold_with_a_small_map(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
+        let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
+        prop_assert_eq!(live(mode, &ops), Ok(()));
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 64, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
+
+    #[test]
+    fn the_repaired_rules_hold_on_files_of_this_machine(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
+        let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
+        prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
+    }
+
+    #[test]
+    fn kafkas_rules_hold_on_files_of_this_machine(ops in prop::collection::vec(op(), 1..60)) {
+        let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+        prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
+    }
+}
+
+/// What the first of many lives breaks, if one does.
+fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> {
+    let config = ProptestConfig { cases, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() };
+    let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
+    let breach = std::cell::RefCell::new(None);
+    let lives = (prop::collection::vec(op(), 1..80), protocol());
+    let _ = runner.run(&lives, |(ops, protocol)| {
+        live(Mode { rules, protocol, ample_map }, &ops).map_err(|e| {
+            breach.replace(Some(e.clone()));
+            TestCaseError::fail(e)
+        })
+    });
+    breach.into_inner()
+}
+
+/// The walks and the oracle are worth nothing unless they find what is known to be wrong.
+#[test]
+fn n1_and_n2_are_found_by_walking_with_a_small_map() {
+    let n1 = first_breach(LogRules::kafka_4_4(), false, 2000).expect("N1 is found");
+    assert!(n1.contains("S6"), "{n1}");
+    let mut without_n1 = LogRules::kafka_4_4();
+    without_n1.cleaner.stamping = Stamping::OnlyIfMapped;
+    let n2 = first_breach(without_n1, false, 20_000).expect("N2 is found");
+    assert!(n2.contains("S13") || n2.contains("S1, S2"), "{n2}");
+}
+
+/// Whether one of so many lives breaks this property, be it the first that it breaks or not.
+fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
+    let mut runner =
+        TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
+    let lives = (prop::collection::vec(op(), 1..80), protocol());
+    let tells = |told: Result<(), String>| told.is_err_and(|told| told.contains(property));
+    (0..400).any(|_| {
+        let (ops, protocol) = lives.new_tree(&mut runner).expect("a life").current();
+        let mut life = Life::new(Mode { rules, protocol, ample_map });
+        ops.iter().any(|op| tells(life.run(op))) || tells(life.end())
+    })
+}
+
+#[test]
+fn every_property_of_a_life_is_broken_by_some_slip_or_finding() {
+    let slip = |mutation| LogRules { cleaner: Rules::repaired().with(mutation), ..LogRules::repaired() };
+    let files = LogRules { cleaner: Rules::kafka_3_0(), ..LogRules::kafka_4_4() };
+    for (rules, ample_map, property) in [
+        (slip(Mutation::CleansAboveHighWatermark), false, "S12:"),
+        (LogRules::kafka_4_4(), false, "S14:"),
+        (slip(Mutation::LastDataOfProducerDropped), false, "S16:"),
+        // What is clean by a lost checkpoint is not stamped anew under the repair of N3.
+        (
+            LogRules { cleaner: Rules::kafka_4_4().with(Mutation::HorizonRenewed), ..LogRules::kafka_4_4() },
+            true,
+            "S18:",
+        ),
+        (files, true, "L1, L2, L4:"),
+        (slip(Mutation::AbortedRecordsKept), false, "L3:"),
+        (slip(Mutation::GapHoldsFirstDirtyBack), false, "L5:"),
+    ] {
+        assert!(breaks(rules, ample_map, property), "{property} {:?}", rules.cleaner.mutation);
+    }
+}
+
+/// N1, as a consumer meets it: it reads the value, and the value and its deletion are gone together.
+#[test]
+fn a_consumer_that_lags_misses_a_deletion_under_kafkas_rules_alone() {
+    let put = |key, tombstone| Op::Put { key, tombstone };
+    let life = [
+        put(0, false),
+        put(0, true),
+        put(1, false),
+        Op::RollAndClean { map: 1 },
+        Op::Clock { add: 100 },
+        Op::ConsumerBegins,
+        Op::ConsumerReads { bytes: 1 },
+        Op::RollAndClean { map: 3 },
+        Op::ConsumerReads { bytes: 1000 },
+    ];
+    let protocol = TransactionProtocol::Two;
+    for (rules, missed) in [(LogRules::kafka_4_4(), true), (LogRules::repaired(), false)] {
+        let mut lived = Life::new(Mode { rules, protocol, ample_map: false });
+        let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
+        assert_eq!(told.iter().any(|told| told.contains("S3:")), missed, "{told:?}");
+    }
+}
+
+/// KAFKA-17076: the tombstone at the end goes, and nothing is left that tells how long the log was.
+#[test]
+fn the_end_of_the_log_is_lost_with_its_last_batch_if_no_header_stays() {
+    let life = [
+        Op::Put { key: 0, tombstone: true },
+        Op::RollAndClean { map: 1 },
+        Op::Clock { add: 100 },
+        // There is nothing to do but for a round whose checkpoint was lost.
+        Op::CleanTwice { map: 1 },
+    ];
+    let slip = LogRules { cleaner: Rules::kafka_4_4().with(Mutation::LastBatchNotKept), ..LogRules::kafka_4_4() };
+    for (rules, lost) in [(slip, true), (LogRules::kafka_4_4(), false)] {
+        let mut lived = Life::new(Mode { rules, protocol: TransactionProtocol::Two, ample_map: true });
+        let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
+        assert_eq!(told.iter().any(|told| told.contains("S17:")), lost, "{told:?}");
+    }
+}
