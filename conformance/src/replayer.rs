@@ -277,7 +277,7 @@ impl<V: Replayable> Run<'_, V> {
                 return Err(lacks(feature, "the setup"));
             }
             let at = Place::within(0, number);
-            let reply = self.ask(at, Action::Setup(operation), false)?;
+            let reply = self.ask(at, None, Action::Setup(operation), false)?;
             match reply.answered {
                 Answered::Nothing | Answered::Answer(_) => {}
                 Answered::Skipped(reason) => {
@@ -306,7 +306,7 @@ impl<V: Replayable> Run<'_, V> {
         if !self.has(Kind::State) {
             return Ok(None);
         }
-        let reply = self.ask(Place::START, Action::Observe, true)?;
+        let reply = self.ask(Place::START, None, Action::Observe, true)?;
         let Some(state) = reply.state else {
             return Err(no_state(Place::START));
         };
@@ -381,8 +381,14 @@ impl<V: Replayable> Run<'_, V> {
         Ok(if compared { Stepped::Compared } else { Stepped::Unseen })
     }
 
-    fn ask(&mut self, at: Place, action: Action<'_, V>, observe: bool) -> Result<Reply<V>, End> {
-        let input = Input { trace: self.id, at, broker: None, action, message: None, observe };
+    fn ask(
+        &mut self,
+        at: Place,
+        broker: Option<&BrokerName>,
+        action: Action<'_, V>,
+        observe: bool,
+    ) -> Result<Reply<V>, End> {
+        let input = Input { trace: self.id, at, broker, action, message: None, observe };
         let reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
         self.operations += usize::from(!matches!(input.action, Action::Observe));
         Ok(reply)

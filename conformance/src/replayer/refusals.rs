@@ -64,7 +64,7 @@ impl<V: Replayable> Run<'_, V> {
             return Ok(asked);
         };
         let at = Place::step(number);
-        let reply = self.ask(at, Action::Observe, true)?;
+        let reply = self.ask(at, step.at.as_ref(), Action::Observe, true)?;
         let Some(after) = reply.state else {
             return Err(no_state(at));
         };

@@ -3,4 +3,5 @@
 mod command_line;
 mod expectations;
 mod schema;
+mod verdicts;
 mod verify_log;
