@@ -1,50 +1,86 @@
 #!/usr/bin/env python3
-"""Makes docs/matrix.md: every fixture on the reference by variant, on Kafka 4.1 to 4.4, and on franz-go.
+"""Write target/tables/matrix.md: the result of every trace on every target.
 
-It needs the drivers and the release binary to be built (`just kafka-all franz-go`).  python3 docs/matrix.py
+The targets are the reference under each main variant, and every driver that
+has been built (`just kafka-all franz-go` builds them all).
 """
-import json
-import pathlib
-import subprocess
-import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
-BINARY = ROOT / "target/release/fencepost-conformance"
-# The variants of the reference in each protocol's table: those that were shipped, and the right one.
+import argparse
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
 VARIANTS = {
     "fencing": ["kafka-4.0", "kafka-4.2", "kafka-4.3", "kafka-4.4", "assignment-epoch-owned"],
     "compaction": ["kafka-4.1", "kafka-4.4", "delete-horizon-repaired"],
     "replication": ["kafka-4.0", "kafka-4.4", "proposal-kept"],
     "consumer": ["no-epoch", "kip-320", "franz-go", "strict"],
 }
-RELEASES = {"4.1.2": "target-4.1.2", "4.2.1": "target-4.2.1", "4.3.1": "target-4.3.1", "4.4.0": "target-4.4.0"}
 MARKS = {"passed": "+", "failed": "-", "inconclusive": "?", "broken": "!"}
+HEADING = """# Traces and targets
+
+`+` matches the trace, `-` differs, `?` inconclusive, `!` the driver failed.
+The first columns are the reference, set to a variant.
+"""
+
+Column = dict[str, str]
 
 
-def replay(*arguments):
-    with tempfile.NamedTemporaryFile(suffix=".json") as file:
-        subprocess.run([BINARY, "replay", "--json", file.name, *arguments], cwd=ROOT, stdout=subprocess.DEVNULL)
-        result = json.load(open(file.name))
-    return {trace["id"]: MARKS.get(trace["verdict"], " ") for trace in result["traces"] + (result["faults"] or [])}
+def replay(binary: Path, *arguments: str) -> Column:
+    """Return each trace's mark. Exit code 1 is normal: no target matches every trace."""
+    command = [str(binary), "replay", "--format", "json", *arguments]
+    run = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False)
+    if run.returncode not in (0, 1):
+        sys.exit(f"{' '.join(command)} exited with {run.returncode}")
+    report = json.loads(run.stdout)
+    traces = report["traces"] + (report["faults"] or [])
+    return {trace["id"]: MARKS.get(trace["verdict"], " ") for trace in traces}
 
 
-targets = {}
-for release, directory in RELEASES.items():
-    jar = f"conformance/drivers/kafka/{directory}/fencepost-kafka-driver.jar"
-    targets[f"Kafka {release}"] = replay("--target", f"java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar {jar}")
-client = replay("--target", "conformance/drivers/franz-go/target/driver")
-lines = [
-    "# Fixtures and targets",
-    "",
-    "Made by `python3 docs/matrix.py`. `+` does as the trace says, `-` does otherwise, `?` can't show what is decisive.",
-    "The first columns are the reference set to a variant.",
-]
-for protocol, variants in VARIANTS.items():
-    columns = {variant: replay("--variant", variant, f"{protocol}/**") for variant in variants} | targets
-    if protocol == "consumer":
-        columns["the client of franz-go"] = client
-    names = sorted(name for name in set().union(*columns.values()) if name.startswith(f"{protocol}/"))
-    lines += ["", f"## {protocol}", "", "| fixture | " + " | ".join(columns) + " |", "|---" * (len(columns) + 1) + "|"]
-    for name in names:
-        lines.append(f"| {name} | " + " | ".join(column.get(name, " ") for column in columns.values()) + " |")
-(ROOT / "docs/matrix.md").write_text("\n".join(lines) + "\n")
+def built_drivers() -> dict[str, str]:
+    """Return the name and command line of each driver that has been built."""
+    drivers = {}
+    for jar in sorted(ROOT.glob("conformance/drivers/kafka/target-*/fencepost-kafka-driver.jar")):
+        name = jar.parent.name.replace("target-", "Kafka ")
+        drivers[name] = f"java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar {jar.relative_to(ROOT)}"
+    franz_go = "conformance/drivers/franz-go/target/driver"
+    if (ROOT / franz_go).exists():
+        drivers["franz-go client"] = franz_go
+    return drivers
+
+
+def table(protocol: str, columns: dict[str, Column]) -> str:
+    """Return one protocol's section, with the totals first."""
+    ids = sorted({name for column in columns.values() for name in column if name.startswith(f"{protocol}/")})
+    marks = [[column.get(name, " ") for name in ids] for column in columns.values()]
+    rows = [["trace", *columns], ["---"] * (len(columns) + 1)]
+    rows += [[f"**{verdict}**", *(str(cells.count(mark)) for cells in marks)] for verdict, mark in MARKS.items()]
+    rows += [list(row) for row in zip(ids, *marks, strict=True)]
+    return f"\n## {protocol}\n\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
+
+
+def main() -> None:
+    """Replay the traces and write the table."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--bin-dir", type=Path, default=ROOT / "target/release", help="default: target/release")
+    parser.add_argument("--reference-only", action="store_true", help="run no drivers")
+    options = parser.parse_args()
+    binary = options.bin_dir.resolve() / "fencepost-conformance"
+    if not binary.exists():
+        parser.error(f"{binary} does not exist; build it first")
+    drivers = {} if options.reference_only else built_drivers()
+    targets = {name: replay(binary, "--target", command) for name, command in drivers.items()}
+    text = HEADING
+    for protocol, variants in VARIANTS.items():
+        columns = {variant: replay(binary, "--variant", variant, f"{protocol}/**") for variant in variants}
+        text += table(protocol, columns | targets)
+    output = ROOT / "target/tables/matrix.md"
+    output.parent.mkdir(parents=True, exist_ok=True)
+    output.write_text(text, encoding="utf-8")
+    print(f"wrote {output} for {', '.join(['the reference', *drivers])}")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,11 +1,11 @@
-//! Breaks one rule of the reference at a time and shows which fixtures catch it: a test for each slip, and the table
-//! `docs/mutants.md`, which is checked to be current. `FENCEPOST_BLESS=1 cargo test -p fencepost-conformance --test mutants`
-//! writes it anew.
+//! Breaks one rule of the reference at a time and requires a trace to catch it. There is one test per mutant.
+//!
+//! A run of all tests also writes `target/tables/mutants.md`, which lists the traces that catch each mutant.
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::Path;
-use std::sync::Arc;
+use std::process::ExitCode;
+use std::sync::{Arc, OnceLock};
 
 use fencepost_conformance::implementation::{Implementation as _, Reference, replay_document};
 use fencepost_conformance::replayer::Verdict;
@@ -73,17 +73,29 @@ impl Slip {
     }
 }
 
-fn main() {
+/// A mutant and, once its test has run, the ids of the traces that catch it.
+struct Row {
+    slip: Slip,
+    caught: OnceLock<Vec<String>>,
+}
+
+fn main() -> std::io::Result<ExitCode> {
     let documents: Arc<Vec<Document>> = Arc::new(corpus::all().map(|fixture| fixture.document).collect());
-    let mut tests: Vec<Trial> = Slip::all()
-        .into_iter()
-        .map(|slip| {
-            let documents = Arc::clone(&documents);
-            Trial::test(format!("{}/{}", slip.protocol(), slip.name()), move || is_caught(slip, &documents))
+    let rows: Vec<Arc<Row>> =
+        Slip::all().into_iter().map(|slip| Arc::new(Row { slip, caught: OnceLock::new() })).collect();
+    let tests = rows.iter().cloned().map(|row| {
+        let documents = Arc::clone(&documents);
+        Trial::test(format!("{}/{}", row.slip.protocol(), row.slip.name()), move || {
+            is_caught(row.slip, row.caught.get_or_init(|| caught_by(row.slip, &documents)))
         })
-        .collect();
-    tests.push(Trial::test("the_table_of_mutants_is_current", move || table_is_current(&documents)));
-    libtest_mimic::run(&Arguments::from_args(), tests).exit();
+    });
+    let conclusion = libtest_mimic::run(&Arguments::from_args(), tests.collect());
+    if let Some(table) = table(&rows) {
+        let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("tables");
+        std::fs::create_dir_all(&directory)?;
+        std::fs::write(directory.join("mutants.md"), table)?;
+    }
+    Ok(conclusion.exit_code())
 }
 
 /// The ids of the fixtures that fail on a reference which makes this slip, the shortest first.
@@ -107,55 +119,31 @@ fn caught_by(slip: Slip, documents: &[Document]) -> Vec<String> {
     caught.into_iter().map(|(_, id)| id).collect()
 }
 
-fn is_caught(slip: Slip, documents: &[Document]) -> Result<(), Failed> {
-    let out_of_reach = OUT_OF_REACH.iter().find(|(name, _)| *name == slip.name());
-    match (caught_by(slip, documents).first(), out_of_reach) {
+fn why_out_of_reach(slip: Slip) -> Option<&'static str> {
+    OUT_OF_REACH.iter().find(|(name, _)| *name == slip.name()).map(|(_, reason)| *reason)
+}
+
+fn is_caught(slip: Slip, caught: &[String]) -> Result<(), Failed> {
+    match (caught.first(), why_out_of_reach(slip)) {
         (Some(_), None) | (None, Some(_)) => Ok(()),
-        (Some(by), Some((_, reason))) => {
-            Err(format!("is caught by {by}, and is said to be out of reach: {reason}").into())
-        }
-        (None, None) => Err("no fixture fails on a reference that makes this slip".into()),
+        (Some(by), Some(reason)) => Err(format!("{by} catches it, but it is listed as out of reach: {reason}").into()),
+        (None, None) => Err("no trace catches this mutant".into()),
     }
 }
 
-fn table(documents: &[Document]) -> String {
+/// The table in Markdown, or `None` if a filter left some mutants untested.
+fn table(rows: &[Arc<Row>]) -> Option<String> {
     let mut text = String::from(
-        "# Which fixtures catch which slip\n\n\
-         Generated: `FENCEPOST_BLESS=1 cargo test -p fencepost-conformance --test mutants`. Each row is one rule of the\n\
-         reference that was broken on purpose; the fixtures in it fail then, the shortest first.\n\n\
-         | protocol | slip | fixtures | the shortest |\n| --- | --- | ---: | --- |\n",
+        "# Traces that catch each mutant\n\n| protocol | mutant | traces | shortest traces |\n| --- | --- | ---: | --- |\n",
     );
-    let reasons: BTreeMap<&str, &str> = OUT_OF_REACH.iter().copied().collect();
-    for slip in Slip::all() {
-        let caught = caught_by(slip, documents);
-        let shortest = caught.iter().take(3).map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", ");
-        let shown = match reasons.get(slip.name()) {
+    for row in rows {
+        let caught = row.caught.get()?;
+        let shown = match why_out_of_reach(row.slip) {
             Some(reason) if caught.is_empty() => format!("out of reach: {reason}"),
-            _ => shortest,
+            _ => caught.iter().take(3).map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", "),
         };
         // Writing to a string does not fail.
-        let _ = writeln!(text, "| {} | {} | {} | {shown} |", slip.protocol(), slip.name(), caught.len());
+        let _ = writeln!(text, "| {} | {} | {} | {shown} |", row.slip.protocol(), row.slip.name(), caught.len());
     }
-    text
-}
-
-fn table_is_current(documents: &[Document]) -> Result<(), Failed> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/mutants.md");
-    let Some(directory) = path.parent().filter(|directory| directory.exists()) else {
-        // The crate alone, without the project's documents.
-        return Ok(());
-    };
-    let table = table(documents);
-    if std::env::var_os("FENCEPOST_BLESS").is_some() {
-        std::fs::write(directory.join("mutants.md"), table)?;
-        return Ok(());
-    }
-    let written = std::fs::read_to_string(&path).unwrap_or_default();
-    if written == table {
-        Ok(())
-    } else {
-        Err("docs/mutants.md is not current; run FENCEPOST_BLESS=1 cargo test -p fencepost-conformance --test mutants, \
-             and look at the difference before it is committed"
-            .into())
-    }
+    Some(text)
 }
