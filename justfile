@@ -105,7 +105,7 @@ python:
 franz-go:
     bash conformance/drivers/franz-go/replay
 
-# Show a finding on Kafka's own classes: h1, h2, n1, n2, n3, n5, n6 or n8.
+# Reproduce a finding. NAME is the name of its page in docs/findings, such as lost-ack.
 finding NAME VERSION="4.4.0":
     bash conformance/drivers/kafka/finding {{NAME}} {{VERSION}}
 
