@@ -1,0 +1,221 @@
+//! A protocol of your own under fencepost's checker. `docs/own-protocol.md` explains this file.
+//!
+//! Writers take turns holding a lease. The lease service gives each new holder a higher epoch, and may do so at any time,
+//! because the previous lease can expire. The holder then writes to a store. An `unfenced` store accepts every write, so
+//! a delayed write can overwrite a newer one. A `fenced` store rejects epochs below the highest that it has accepted.
+//!
+//! ```text
+//! cargo run -p fencepost-model --example own_protocol -- show lease/unfenced/two-writers --violates no-stale-write
+//! ```
+
+use std::borrow::Cow;
+use std::fmt;
+use std::process::ExitCode;
+
+use clap::Parser;
+use fencepost_model::cli::{self, Cli};
+use fencepost_model::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use fencepost_model::registry::Registry;
+use fencepost_model::world::{Action, ActionOf, World, WorldState};
+use serde::{Deserialize, Serialize};
+use stateright::actor::{Actor, Id, Out, model_timeout};
+
+/// Indices into `Lease::nodes`. The writers follow these two.
+const SERVICE: usize = 0;
+const STORE: usize = 1;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+enum Message {
+    Acquire,
+    Grant { epoch: u8 },
+    Write { epoch: u8 },
+    WriteResult { accepted: bool },
+}
+
+/// The only timer: an idle writer decides to request the lease.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+struct Start;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+enum State {
+    Service { epoch: u8 },
+    Store { value_epoch: u8, highest_epoch: u8 },
+    Idle,
+    Busy,
+    Done,
+}
+
+#[derive(Clone, Debug)]
+enum Node {
+    Service,
+    Store { fenced: bool },
+    Writer,
+}
+
+impl Actor for Node {
+    type Msg = Message;
+    type Timer = Start;
+    type State = State;
+    type Random = ();
+    type Storage = ();
+
+    fn on_start(&self, _: Id, _: &Option<()>, out: &mut Out<Self>) -> State {
+        match self {
+            Self::Service => State::Service { epoch: 0 },
+            Self::Store { .. } => State::Store { value_epoch: 0, highest_epoch: 0 },
+            Self::Writer => {
+                out.set_timer(Start, model_timeout());
+                State::Idle
+            }
+        }
+    }
+
+    fn on_timeout(&self, _: Id, state: &mut Cow<'_, State>, _: &Start, out: &mut Out<Self>) {
+        *state.to_mut() = State::Busy;
+        out.send(Id::from(SERVICE), Message::Acquire);
+    }
+
+    fn on_msg(&self, _: Id, state: &mut Cow<'_, State>, sender: Id, message: Message, out: &mut Out<Self>) {
+        match (self, **state, message) {
+            (Self::Service, State::Service { epoch }, Message::Acquire) => {
+                *state.to_mut() = State::Service { epoch: epoch + 1 };
+                out.send(sender, Message::Grant { epoch: epoch + 1 });
+            }
+            (Self::Store { fenced }, State::Store { highest_epoch, .. }, Message::Write { epoch }) => {
+                let accepted = !fenced || epoch >= highest_epoch;
+                if accepted {
+                    *state.to_mut() = State::Store { value_epoch: epoch, highest_epoch: highest_epoch.max(epoch) };
+                }
+                out.send(sender, Message::WriteResult { accepted });
+            }
+            (Self::Writer, _, Message::Grant { epoch }) => out.send(Id::from(STORE), Message::Write { epoch }),
+            (Self::Writer, _, Message::WriteResult { .. }) => *state.to_mut() = State::Done,
+            _ => unreachable!("{message:?} is never sent to {self:?}"),
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+struct Lease {
+    nodes: Vec<Node>,
+}
+
+const PROPERTIES: &[Claim<Lease>] = &[Claim {
+    id: "no-stale-write",
+    statement: "a write never replaces a value from a higher epoch",
+    assumption: "",
+    holds: |_, state| matches!(state.actors[STORE], State::Store { value_epoch, highest_epoch } if value_epoch == highest_epoch),
+    // The property is trivially true until a second lease holder has written.
+    applies: |_, state| matches!(state.actors[STORE], State::Store { highest_epoch: 2.., .. }),
+}];
+
+impl Protocol for Lease {
+    type Msg = Message;
+    type Timer = Start;
+    type ActorState = State;
+    type Actor = Node;
+    type Actors = Vec<State>;
+    const NAME: &'static str = "lease";
+
+    fn actors(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    fn pack(&self, states: Vec<State>) -> Vec<State> {
+        states
+    }
+
+    fn actor_state(&self, actors: &Vec<State>, id: u8) -> State {
+        actors[usize::from(id)]
+    }
+
+    fn set_actor_state(&self, actors: &mut Vec<State>, id: u8, state: State) {
+        actors[usize::from(id)] = state;
+    }
+
+    fn timers(&self, actors: &Vec<State>, id: u8, each: &mut dyn FnMut(Start)) {
+        if actors[usize::from(id)] == State::Idle {
+            each(Start);
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        PROPERTIES
+    }
+
+    fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {
+        state.network.is_empty() && !state.actors.contains(&State::Idle)
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        &["write rejected", "write accepted"]
+    }
+
+    fn labels(&self, _: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        let Action::Deliver(envelope) = action else { return Vec::new() };
+        match envelope.msg {
+            Message::WriteResult { accepted } => vec![u16::from(accepted)],
+            _ => Vec::new(),
+        }
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(formatter, "{:?}", state.actors)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        match action {
+            Action::Timeout(id, Start) => format!("{} requests the lease", self.actor_name(*id)),
+            Action::Deliver(sent) => {
+                format!("{} receives {:?} from {}", self.actor_name(sent.dst), sent.msg, self.actor_name(sent.src))
+            }
+            Action::Drop(sent) => format!("{:?} from {} is lost", sent.msg, self.actor_name(sent.src)),
+        }
+    }
+
+    fn describe_step(&self, _: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> String {
+        self.describe_action(action)
+    }
+
+    fn describe_message(&self, message: &Message) -> String {
+        format!("{message:?}")
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        match usize::from(id) {
+            SERVICE => "service".to_owned(),
+            STORE => "store".to_owned(),
+            writer => format!("writer {}", writer - STORE),
+        }
+    }
+}
+
+impl Catalogue for Lease {
+    fn configurations() -> Vec<Configuration<Self>> {
+        let configuration = |variant: &str, fenced: bool| Configuration {
+            name: format!("lease/{variant}/two-writers"),
+            tier: Tier::Smoke,
+            reason: "two writers are enough for one write to overtake another",
+            walks: None,
+            protocol: Self { nodes: vec![Node::Service, Node::Store { fenced }, Node::Writer, Node::Writer] },
+        };
+        vec![configuration("unfenced", false), configuration("fenced", true)]
+    }
+
+    fn goals() -> Vec<Goal> {
+        Vec::new()
+    }
+}
+
+// The defaults are enough for a protocol that exports no traces.
+impl Exported for Lease {}
+
+fn main() -> ExitCode {
+    match cli::run(&Cli::parse(), &Registry::default().with::<Lease>()) {
+        Ok(code) => ExitCode::from(code),
+        Err(error) => {
+            eprintln!("{error}");
+            ExitCode::from(error.exit_code())
+        }
+    }
+}
