@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""Check the manual's references, without using the network.
+
+Links and anchors must resolve, and every page must be linked from another.
+Traces and configurations that a page names must exist. So must the pages and
+numbered sections that code and traces cite, as in `docs/fencing.md 3.3`.
+"""
+
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+CODE_BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
+LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)")
+NAME = re.compile(r"[` ]((?:fencing|compaction|replication|consumer)/[a-z0-9][a-z0-9/.+-]*)(?=[`\s])")
+CITATION = re.compile(r"\b(docs/[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?")
+
+
+def read(path: Path) -> str:
+    """Return a file's text. Binary files are tolerated."""
+    return path.read_text(encoding="utf-8", errors="replace")
+
+
+@cache
+def headings(page: Path) -> list[str]:
+    """Return a page's headings."""
+    return re.findall(r"^#+ (.+)$", CODE_BLOCK.sub("", read(page)), re.MULTILINE)
+
+
+def anchor(heading: str) -> str:
+    """Return the anchor that GitHub gives a heading."""
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+
+
+def link_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find broken links, and pages that nothing links to."""
+    linked = {ROOT / "README.md"}
+    for page in pages:
+        for path, fragment in LINK.findall(CODE_BLOCK.sub("", read(page))):
+            target = (page.parent / path).resolve() if path else page
+            if not target.exists():
+                yield page, f"broken link: {path}"
+            elif fragment and fragment not in map(anchor, headings(target)):
+                yield page, f"no such heading: {path}#{fragment}"
+            if target != page:
+                linked.add(target)
+    for page in pages:
+        if page not in linked and page.is_relative_to(ROOT / "docs"):
+            yield page, "no other page links to this one"
+
+
+def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find names that are neither a trace, a configuration, nor a group of them."""
+    known: set[str] = set()
+    for folder in (ROOT / "fixtures/generated", ROOT / "fixtures/written"):
+        known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
+    for matrix in ROOT.glob("model/matrix/*.yaml"):
+        known.update(re.findall(r"[a-z]+/[a-z0-9/.+-]+", read(matrix)))
+    known |= {str(parent) for name in known for parent in Path(name).parents}
+    for page in pages:
+        # An example trace has an id of its own.
+        text = re.sub(r"^id: .*", "", read(page), flags=re.MULTILINE)
+        for name in NAME.findall(text):
+            if name.rstrip("/.") not in known:
+                yield page, f"no such trace or configuration: {name}"
+
+
+def citation_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find citations of pages or sections that do not exist."""
+    for file in files:
+        for page, section in CITATION.findall(read(file)):
+            if not (ROOT / page).exists():
+                yield file, f"no such page: {page}"
+            elif section and section not in (heading.split()[0] for heading in headings(ROOT / page)):
+                yield file, f"no such section: {page} {section}"
+
+
+def main() -> int:
+    """Print each error, and return the exit code."""
+    command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    names = subprocess.check_output(command, cwd=ROOT, text=True).split("\0")
+    files = [ROOT / name for name in names if (ROOT / name).is_file()]
+    pages = [file for file in files if file.suffix == ".md"]
+    errors = [*link_errors(pages), *name_errors(pages), *citation_errors(files)]
+    for file, error in errors:
+        print(f"{file.relative_to(ROOT)}: {error}")
+    print(f"{len(pages)} pages checked, {len(errors)} errors")
+    return 1 if errors or not pages else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
