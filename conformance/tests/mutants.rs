@@ -1,6 +1,7 @@
 //! Breaks one rule of the reference at a time and requires a trace to catch it. There is one test per mutant.
 //!
-//! A run of all tests also writes `target/tables/mutants.md`, which lists the traces that catch each mutant.
+//! A test stops at the first trace that catches its mutant. With `FENCEPOST_TABLES=1` it tries every trace, and a run
+//! of all tests writes the results to `target/tables/mutants.md`.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -83,14 +84,16 @@ fn main() -> std::io::Result<ExitCode> {
     let documents: Arc<Vec<Document>> = Arc::new(corpus::all().map(|fixture| fixture.document).collect());
     let rows: Vec<Arc<Row>> =
         Slip::all().into_iter().map(|slip| Arc::new(Row { slip, caught: OnceLock::new() })).collect();
+    let write_table = std::env::var_os("FENCEPOST_TABLES").is_some();
+    let limit = if write_table { usize::MAX } else { 1 };
     let tests = rows.iter().cloned().map(|row| {
         let documents = Arc::clone(&documents);
         Trial::test(format!("{}/{}", row.slip.protocol(), row.slip.name()), move || {
-            is_caught(row.slip, row.caught.get_or_init(|| caught_by(row.slip, &documents)))
+            is_caught(row.slip, row.caught.get_or_init(|| caught_by(row.slip, &documents, limit)))
         })
     });
     let conclusion = libtest_mimic::run(&Arguments::from_args(), tests.collect());
-    if let Some(table) = table(&rows) {
+    if write_table && let Some(table) = table(&rows) {
         let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("tables");
         std::fs::create_dir_all(&directory)?;
         std::fs::write(directory.join("mutants.md"), table)?;
@@ -98,8 +101,8 @@ fn main() -> std::io::Result<ExitCode> {
     Ok(conclusion.exit_code())
 }
 
-/// The ids of the fixtures that fail on a reference which makes this slip, the shortest first.
-fn caught_by(slip: Slip, documents: &[Document]) -> Vec<String> {
+/// The ids of up to `limit` traces that catch this mutant, shortest first.
+fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
     let mut caught: Vec<(usize, String)> = documents
         .iter()
         .filter(|document| document.header().protocol == slip.protocol() && document.header().mutant.is_none())
@@ -114,6 +117,7 @@ fn caught_by(slip: Slip, documents: &[Document]) -> Vec<String> {
                 Verdict::Passed | Verdict::Inconclusive(_) => None,
             }
         })
+        .take(limit)
         .collect();
     caught.sort();
     caught.into_iter().map(|(_, id)| id).collect()
