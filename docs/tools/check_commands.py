@@ -21,6 +21,8 @@ BLOCK = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 # A time or memory figure. The table of `check` has a bare number of seconds before the memory.
 MEASUREMENT = re.compile(r" *\b(?:\d+\.\d +)?\d[\d.,]* (?:s|MB)\b")
+# Parallel runs finish in any order, so the pages leave out these lines.
+PROGRESS = re.compile(r"\[\d+ of \d+\] ")
 TIMEOUT_SECONDS = 300
 
 
@@ -57,7 +59,7 @@ class Session:
             check=False,
         )
         self.commands_run += 1
-        actual = "".join(f"{line.rstrip()}\n" for line in run.stdout.splitlines())
+        actual = "".join(f"{line.rstrip()}\n" for line in run.stdout.splitlines() if not PROGRESS.match(line))
         if run.returncode:
             actual += f"[exit code {run.returncode}]\n"
         same = MEASUREMENT.sub("#", actual) == MEASUREMENT.sub("#", expected)
