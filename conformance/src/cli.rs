@@ -3,26 +3,31 @@
 // What stands here is read in a terminal, where Markdown is noise.
 #![allow(clippy::doc_markdown)]
 
+mod input;
 mod replay;
 mod smoke;
 mod traces;
 mod verify_log;
 
-use std::path::PathBuf;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
 
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::program::{check_writable, ignore_closed_pipe};
 
 use crate::exit::Exit;
+use crate::report::printable_lines;
 use crate::show::Form;
 
-/// Replays traces of Kafka's epoch protocols on an implementation, and says where it differs
+/// Replay traces of Kafka's protocols on an implementation and report where it differs
 ///
-/// A trace is what an implementation sees and must answer in one behaviour of a protocol. The
-/// traces of the project are part of this program; nothing else is needed to begin:
+/// A trace lists the inputs that an implementation receives and the responses that it must give.
+/// The project's traces are built into this program.
 ///
-///   fencepost-conformance replay                          the reference, which must pass
-///   fencepost-conformance replay --target 'COMMAND ...'   your implementation, behind a driver
+/// Examples:
+///   fencepost-conformance replay                                # test the reference implementation
+///   fencepost-conformance replay --target 'python3 driver.py'   # test yours through a driver
 #[derive(Debug, Parser)]
 #[command(name = "fencepost-conformance", version, max_term_width = 120, verbatim_doc_comment)]
 pub struct Cli {
@@ -40,12 +45,13 @@ enum Command {
     Completions(CompletionsArgs),
 }
 
-/// Check a new driver, in twelve steps from hello to a commit, each with what to do
+/// Run twelve basic checks on a new driver
 ///
+/// The checks go from `hello` to an offset commit, and the first failure comes with advice.
+/// See docs/writing-a-driver.md.
+///
+/// Example:
 ///   fencepost-conformance smoke --target 'python3 driver.py'
-///
-/// The checks come in the order in which an author gets them right; docs/writing-a-driver.md
-/// walks through them.
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct SmokeArgs {
@@ -55,26 +61,27 @@ pub struct SmokeArgs {
 
 /// List traces with their titles
 ///
-///   fencepost-conformance list                    all traces in this program
-///   fencepost-conformance list --filter commit    those with `commit` in id or title
-///   fencepost-conformance list --holds-for kafka-4.2
+/// Examples:
+///   fencepost-conformance list
+///   fencepost-conformance list 'fencing/*' --filter commit
+///   fencepost-conformance list 'fencing/commit-check/*' --holds-for kafka-4.2
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct ListArgs {
-    /// Files, directories, patterns of paths, ids or patterns of ids, or `-` for standard input [default: the traces in
-    /// this program]
+    /// Files, directories, built-in ids, patterns, or `-` for standard input [default: all built-in traces]
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
-    /// Only those with this in id or title; `*` stands for any characters
+    /// List only traces whose id or title contains TEXT; `*` matches any characters
     #[arg(long, value_name = "TEXT")]
     filter: Option<String>,
-    /// Only those that this variant meets
+    /// List only traces that this variant passes
     #[arg(long, value_name = "VARIANT")]
     holds_for: Option<String>,
 }
 
-/// Show a trace as numbered steps, as a sequence diagram, or as it is written
+/// Show a trace as numbered steps, a sequence diagram or YAML
 ///
+/// Examples:
 ///   fencepost-conformance show fencing/late-commit-after-second-revocation
 ///   fencepost-conformance show my-trace.yaml --format mermaid
 #[derive(Debug, Args)]
@@ -83,36 +90,40 @@ pub struct ShowArgs {
     /// A file, an id, or `-` for standard input
     #[arg(value_name = "FILE|ID")]
     trace: String,
-    /// How it is shown
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: Form,
 }
 
-/// Read a partition's directory of a Kafka broker, and tell what breaks the rules of compaction
+/// Check a Kafka partition directory for corruption and compaction errors
 ///
-/// Nothing is written. One pass over the segments finds batches that can't be read, checksums,
-/// offsets that go back, markers that went before their data (S8), aborted records and entries of
-/// the transaction index that do not fit together (S9, S11), and keys that are twice below the
-/// cleaner's checkpoint (S13). It warns of index entries that the next round may take for a later
-/// transaction's (N2). docs/compaction.md has the rules.
+/// The directory is only read. Stop the broker first, or check a copy. The command finds:
+///   - unreadable batches, wrong checksums and offsets that do not increase
+///   - transaction markers that were removed before their data (S8)
+///   - aborted transactions that do not match the transaction index (S9, S11)
+///   - duplicate keys below the cleaner checkpoint (S13)
+/// It warns about index entries that the cleaner may apply to a later transaction (N2).
+/// See docs/compaction.md for the rules.
 ///
-///   fencepost-conformance verify-log /var/lib/kafka/data/orders-0
+/// Example:
+///   fencepost-conformance verify-log kafka-logs/orders-0
 ///
-/// Exit codes: 0 no rule is broken, 1 one is, 2 usage or a directory that can't be read, 4 cut short.
+/// Exit codes: 0 no violation, 1 violation, 2 usage or file error, 4 interrupted.
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct VerifyLogArgs {
-    /// The directory TOPIC-PARTITION; the checkpoints are read from the one above it
+    /// The TOPIC-PARTITION directory; checkpoint files are read from its parent
     #[arg(value_name = "DIR")]
     directory: PathBuf,
-    /// Also write what was found as JSON
+    /// Also write the findings as JSON
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
 }
 
-/// Print the completions for a shell
+/// Print a shell completion script
 ///
-///   fencepost-conformance completions bash > /etc/bash_completion.d/fencepost-conformance
+/// Example:
+///   fencepost-conformance completions bash > fencepost-conformance.bash
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct CompletionsArgs {
@@ -120,46 +131,50 @@ pub struct CompletionsArgs {
     shell: clap_complete::Shell,
 }
 
-/// Replay traces on a target and compare what it answers, step by step
+/// Replay traces on a target and compare its responses step by step
 ///
-/// Each trace passes, fails at its first wrong step, or is inconclusive where the target can't
-/// show what is decisive.
+/// A trace passes, fails at its first wrong step, or is inconclusive if the target cannot show the
+/// result of the decisive step. Pass `-` to stream traces from `fencepost-model simulate`.
 ///
-///   fencepost-conformance replay fixtures/written/fencing --variant kafka-4.3
-///   fencepost-conformance replay --target 'java -jar driver.jar' --expect kafka-4.4.yaml --jobs 2
-///   fencepost-model simulate CONFIG --seed 7 --count 1000 --depth 30 | fencepost-conformance replay -
+/// Examples:
+///   fencepost-conformance replay 'fencing/epoch-check/*' --verbose
+///   fencepost-conformance replay --target 'python3 driver.py' --expect expect.yaml --update-expect
+///   fencepost-conformance replay --target 'python3 driver.py' --expect expect.yaml --junit report.xml
+///   fencepost-conformance replay - < my-trace.yaml
 ///
-/// Exit codes: 0 all as expected, 1 a trace is not, 2 usage or a broken trace or driver, 3 a stale
-/// list of expected deviations, 4 cut short. Of several, the first of 2, 4, 3, 1 that applies.
+/// Exit codes (the first that applies):
+///   2  usage, file or driver error, or nothing was compared
+///   4  the run was cut short
+///   3  the expectation list is stale
+///   1  a trace failed
+///   0  all results are as expected
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct ReplayArgs {
-    /// Files, directories, patterns of paths, ids or patterns of ids, or `-` for standard input [default: the traces in
-    /// this program]
+    /// Files, directories, built-in ids, patterns, or `-` for standard input [default: all built-in traces]
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
     #[command(flatten)]
     target: TargetArgs,
-    /// The rules that a target is set to which has several, as the reference [default: for each trace the variant that it
-    /// was recorded under]
+    /// The variant to run, if the target supports several [default: each trace's own variant]
     #[arg(long, value_name = "VARIANT")]
     variant: Option<String>,
-    /// Drive this broker alone, in traces that have it; the others' messages are as the trace has them
+    /// Replay only this broker's steps; messages from other brokers come from the trace
     #[arg(long, value_name = "BROKER")]
     at: Option<BrokerName>,
-    /// How many drivers run side by side
+    /// Number of drivers to run in parallel
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: u16,
-    /// A list of the target's expected deviations
+    /// The expectation list: the target's known failures, and the traces that it must compare
     #[arg(long, value_name = "FILE")]
     expect: Option<PathBuf>,
-    /// Rewrite the list of expected deviations to what was seen; reasons have to be written by hand
+    /// Update the expectation list after a complete run; you then add a reason to each new entry
     #[arg(long, requires = "expect")]
     update_expect: bool,
-    /// Which traces the target is held against
+    /// Which traces the target must pass
     #[arg(long, value_name = "WHICH")]
     hold_against: Option<HoldAgainst>,
-    /// What is printed
+    /// Format of the report on standard output
     #[arg(long, value_name = "FORMAT", default_value = "terminal")]
     format: Format,
     /// Also write the results as JUnit XML
@@ -171,53 +186,50 @@ pub struct ReplayArgs {
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
-    /// A line for each trace, also those that pass
+    /// Also list passed, inconclusive and expected results
     #[arg(long, short)]
     verbose: bool,
 }
 
 #[derive(Debug, Args)]
 struct TargetArgs {
-    /// `reference`, or the command line of a driver: a program that answers on standard output what it is asked on
-    /// standard input (docs/writing-a-driver.md)
+    /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
     #[arg(long, value_name = "COMMAND", default_value = "reference")]
     target: String,
-    /// How long a driver may take to answer a step, in seconds
+    /// Time limit for a driver's response to one step
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
     step_timeout: std::time::Duration,
-    /// How long a driver may take to start and say hello, in seconds
+    /// Time limit for a driver to start and respond to `hello`
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds)]
     start_timeout: std::time::Duration,
 }
 
 fn seconds(text: &str) -> Result<std::time::Duration, String> {
-    let seconds: f64 = text.parse().map_err(|_| "write a number of seconds, as in 2.5".to_owned())?;
+    let seconds: f64 = text.parse().map_err(|_| "expected a number of seconds, such as 2.5".to_owned())?;
     if seconds > 0.0 && seconds <= 86_400.0 {
         Ok(std::time::Duration::from_secs_f64(seconds))
     } else {
-        Err("write a number of seconds between 0 and a day".to_owned())
+        Err("expected more than 0 and at most 86400 seconds".to_owned())
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum HoldAgainst {
-    /// All traces that were selected; the default where traces are named, and for a target that is set to each trace's own
-    /// variant
+    /// All selected traces (default if you name traces, or if the target runs each trace's own variant)
     All,
-    /// Those that the right rules meet; the others record faults and are replayed for the fingerprint alone; the default
-    /// for the traces in this program
+    /// The traces that the fixed variant passes; the others only identify the target's variant (default otherwise)
     Right,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// Lines for a person
+    /// Plain text
     Terminal,
-    /// Everything, for programs
+    /// JSON with all details
     Json,
     /// JUnit XML
     Junit,
-    /// The summary of a CI run
+    /// Markdown for a CI job summary
     Markdown,
 }
 
@@ -228,7 +240,9 @@ pub fn main() -> Exit {
         Ok(cli) => cli,
         Err(error) => {
             // Help and version are errors to clap; a closed pipe is no reason to fail.
-            let _ = error.print();
+            if let Err(error) = ignore_closed_pipe(error.print()) {
+                return fail(error);
+            }
             return if error.use_stderr() { Exit::Broken } else { Exit::AsExpected };
         }
     };
@@ -241,15 +255,15 @@ pub fn main() -> Exit {
         Command::Completions(CompletionsArgs { shell }) => {
             let mut completions = Vec::new();
             clap_complete::generate(shell, &mut Cli::command(), "fencepost-conformance", &mut completions);
-            print(&String::from_utf8_lossy(&completions));
-            Exit::AsExpected
+            finish(&String::from_utf8_lossy(&completions), Exit::AsExpected)
         }
     }
 }
 
 /// Prints an error of usage, of a file or of a driver.
 fn fail(message: impl std::fmt::Display) -> Exit {
-    eprintln!("error: {message}");
+    // `eprintln!` would panic on a closed pipe and change the exit code.
+    let _ = writeln!(io::stderr(), "error: {}", printable_lines(&message.to_string()));
     Exit::Broken
 }
 
@@ -259,9 +273,22 @@ fn color() -> bool {
     std::io::stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
 }
 
-/// Prints to standard output. A reader that went away is no error.
-fn print(text: &str) {
-    use std::io::Write;
-    let mut out = std::io::stdout().lock();
-    let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
+/// Prints to standard output. A closed pipe is not an error.
+fn print(text: &str) -> Result<(), String> {
+    let mut out = io::stdout().lock();
+    ignore_closed_pipe(out.write_all(text.as_bytes()).and_then(|()| out.flush()))
+        .map_err(|error| format!("cannot write to standard output: {error}"))
+}
+
+/// Prints a command's output and returns `exit`, unless the write fails.
+fn finish(text: &str, exit: Exit) -> Exit {
+    print(text).map_or_else(fail, |()| exit)
+}
+
+fn check_output(path: &Path) -> Result<(), String> {
+    check_writable(path).map_err(|error| cannot_write(path, &error))
+}
+
+fn cannot_write(path: &Path, error: &io::Error) -> String {
+    format!("cannot write {}: {error}", path.display())
 }

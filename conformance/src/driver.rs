@@ -42,9 +42,8 @@ impl DriverCommand {
         step_limit: Duration,
         cancelled: Arc<AtomicBool>,
     ) -> Result<Self, String> {
-        let mut words = shlex::split(command)
-            .ok_or_else(|| format!("the command `{command}` has a quote that is not closed"))?
-            .into_iter();
+        let mut words =
+            shlex::split(command).ok_or_else(|| format!("the command `{command}` has an unclosed quote"))?.into_iter();
         let program = words.next().ok_or("the command is empty; write the program and its arguments")?;
         Ok(Self { program, arguments: words.collect(), start_limit, step_limit, cancelled })
     }
@@ -70,14 +69,16 @@ impl Driver {
         let process = Process::start(&command.program, &command.arguments, Arc::clone(&command.cancelled));
         let mut process = process.map_err(|error| {
             let program = &command.program;
-            Fault::new(FaultKind::NotStarted, format!("`{program}` could not be started: {error}"))
+            let interrupted = error.kind() == std::io::ErrorKind::Interrupted;
+            let kind = if interrupted { FaultKind::Interrupted } else { FaultKind::NotStarted };
+            Fault::new(kind, format!("`{program}` could not be started: {error}"))
         })?;
         let asked: Command<'_, Fencing> = Command::Hello { protocol_version: PROTOCOL_VERSION };
         let line = exchange(&mut process, &asked, command.start_limit, "hello")?;
         let HelloLine { hello } = parse(&mut process, &line, "hello")?;
         if hello.protocol_version != PROTOCOL_VERSION {
             let message = format!(
-                "the driver speaks version {} of the protocol, and this is {PROTOCOL_VERSION}",
+                "the driver uses protocol version {}, but this program uses {PROTOCOL_VERSION}",
                 hello.protocol_version
             );
             return Err(ended(&mut process, FaultKind::Garbage, message));
@@ -107,13 +108,13 @@ impl Driver {
             return Err(ended(
                 &mut self.process,
                 FaultKind::Broken,
-                format!("the driver says that it is broken: {context}"),
+                format!("the driver reported an internal error: {context}"),
             ));
         }
         let results = [answer.ok.is_some(), answer.error.is_some(), answer.skipped.is_some()];
         if results.into_iter().filter(|present| *present).count() != 1 {
             let message =
-                format!("the answer to {what} has none or several of `ok`, `error`, `skipped`: {}", cut(&line));
+                format!("the answer to {what} must have exactly one of `ok`, `error`, `skipped`: {}", cut(&line));
             return Err(ended(&mut self.process, FaultKind::Garbage, message));
         }
         Ok(answer)
@@ -143,7 +144,7 @@ fn exchange(process: &mut Process, command: &impl Serialize, limit: Duration, wh
             (FaultKind::TimedOut, format!("the driver did not answer {what} within {} s", limit.as_secs_f64()))
         }
         Err(NoLine::Ended(Some(status))) => {
-            (FaultKind::Died, format!("the driver ended ({status}) instead of answering {what}"))
+            (FaultKind::Died, format!("the driver exited ({status}) instead of answering {what}"))
         }
         Err(NoLine::Ended(None)) => {
             (FaultKind::Died, format!("the driver closed its standard output instead of answering {what}"))
@@ -162,7 +163,7 @@ fn exchange(process: &mut Process, command: &impl Serialize, limit: Duration, wh
 
 fn parse<T: DeserializeOwned>(process: &mut Process, line: &str, what: &str) -> Result<T, Fault> {
     serde_json::from_str(line).map_err(|error| {
-        let message = format!("the driver's answer to {what} is not of the protocol: {error}: {}", cut(line));
+        let message = format!("the driver's answer to {what} is not a valid protocol message: {error}: {}", cut(line));
         ended(process, FaultKind::Garbage, message)
     })
 }
@@ -181,7 +182,7 @@ impl<V: Vocabulary> Target<V> for Driver {
                 Ok(Ready::Ok(Prepared { first_epoch, unseen: unseen.into_iter().collect() }))
             }
             AnswerLine { skipped: Some(reason), .. } => Ok(Ready::Skipped(reason)),
-            _ => Err(self.garbage("a reset has no error of the protocol: answer `ok`, `skipped` or `broken`")),
+            _ => Err(self.garbage("`error` is not a valid response to reset; use `ok`, `skipped` or `broken`")),
         }
     }
 
@@ -250,9 +251,9 @@ impl<V: Vocabulary> Target<V> for Driver {
         match self.process.end() {
             Some(status) if status.success() => Ok(()),
             Some(status) => {
-                Err(ended(&mut self.process, FaultKind::Died, format!("the driver ended ({status}) at bye")))
+                Err(ended(&mut self.process, FaultKind::Died, format!("the driver exited ({status}) at bye")))
             }
-            None => Err(ended(&mut self.process, FaultKind::TimedOut, "the driver does not end at bye".to_owned())),
+            None => Err(ended(&mut self.process, FaultKind::TimedOut, "the driver did not exit after bye".to_owned())),
         }
     }
 }

@@ -19,6 +19,17 @@ pub enum Exit {
 }
 
 impl Exit {
+    /// What the exit code means for `replay`.
+    pub(crate) fn meaning(self) -> &'static str {
+        match self {
+            Self::AsExpected => "as expected",
+            Self::NotAsExpected => "a trace failed",
+            Self::Broken => "a driver or file error, or nothing was compared",
+            Self::Stale => "the expectation list is stale",
+            Self::CutShort => "cut short",
+        }
+    }
+
     /// The number.
     #[must_use]
     pub fn number(self) -> u8 {

@@ -135,10 +135,10 @@ impl Fingerprint {
             [] => {
                 let by: Vec<String> =
                     self.ruled_out.iter().map(|out| format!("{} by {}", out.variant, out.by)).collect();
-                format!("Its {protocol} behaves like none of the variants; ruled out are {}.", by.join(", "))
+                format!("Its {protocol} behaves like none of the variants. Ruled out: {}.", by.join(", "))
             }
             [variant] if self.ruled_out.is_empty() => {
-                format!("Its {protocol} behaves like {variant}, the only variant there is.")
+                format!("Its {protocol} behaves like {variant}, the only variant.")
             }
             [variant] => {
                 let mut text = format!("Its {protocol} behaves like {variant}");
@@ -154,7 +154,10 @@ impl Fingerprint {
                 text + "."
             }
             several => {
-                format!("Its {protocol} behaves like {}; no trace of this run tells them apart.", several.join(" or "))
+                format!(
+                    "Its {protocol} behaves like {}; no trace in this run distinguishes them.",
+                    several.join(" or ")
+                )
             }
         }
     }

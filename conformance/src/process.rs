@@ -3,7 +3,8 @@
 //! Nothing that the child does can hold up or fill the caller: its input is written and its two outputs are read by
 //! threads of their own, a line has a limit, standard error is drained and only its end is kept, and every wait has a
 //! deadline. The child leads a process group of its own, and dropping a [`Process`] kills that group and reaps it, so that
-//! neither the child nor what it started is left behind, whatever ended the run.
+//! neither the child nor what it started is left behind, whatever ended the run. Process groups exist only on Unix;
+//! elsewhere only the child itself is killed.
 
 use std::collections::VecDeque;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -14,7 +15,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use process_wrap::std::{ChildWrapper, CommandWrap, ProcessGroup};
+use fencepost_fixtures::program::ExitGuard;
+use process_wrap::std::{ChildWrapper, CommandWrap};
 
 /// The longest line that a child may write, in bytes. The largest answers of the project's traces are a thousandth of it.
 const LINE_LIMIT: usize = 4 << 20;
@@ -23,7 +25,7 @@ const STANDARD_ERROR_LIMIT: usize = 4 << 10;
 /// How many unasked lines wait until the child is no longer read.
 const UNREAD_LINES: usize = 16;
 /// How often a wait looks whether the run was cancelled.
-const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
+pub(crate) const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a child that closed its output, or was told goodbye, has to end.
 const END_LIMIT: Duration = Duration::from_secs(2);
 
@@ -36,6 +38,7 @@ pub struct Process {
     standard_error: Arc<Mutex<Tail>>,
     standard_error_ended: Receiver<()>,
     cancelled: Arc<AtomicBool>,
+    _exit_guard: ExitGuard,
 }
 
 #[derive(Debug)]
@@ -63,10 +66,15 @@ pub enum NoLine {
 impl Process {
     /// Starts `program` with `arguments`. `cancelled` ends every wait early.
     pub fn start(program: &str, arguments: &[String], cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
+        let exit_guard = ExitGuard::acquire();
+        if cancelled.load(Ordering::SeqCst) {
+            return Err(std::io::ErrorKind::Interrupted.into());
+        }
         let mut command = Command::new(program);
         command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut command = CommandWrap::from(command);
-        command.wrap(ProcessGroup::leader());
+        #[cfg(unix)]
+        command.wrap(process_wrap::std::ProcessGroup::leader());
         let mut child = command.spawn()?;
 
         let (input, lines_in) = mpsc::channel::<String>();
@@ -94,7 +102,15 @@ impl Process {
                 let _ = ended.send(());
             });
         }
-        Ok(Self { child, input: Some(input), output, standard_error, standard_error_ended, cancelled })
+        Ok(Self {
+            child,
+            input: Some(input),
+            output,
+            standard_error,
+            standard_error_ended,
+            cancelled,
+            _exit_guard: exit_guard,
+        })
     }
 
     /// Writes a line, without waiting until it is read.

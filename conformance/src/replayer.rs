@@ -13,8 +13,12 @@
 //! | what it came to | `verdict` |
 //! | one step's output against the trace's | `comparing` |
 //! | what must be refused after it | `refusals` |
+//! | whether the target showed enough to pass | `evidence` |
+//! | function traces | `function` |
 
 mod comparing;
+mod evidence;
+mod function;
 mod refusals;
 mod verdict;
 
@@ -23,17 +27,18 @@ use std::fmt::Display;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::{Behaviour, Body, Function, Step, Trace};
+use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
 
 use crate::relay::Relay;
 use crate::replayable::{Difference, Replayable};
 use crate::target::{
-    Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, Place, Prepared, Question, Ready, Reply, Reset,
-    Settings, Target, Unseen,
+    Action, Answered, Fault, Feature, Hello, Input, Kind, Place, Prepared, Ready, Reply, Reset, Settings, Target,
+    Unseen,
 };
 
 use comparing::compare_wire;
 pub(crate) use comparing::expected_phrase;
+use evidence::{Evidence, Observation};
 pub use verdict::{Breakdown, Counts, Failure, PastStep, Replay, Verdict};
 
 /// Replays `trace` on `target`, which said `hello`, set to `settings`.
@@ -62,8 +67,8 @@ pub fn replay<V: Replayable>(
             Body::Behaviour(behaviour) => {
                 let decisive = trace.header.decisive.unwrap_or(behaviour.steps.len());
                 run.reset(behaviour).and_then(|shift| match shift {
-                    0 => run.behaviour(behaviour, decisive),
-                    by => run.behaviour(&V::shift(behaviour, by), decisive),
+                    0 => run.behaviour(trace, behaviour, decisive),
+                    by => run.behaviour(trace, &V::shift(behaviour, by), decisive),
                 })
             }
         }
@@ -164,49 +169,6 @@ impl<V: Replayable> Run<'_, V> {
         }
     }
 
-    fn function(&mut self, function: &Function<V>) -> Result<(), End> {
-        if !self.has(Kind::Function) {
-            return Err(End::Inconclusive("the target has no functions to call".to_owned()));
-        }
-        if let Some(feature) = V::call_lacks(function, &self.hello.features) {
-            return Err(End::Inconclusive(format!("the target does not have the feature `{feature}`")));
-        }
-        let question =
-            Question { trace: self.id, given: &function.given, call: &function.call, settings: self.settings };
-        let at = Place::step(1);
-        let decision = self.target.call(&question).map_err(|fault| End::broken(at, fault))?;
-        self.operations += 1;
-        let (equal, got) = match (&decision, &function.outcome) {
-            (Decision::Skipped(reason), _) => {
-                return Err(End::Inconclusive(format!("the target skipped it: {reason}")));
-            }
-            (Decision::Outcome(got), expected) => {
-                let visible = |outcome| V::visible_outcome(outcome, &self.unseen);
-                (expected.as_ref().is_ok_and(|expected| visible(expected) == visible(got)), V::outcome_phrase(got))
-            }
-            (Decision::Error(got), expected) => {
-                (expected.as_ref().is_err_and(|expected| expected.name() == got), format!("error {got}"))
-            }
-        };
-        self.compared.functions += 1;
-        if equal {
-            return Ok(());
-        }
-        let expected = match &function.outcome {
-            Ok(outcome) => V::outcome_phrase(outcome),
-            Err(error) => format!("error {error}"),
-        };
-        Err(End::Wrong(Box::new(Failure {
-            at,
-            steps: 0,
-            doing: V::call_phrase(&function.call),
-            differences: vec![Difference { part: "outcome".to_owned(), expected, got }],
-            before: Vec::new(),
-            state_before: V::given_phrases(&function.given),
-            state_at: None,
-        })))
-    }
-
     /// Makes an empty system, and says by how much its epochs are above those of the trace.
     fn reset(&mut self, behaviour: &Behaviour<V>) -> Result<i32, End> {
         if !self.has(Kind::Wire) && !self.has(Kind::State) {
@@ -229,11 +191,16 @@ impl<V: Replayable> Run<'_, V> {
         }
     }
 
-    fn behaviour(&mut self, behaviour: &Behaviour<V>, decisive: usize) -> Result<(), End> {
+    /// Replays `behaviour`: the body of `trace`, shifted to the target's epochs.
+    fn behaviour(&mut self, trace: &Trace<V>, behaviour: &Behaviour<V>, decisive: usize) -> Result<(), End> {
         let decisive = self.decisive(behaviour, decisive)?;
         self.setup(behaviour)?;
         let mut state = self.start(behaviour)?.map(|state| (0, state));
-        let mut decided = decisive == 0 && self.has(Kind::State);
+        let mut evidence = Evidence::new(decisive);
+        if state.is_some() {
+            let expected = V::state_at(&behaviour.start, &|place| self.drives(place));
+            evidence.record(0, Observation::of_state::<V>(&expected, None, &self.unseen));
+        }
         for (step, number) in behaviour.steps.iter().zip(1..) {
             if let Some(place) = step.at.as_ref().filter(|place| !self.drives(place)) {
                 self.relay.note(place, step, None);
@@ -241,21 +208,24 @@ impl<V: Replayable> Run<'_, V> {
             }
             let missing = V::operation_lacks(&step.operation, &behaviour.configure, &self.hello.features);
             if let Some(feature) = missing {
-                return if decided { Ok(()) } else { Err(lacks(feature, &format!("step {number}"))) };
+                return if evidence.is_sufficient(trace, self.hello) {
+                    Ok(())
+                } else {
+                    Err(lacks(feature, &format!("step {number}")))
+                };
             }
             match self.step(behaviour, step, number, &mut state)? {
-                Stepped::Compared => decided |= number == decisive,
-                Stepped::Unseen => {}
-                Stepped::Skipped(_) if decided => return Ok(()),
+                Stepped::Matched(observation) => evidence.record(number, observation),
+                Stepped::Skipped(_) if evidence.is_sufficient(trace, self.hello) => return Ok(()),
                 Stepped::Skipped(reason) => {
                     return Err(End::Inconclusive(format!("the target skipped step {number}: {reason}")));
                 }
             }
         }
-        if decided {
+        if evidence.is_sufficient(trace, self.hello) {
             Ok(())
         } else {
-            Err(End::Inconclusive(format!("what is decisive, step {decisive}, can't be seen of this target")))
+            Err(End::Inconclusive(format!("the target cannot show the result of the decisive step, step {decisive}")))
         }
     }
 
@@ -346,10 +316,18 @@ impl<V: Replayable> Run<'_, V> {
             return Ok(Stepped::Skipped(reason));
         }
         let mut differences = Vec::new();
-        let mut compared = false;
+        let mut observation = Observation::NotCompared;
         if wire {
             self.compared.answers += 1;
-            compared = true;
+            let is_silent = reply.sends.is_empty()
+                && reply.completes.is_empty()
+                && step.error.is_none()
+                && step.answer.as_ref().and_then(|answer| V::visible_answer(answer, &self.hello.features)).is_none();
+            observation = match (is_silent, step.state.is_some() || step.answer.is_some()) {
+                (false, _) => Observation::Output,
+                (true, true) => Observation::HiddenState,
+                (true, false) => Observation::Absence,
+            };
             compare_wire(step, &reply, &self.hello.features, &mut differences);
         }
         if observe {
@@ -358,9 +336,12 @@ impl<V: Replayable> Run<'_, V> {
             };
             if let Some(expected) = &step.state {
                 self.compared.states += 1;
-                compared = true;
                 let expected = V::state_at(expected, &|place| self.drives(place));
                 differences.extend(V::differences(&expected, got, &self.unseen));
+                if observation != Observation::Output {
+                    let previous = state.as_ref().map(|(_, state)| state);
+                    observation = Observation::of_state::<V>(&expected, previous, &self.unseen);
+                }
             }
         }
         if !differences.is_empty() {
@@ -376,9 +357,9 @@ impl<V: Replayable> Run<'_, V> {
         if wire && !step.refuse.is_empty() {
             let asked = self.refusals(behaviour, step, number, reply.state.as_ref())?;
             // A step whose refusals were all left out was not compared in what it is for.
-            compared &= asked;
+            observation = if asked { Observation::Output } else { Observation::NotCompared };
         }
-        Ok(if compared { Stepped::Compared } else { Stepped::Unseen })
+        Ok(Stepped::Matched(observation))
     }
 
     fn ask(
@@ -428,8 +409,7 @@ impl<V: Replayable> Run<'_, V> {
 }
 
 enum Stepped {
-    Compared,
-    Unseen,
+    Matched(Observation),
     Skipped(String),
 }
 
@@ -439,8 +419,8 @@ fn lacks(feature: impl Display, whence: &str) -> End {
 
 fn no_state(at: Place) -> End {
     let message = format!(
-        "no state came at {at}, although it was asked for; answer `state` wherever `observe` is true, or leave `state` \
-         out of the kinds in hello"
+        "the response to {at} has no state; return `state` whenever `observe` is true, or remove `state` \
+         from the kinds in hello"
     );
     End::broken(at, Fault::broken(message))
 }

@@ -10,13 +10,16 @@
 pub mod json;
 pub mod junit;
 pub mod markdown;
+mod summary;
 pub mod terminal;
+
+use fencepost_fixtures::program::printable;
 
 use crate::exit::Exit;
 use crate::expectations::Checked;
 use crate::fingerprint::{Fingerprint, fingerprints, records_a_fault};
-use crate::replayer::Verdict;
 use crate::runner::{Run, Totals, TraceResult};
+pub(crate) use summary::{Summary, some_ids};
 
 /// A run, and what it means.
 #[derive(Debug)]
@@ -64,21 +67,11 @@ impl Assessment {
     /// How the run ends.
     #[must_use]
     pub fn exit(&self) -> Exit {
-        let totals = self.totals();
-        let broken = self.run.results.iter().any(|result| matches!(result.verdict, Some(Verdict::Broken(_))));
-        let compared_nothing = self.run.compared().total() == 0;
-        let failed =
-            self.planned().any(|result| matches!(result.verdict, Some(Verdict::Failed(_))) && !self.is_listed(result));
-        if broken || self.run.gave_up.is_some() || (compared_nothing && !self.run.interrupted) {
-            Exit::Broken
-        } else if self.run.interrupted || totals.not_run > 0 {
-            Exit::CutShort
-        } else if self.checked.as_ref().is_some_and(|checked| !checked.stale.is_empty()) {
-            Exit::Stale
-        } else if failed {
-            Exit::NotAsExpected
-        } else {
-            Exit::AsExpected
-        }
+        Summary::new(self).exit()
     }
+}
+
+/// Applies [`printable`] to each line. Tabs, which stack traces use, become spaces.
+pub(crate) fn printable_lines(text: &str) -> String {
+    text.split('\n').map(|line| printable(&line.replace('\t', "    "))).collect::<Vec<_>>().join("\n")
 }

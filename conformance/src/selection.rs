@@ -1,4 +1,6 @@
-//! Which traces a command is about: the embedded ones, files, directories, patterns, or standard input.
+//! Selects the traces of a command: built-in traces, files, directories, patterns, or standard input.
+
+use std::path::Path;
 
 use fencepost_fixtures::corpus;
 use fencepost_fixtures::error::ReadError;
@@ -7,40 +9,41 @@ use fencepost_fixtures::reader::{Fixture, Reader};
 use crate::pattern;
 
 /// The argument that stands for standard input.
-const STANDARD_INPUT: &str = "-";
+pub(crate) const STANDARD_INPUT: &str = "-";
 
-/// The traces that `arguments` name; without arguments all that are embedded.
+/// Reads the traces that `arguments` name, or all built-in traces if there are no arguments.
 ///
-/// An argument is `-`, a path, an id or a pattern of ids among the embedded traces, or a pattern of paths. All errors
-/// are given, not the first alone.
+/// An argument is `-`, a path, a path pattern, or an id or id pattern of built-in traces. Returns every error.
 pub fn select(arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
-    let mut reader = Reader::new();
+    select_with(&mut Reader::new(), arguments)
+}
+
+pub(crate) fn select_with(reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
     let mut fixtures = Vec::new();
     let mut errors = Vec::new();
-    let mut take = |items: &mut dyn Iterator<Item = Result<Fixture, ReadError>>| {
-        for item in items {
-            match item {
-                Ok(fixture) => fixtures.push(fixture),
-                Err(error) => errors.push(error),
-            }
-        }
+    let mut take = |item| match item {
+        Ok(fixture) => fixtures.push(fixture),
+        Err(error) => errors.push(error),
     };
     if arguments.is_empty() {
-        take(&mut corpus::read());
+        corpus::read().for_each(&mut take);
     }
     for argument in arguments {
         if argument == STANDARD_INPUT {
-            take(&mut reader.stream("standard input", std::io::stdin().lock()));
-        } else if !std::path::Path::new(argument).exists() && named_by(argument).next().is_some() {
-            take(&mut named_by(argument).map(Ok));
+            reader.stream("standard input", std::io::stdin().lock()).for_each(&mut take);
+        } else if names_built_in_traces(argument) {
+            for (_, (path, text)) in corpus::ids().zip(corpus::FILES).filter(|(id, _)| pattern::matches(argument, id)) {
+                // A separate reader, because patterns may overlap.
+                Reader::new().stream(path, text.as_bytes()).for_each(&mut take);
+            }
         } else {
-            take(&mut reader.argument(argument));
+            reader.argument(argument).for_each(&mut take);
         }
     }
     if errors.is_empty() { Ok(fixtures) } else { Err(errors) }
 }
 
-/// The embedded traces whose ids match.
-fn named_by(argument: &str) -> impl Iterator<Item = Fixture> {
-    corpus::all().filter(move |fixture| pattern::matches(argument, fixture.id().as_str()))
+/// True if `argument` matches a built-in id. An existing path takes precedence.
+pub(crate) fn names_built_in_traces(argument: &str) -> bool {
+    !Path::new(argument).exists() && corpus::ids().any(|id| pattern::matches(argument, id))
 }

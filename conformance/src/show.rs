@@ -1,5 +1,7 @@
 //! A trace for a reader: as numbered steps, as a sequence diagram, or as it is written.
 
+mod diagram;
+
 use std::fmt::{self, Write as _};
 
 use fencepost_fixtures::trace::{Behaviour, Body, Function, Header, Trace};
@@ -8,15 +10,18 @@ use fencepost_fixtures::{Document, reader};
 
 use crate::replayable::Replayable;
 use crate::replayer::expected_phrase;
+use crate::report::printable_lines;
+
+pub use diagram::mermaid;
 
 /// The form in which a trace is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Form {
     /// Numbered steps
     Text,
-    /// A sequence diagram in Mermaid's language
+    /// A Mermaid sequence diagram
     Mermaid,
-    /// The trace as it is written
+    /// The trace file
     Yaml,
 }
 
@@ -44,19 +49,19 @@ pub fn text<V: Replayable>(trace: &Trace<V>) -> String {
         Body::Behaviour(behaviour) => write_behaviour(&mut out, behaviour, trace.header.decisive),
         Body::Function(function) => write_function(&mut out, function),
     });
-    out
+    printable_lines(&out)
 }
 
 fn write_header(out: &mut String, header: &Header) -> fmt::Result {
     writeln!(out, "{}", header.id)?;
     writeln!(out, "{}", header.title)?;
     writeln!(out)?;
-    let slip = header.mutant.as_ref().map(|slip| format!(" with the slip {slip}")).unwrap_or_default();
+    let slip = header.mutant.as_ref().map(|slip| format!(" with the mutant {slip}")).unwrap_or_default();
     writeln!(out, "recorded under  {}{slip}", header.variant)?;
     let holds_for = if header.holds_for.is_empty() { "no variant".to_owned() } else { header.holds_for.join(", ") };
     writeln!(out, "holds for       {holds_for}")?;
     if !header.rests_on.is_empty() {
-        writeln!(out, "rests on        {}", header.rests_on.join(", "))?;
+        writeln!(out, "sources         {}", header.rests_on.join(", "))?;
     }
     if let Some(twin) = &header.twin {
         writeln!(out, "twin            {twin}")?;
@@ -113,75 +118,4 @@ fn write_function<V: Replayable>(out: &mut String, function: &Function<V>) -> fm
         Ok(outcome) => writeln!(out, "answer   {}", V::outcome_phrase(outcome)),
         Err(error) => writeln!(out, "error    {error}"),
     }
-}
-
-/// A trace as a sequence diagram. A function trace has no sequence; it is a single note.
-#[must_use]
-pub fn mermaid<V: Replayable>(trace: &Trace<V>) -> String {
-    let mut out = String::new();
-    // Writing to a string does not fail.
-    let _ = write_mermaid(&mut out, trace);
-    out
-}
-
-fn write_mermaid<V: Replayable>(out: &mut String, trace: &Trace<V>) -> fmt::Result {
-    let place = V::place();
-    writeln!(out, "sequenceDiagram")?;
-    writeln!(out, "  %% {}", trace.header.id)?;
-    let behaviour = match &trace.body {
-        Body::Behaviour(behaviour) => behaviour,
-        Body::Function(function) => {
-            let outcome = match &function.outcome {
-                Ok(outcome) => V::outcome_phrase(outcome),
-                Err(error) => error.to_string(),
-            };
-            writeln!(out, "  participant {place}")?;
-            let call = label(&V::call_phrase(&function.call));
-            return writeln!(out, "  Note over {place}: {call}<br/>{}", label(&outcome));
-        }
-    };
-    let mut senders: Vec<String> = behaviour.steps.iter().filter_map(|step| V::sender(&step.operation)).collect();
-    senders.sort();
-    senders.dedup();
-    writeln!(out, "  participant {place}")?;
-    for sender in &senders {
-        writeln!(out, "  participant {}", actor(sender))?;
-    }
-    for line in V::state_phrases(&behaviour.start) {
-        writeln!(out, "  Note over {place}: {}", label(&line))?;
-    }
-    for (step, number) in behaviour.steps.iter().zip(1..) {
-        let doing = label(&V::operation_phrase(&step.operation));
-        match V::sender(&step.operation).map(|sender| actor(&sender)) {
-            None => writeln!(out, "  Note over {place}: {number}. {doing}")?,
-            Some(sender) => {
-                writeln!(out, "  {sender}->>{place}: {number}. {doing}")?;
-                match (&step.answer, step.error) {
-                    (Some(answer), _) => {
-                        writeln!(out, "  {place}-->>{sender}: {}", label(&V::answer_phrase(answer)))?;
-                    }
-                    (None, Some(error)) => writeln!(out, "  {place}--x{sender}: {error}")?,
-                    (None, None) => {}
-                }
-            }
-        }
-        for (name, completion) in &step.completes {
-            let ended = label(&V::completion_phrase(completion));
-            writeln!(out, "  Note over {place}: {name} is answered: {ended}")?;
-        }
-        if trace.header.decisive == Some(number) {
-            writeln!(out, "  Note over {place}: decisive")?;
-        }
-    }
-    Ok(())
-}
-
-/// A participant's name: what ends a statement in Mermaid's language may not stand in it.
-fn actor(name: &str) -> String {
-    name.replace(|character: char| !character.is_ascii_alphanumeric(), "_")
-}
-
-/// Text of a message: `;` and `#` have a meaning in Mermaid's language.
-fn label(text: &str) -> String {
-    text.replace('#', "no.").replace(';', ",")
 }

@@ -46,52 +46,52 @@ type CheckFunction = fn(&mut Conversation) -> Result<Checked, Fault>;
 const CHECKS: [(&str, &str, CheckFunction); 10] = [
     (
         "hello names a protocol and a kind",
-        "put `fencing` into `protocols`, and into `kinds` what can be compared: `function` is the easiest to begin with, `wire` needs requests, `state` needs `observe`",
+        "add `fencing` to `protocols` and at least one kind to `kinds`: `function` is the easiest, `wire` needs requests, `state` needs `observe`",
         names_something,
     ),
     (
-        "one pure decision is made",
-        "answer a step with `given` and `call` by `{\"trace\":..,\"at\":[1],\"ok\":{\"outcome\":{\"accepted\":[]}}}`: an epoch that equals the member's is accepted (docs/fencing.md 2.3 row 3)",
+        "a function call returns its outcome",
+        "respond to a step that has `given` and `call` with `{\"trace\":..,\"at\":[1],\"ok\":{\"outcome\":{\"accepted\":[]}}}`: an epoch that equals the member's is accepted (docs/fencing.md 2.3 row 3)",
         decides,
     ),
     (
-        "a decision that refuses has Kafka's name of the error",
-        "answer `{\"trace\":..,\"at\":[1],\"error\":\"FENCED_MEMBER_EPOCH\"}` where the epoch is newer than the member's (docs/fencing.md 2.3 row 2)",
+        "a rejected call returns Kafka's error name",
+        "answer `{\"trace\":..,\"at\":[1],\"error\":\"FENCED_MEMBER_EPOCH\"}` if the epoch is newer than the member's (docs/fencing.md 2.3 row 2)",
         decides_against,
     ),
     (
-        "reset is answered",
-        "answer `{\"trace\":ID,\"ok\":{}}`, with the trace of the command, when an empty coordinator with the topics of `configure` is there",
+        "reset succeeds",
+        "answer `{\"trace\":ID,\"ok\":{}}` with the command's trace id, after creating an empty coordinator with the topics in `configure`",
         resets,
     ),
     (
-        "a first join is accepted, with the first epoch of hello",
-        "map `heartbeat` to a ConsumerGroupHeartbeat; epoch 0 joins, and subscribes to all topics of `configure`; say in hello as `first_epoch` which epoch the first member gets",
+        "the first member joins with hello's `first_epoch`",
+        "map `heartbeat` to a ConsumerGroupHeartbeat; epoch 0 joins, and subscribes to all topics of `configure`; set `first_epoch` in hello to the epoch that the first member gets",
         joins,
     ),
     (
-        "a request that is refused has Kafka's name of the error",
+        "a rejected request returns Kafka's error name",
         "answer `error` with the name from Kafka's `Errors`, as in FENCED_MEMBER_EPOCH for a heartbeat with an epoch that is too new",
         refuses,
     ),
     (
-        "observe shows the whole state",
-        "put `state` into the answer wherever `observe` is true: each member with `epoch`, `state`, `assigned` and `pending_revocation`, `group`, `offsets` and `staged`",
+        "observe returns the whole state",
+        "return `state` whenever `observe` is true: each member with `epoch`, `state`, `assigned` and `pending_revocation`, `group`, `offsets` and `staged`",
         observes,
     ),
     (
-        "reset forgets everything",
-        "make a new coordinator with each reset: a member of the trace before is no longer known",
+        "reset clears all state",
+        "create a new coordinator on each reset, so that no member of the previous trace remains",
         forgets,
     ),
     (
-        "target is what the assignor answers",
-        "let a scripted assignor answer what the last `target` said, and let the group epoch rise by one with the next heartbeat; name the feature `targets` in hello",
+        "`target` sets the target assignment",
+        "use an assignor that returns the last `target`, and bump the group epoch on the next heartbeat; list the feature `targets` in hello",
         targets,
     ),
     (
         "a commit is stored and read back",
-        "map `commit` to OffsetCommit and `fetch` to OffsetFetch, by the names of the partitions; a commit with a newer epoch than the member's is STALE_MEMBER_EPOCH",
+        "map `commit` to OffsetCommit and `fetch` to OffsetFetch; a commit with an epoch above the member epoch fails with STALE_MEMBER_EPOCH",
         commits,
     ),
 ];
@@ -100,7 +100,7 @@ const START: (&str, &str) = (
     "the driver starts and answers hello",
     "read a line of JSON from standard input, write one line to standard output and flush it; everything else belongs on standard error",
 );
-const END: (&str, &str) = ("bye ends it", "end with exit code 0 when `{\"cmd\":\"bye\"}` comes, without an answer");
+const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"cmd\":\"bye\"}`, without a response");
 
 /// Makes the twelve checks, on one driver.
 #[must_use]
@@ -116,7 +116,7 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
         Ok(Conversation { implementation, hello })
     });
     match started {
-        Err(fault) => results.push(Checked::Wrong(told(&fault))),
+        Err(fault) => results.push(Checked::Wrong(fault.with_standard_error())),
         Ok(mut conversation) => {
             results.push(Checked::Right);
             let mut alive = true;
@@ -124,7 +124,7 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
                 match check(&mut conversation) {
                     Ok(result) => results.push(result),
                     Err(fault) => {
-                        results.push(Checked::Wrong(told(&fault)));
+                        results.push(Checked::Wrong(fault.with_standard_error()));
                         alive = false;
                         break;
                     }
@@ -132,7 +132,7 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
             }
             if alive {
                 let end = conversation.implementation.bye();
-                results.push(end.map_or_else(|fault| Checked::Wrong(told(&fault)), |()| Checked::Right));
+                results.push(end.map_or_else(|fault| Checked::Wrong(fault.with_standard_error()), |()| Checked::Right));
             }
         }
     }
@@ -140,14 +140,6 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
         check.result = result;
     }
     checks
-}
-
-fn told(fault: &Fault) -> String {
-    if fault.standard_error.is_empty() {
-        fault.message.clone()
-    } else {
-        format!("{}\nits standard error ends with:\n{}", fault.message, fault.standard_error)
-    }
 }
 
 struct Conversation {
@@ -212,13 +204,13 @@ impl Conversation {
 
     /// Resets, and lets `a` join: its epoch.
     fn joined(&mut self) -> Result<Epoch, Checked> {
-        let broken = |fault: Fault| Checked::Wrong(told(&fault));
+        let broken = |fault: Fault| Checked::Wrong(fault.with_standard_error());
         self.reset().map_err(broken)?;
         match self.heartbeat(1, Epoch(0)).map_err(broken)? {
             Answered::Answer(answer) => {
                 answer.epoch.ok_or_else(|| Checked::Wrong("the answer to a join has no `epoch`".to_owned()))
             }
-            other => Err(Checked::Wrong(format!("a join was answered {}", named(&other)))),
+            other => Err(Checked::Wrong(format!("a join returned {}", named(&other)))),
         }
     }
 
@@ -241,17 +233,17 @@ impl Conversation {
 
 fn named(answered: &Answered<Fencing>) -> String {
     match answered {
-        Answered::Nothing => "without an answer".to_owned(),
+        Answered::Nothing => "no response".to_owned(),
         Answered::Answer(answer) => crate::fencing::phrases::answer(answer),
-        Answered::Error(error) => format!("with the error {error}"),
-        Answered::Skipped(reason) => format!("as skipped: {reason}"),
+        Answered::Error(error) => format!("error {error}"),
+        Answered::Skipped(reason) => format!("`skipped`: {reason}"),
     }
 }
 
 fn expects_error(answered: &Answered<Fencing>, error: &str) -> Checked {
     match answered {
         Answered::Error(got) if got == error => Checked::Right,
-        other => Checked::Wrong(format!("expected the error {error}, was answered {}", named(other))),
+        other => Checked::Wrong(format!("expected the error {error}, got {}", named(other))),
     }
 }
 
@@ -261,7 +253,7 @@ fn names_something(conversation: &mut Conversation) -> Result<Checked, Fault> {
     Ok(if !hello.protocols.contains(&Protocol::Fencing) {
         Checked::Wrong("hello does not name the protocol `fencing`".to_owned())
     } else if hello.kinds.is_empty() {
-        Checked::Wrong("hello names no kind, so that nothing could be compared".to_owned())
+        Checked::Wrong("hello names no kind, so nothing can be compared".to_owned())
     } else {
         Checked::Right
     })
@@ -303,9 +295,7 @@ fn joins(conversation: &mut Conversation) -> Result<Checked, Fault> {
     Ok(match conversation.joined() {
         Err(wrong) => wrong,
         Ok(epoch) if epoch == Epoch(first) => Checked::Right,
-        Ok(epoch) => {
-            Checked::Wrong(format!("the first member got epoch {epoch}, and hello says `first_epoch` is {first}"))
-        }
+        Ok(epoch) => Checked::Wrong(format!("the first member got epoch {epoch}, but `first_epoch` is {first}")),
     })
 }
 
@@ -331,16 +321,16 @@ fn observes(conversation: &mut Conversation) -> Result<Checked, Fault> {
         Ok(epoch) => epoch,
     };
     let Some(state) = conversation.step(2, None, true)?.state else {
-        return Ok(Checked::Wrong("no `state` came although `observe` was true".to_owned()));
+        return Ok(Checked::Wrong("the response has no `state` although `observe` was true".to_owned()));
     };
     let member = state.members.get(&parsed::<MemberName>("a")?).and_then(Option::as_ref);
     Ok(match member {
-        None => Checked::Wrong("the member `a` has joined and is not in the state".to_owned()),
+        None => Checked::Wrong("the member `a` joined but is missing from the state".to_owned()),
         Some(member) if member.epoch != epoch => {
-            Checked::Wrong(format!("`a` was answered epoch {epoch} and is shown with {}", member.epoch))
+            Checked::Wrong(format!("`a` joined with epoch {epoch}, but the state has epoch {}", member.epoch))
         }
         Some(_) if state.offsets.is_none() => {
-            Checked::Wrong("`offsets` is missing; write {} where there are none".to_owned())
+            Checked::Wrong("`offsets` is missing; return {} if there are none".to_owned())
         }
         Some(_) => Checked::Right,
     })
@@ -357,7 +347,7 @@ fn forgets(conversation: &mut Conversation) -> Result<Checked, Fault> {
             Ok(match conversation.heartbeat(1, epoch)? {
                 Answered::Error(_) => Checked::Right,
                 other => Checked::Wrong(format!(
-                    "a heartbeat of a member from before the reset was answered {}, not refused",
+                    "a heartbeat of a member from before the reset returned {} instead of an error",
                     named(&other)
                 )),
             })
@@ -387,13 +377,13 @@ fn targets(conversation: &mut Conversation) -> Result<Checked, Fault> {
                 Checked::Right
             } else {
                 Checked::Wrong(format!(
-                    "expected epoch {}, assigned t-1, was answered {}",
+                    "expected epoch {}, assigned t-1, got {}",
                     epoch.0.saturating_add(1),
                     crate::fencing::phrases::answer(&answer)
                 ))
             }
         }
-        other => Checked::Wrong(format!("the heartbeat after `target` was answered {}", named(&other))),
+        other => Checked::Wrong(format!("the heartbeat after `target` returned {}", named(&other))),
     })
 }
 
@@ -422,7 +412,7 @@ fn commits(conversation: &mut Conversation) -> Result<Checked, Fault> {
     let stored = matches!(first, Answered::Answer(_));
     let refused = matches!(&first, Answered::Error(error) if error == "STALE_MEMBER_EPOCH");
     if !stored && !refused {
-        return Ok(Checked::Wrong(format!("a commit with the member's epoch was answered {}", named(&first))));
+        return Ok(Checked::Wrong(format!("a commit with the member's epoch returned {}", named(&first))));
     }
     let fetch = Operation::Fetch(Fetch {
         id: None,
@@ -436,7 +426,7 @@ fn commits(conversation: &mut Conversation) -> Result<Checked, Fault> {
     match &fetched {
         Answered::Answer(answer)
             if answer.offsets.as_ref().and_then(|offsets| offsets.get(&partition)) == Some(&expected) => {}
-        other => return Ok(Checked::Wrong(format!("the fetch after the commit was answered {}", named(other)))),
+        other => return Ok(Checked::Wrong(format!("the fetch after the commit returned {}", named(other)))),
     }
     let newer = conversation.step(4, Some(&commit(Epoch(epoch.0.saturating_add(1)))?), false)?.answered;
     Ok(expects_error(&newer, "STALE_MEMBER_EPOCH"))

@@ -23,7 +23,7 @@ use crate::replayer::Verdict;
 use crate::report::terminal;
 use crate::target::{Settings, Target};
 
-/// Runs the embedded traces of fencing as tests, each on a new target.
+/// Runs the embedded traces of fencing as tests, each on a new target. Fails if every trace is inconclusive.
 pub fn fencing<T, F>(new: F) -> Conclusion
 where
     T: Target<Fencing> + Send,
@@ -39,7 +39,15 @@ where
         let new = Arc::clone(&new);
         Trial::ignorable_test(document.header().id.to_string(), move || test(&document, new()))
     });
-    libtest_mimic::run(&Arguments::from_args(), tests.collect())
+    let arguments = Arguments::from_args();
+    let mut conclusion = libtest_mimic::run(&arguments, tests.collect());
+    // A filter may select only inconclusive traces, and `--bench` ignores every test.
+    let ran_all = conclusion.num_filtered_out == 0 && !arguments.bench;
+    if ran_all && conclusion.num_ignored > 0 && conclusion.num_passed + conclusion.num_failed == 0 {
+        eprintln!("error: every trace was inconclusive; check the target's hello");
+        conclusion.num_failed = 1;
+    }
+    conclusion
 }
 
 fn test<T: Target<Fencing> + Send>(document: &Document, mut target: T) -> Result<Completion, Failed> {

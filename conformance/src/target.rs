@@ -483,6 +483,15 @@ impl Fault {
         Self::new(FaultKind::Broken, context)
     }
 
+    /// The message, followed by the end of the driver's standard error.
+    pub(crate) fn with_standard_error(&self) -> String {
+        if self.standard_error.is_empty() {
+            self.message.clone()
+        } else {
+            format!("{}\nits standard error ends with:\n{}", self.message, self.standard_error)
+        }
+    }
+
     /// A fault without standard error.
     #[must_use]
     pub fn new(kind: FaultKind, message: impl Into<String>) -> Self {

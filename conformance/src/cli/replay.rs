@@ -1,34 +1,31 @@
 //! `replay`: selects traces, starts the target, runs, compares with the list of deviations, reports.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
-use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::{Body, Vocabulary};
-use fencepost_fixtures::{Document, Trace, variants};
+use fencepost_fixtures::program::{interruption_flag, write_file};
+use fencepost_fixtures::{Document, variants};
 
-use super::{Format, HoldAgainst, ReplayArgs, TargetArgs, color, fail, print};
+use super::input::Input;
+use super::{Format, HoldAgainst, ReplayArgs, TargetArgs, cannot_write, check_output, color, fail, print};
 use crate::driver::DriverCommand;
 use crate::exit::Exit;
 use crate::expectations::Expectations;
 use crate::implementation::{Launcher, ReferenceLauncher};
+use crate::replayer::Verdict;
 use crate::report::terminal::Style;
-use crate::report::{Assessment, json, junit, markdown, terminal};
-use crate::runner::{self, Options, TraceResult};
-use crate::target::Fault;
+use crate::report::{Assessment, Summary, json, junit, markdown, some_ids, terminal};
+use crate::runner::{self, Options, Run, TraceResult};
+use crate::selection::names_built_in_traces;
+use crate::target::{FaultKind, Hello, PROTOCOL_VERSION};
 
 /// The name of the target that is in this process.
 const REFERENCE: &str = "reference";
-
-/// A flag that Ctrl-C sets, so that a run ends with what was done and leaves no driver behind.
-pub(super) fn cancelled_by_signal() -> Arc<AtomicBool> {
-    let cancelled = Arc::new(AtomicBool::new(false));
-    let flag = Arc::clone(&cancelled);
-    // Without a handler the run still works; it only ends less tidily.
-    let _ = ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed));
-    cancelled
-}
+/// How many ids a note names.
+const IDS_SHOWN: usize = 10;
 
 /// How the target is started that the arguments name.
 pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
@@ -44,129 +41,182 @@ pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> R
     Ok(Box::new(command))
 }
 
-/// A fault of a driver that did not even start, with its standard error.
-pub(super) fn not_started(fault: &Fault) -> Exit {
-    if fault.standard_error.is_empty() {
-        fail(fault)
-    } else {
-        fail(format!("{fault}\nits standard error ends with:\n{}", fault.standard_error))
+pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
+    let list = arguments.expect.as_deref().and_then(|path| path.canonicalize().ok());
+    if let Some((path, _)) =
+        report_files(arguments).find(|(path, _)| list.is_some() && path.canonicalize().ok() == list)
+    {
+        return fail(format!("{} is the expectation list; write the report to another file", path.display()));
     }
+    run(arguments).unwrap_or_else(|errors| {
+        // Reports are written even now, so that CI does not publish those of an earlier run.
+        let assessment = Assessment::new(empty_run(arguments), false);
+        report(arguments, Summary { errors, ..Summary::new(&assessment) })
+    })
 }
 
-pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
-    let filtered = !arguments.traces.is_empty();
-    if arguments.update_expect && filtered {
-        return fail(
-            "--update-expect needs all traces: leave the paths out, or the entries of the others would be lost",
-        );
+/// Replays and reports. Returns the errors if there is no result to report.
+fn run(arguments: &ReplayArgs) -> Result<Exit, Vec<String>> {
+    check_arguments(arguments).map_err(|error| [error])?;
+    let list = match arguments.expect.as_deref() {
+        Some(path) if arguments.update_expect && !path.exists() => Some(Expectations::empty(path)),
+        Some(path) => Some(Expectations::read(path).map_err(|error| [error.to_string()])?),
+        None => None,
+    };
+    let (mut input, traces) = Input::open(&arguments.traces, arguments.at.as_ref())
+        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+    let run = run_target(arguments, &traces, &mut input).map_err(|error| [error])?;
+
+    let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();
+    let apart = match arguments.hold_against {
+        Some(HoldAgainst::All) => false,
+        Some(HoldAgainst::Right) => true,
+        None => arguments.traces.is_empty() && !own_variant,
+    };
+    let mut notes = input_notes(arguments, &input, &run);
+    let mut assessment = Assessment::new(run, apart);
+    let mut errors = input.errors;
+    let Some(mut list) = list else {
+        return Ok(report(arguments, Summary { errors, notes, ..Summary::new(&assessment) }));
+    };
+
+    let filtered = !arguments.traces.is_empty() || arguments.at.is_some();
+    let planned: Vec<&TraceResult> = assessment.planned().collect();
+    if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
+        notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
+    } else if arguments.update_expect {
+        let all: Vec<&TraceResult> = assessment.run.results.iter().collect();
+        let updated = list.with_entries_for(&planned, filtered).with_pins_for(&all);
+        match updated.write() {
+            Ok(()) => list = updated,
+            Err(error) => errors.push(format!("cannot write {error}")),
+        }
+    }
+    assessment.checked = Some(list.check(&planned, filtered));
+    // An update that was refused must not succeed on the grounds that the broken trace is new.
+    let ids = assessment.run.results.iter().map(|result| &result.id);
+    let new_traces: BTreeSet<_> = ids.filter(|id| !arguments.update_expect && list.is_new(id)).collect();
+    if !new_traces.is_empty() {
+        let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
+        notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
+    }
+    Ok(report(arguments, Summary { assessment: &assessment, new_traces, errors, notes }))
+}
+
+fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
+    if arguments.update_expect
+        && let Some(other) = arguments.traces.iter().find(|argument| !names_built_in_traces(argument))
+    {
+        return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
     }
     if let Some(variant) = &arguments.variant
         && !variants::all().any(|known| known.name == variant)
     {
-        let known: Vec<&str> = variants::all().map(|variant| variant.name).collect();
-        return fail(format!("there is no variant `{variant}`; there are {}", known.join(", ")));
+        let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();
+        return Err(format!("unknown variant `{variant}`; choose from {}", Vec::from_iter(known).join(", ")));
     }
-    let fixtures = match super::traces::selected(&arguments.traces) {
-        Ok(fixtures) => fixtures,
-        Err(exit) => return exit,
-    };
-    let expectations = match arguments.expect.as_deref().map(|path| read_expectations(path, arguments.update_expect)) {
-        Some(Err(exit)) => return exit,
-        Some(Ok(expectations)) => Some(expectations),
-        None => None,
-    };
+    let list = arguments.expect.as_deref().filter(|_| arguments.update_expect);
+    report_files(arguments).map(|(path, _)| path).chain(list).try_for_each(check_output)
+}
 
-    let cancelled = cancelled_by_signal();
-    let launcher = match launcher(&arguments.target, &cancelled) {
-        Ok(launcher) => launcher,
-        Err(message) => return fail(message),
-    };
+fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) -> Result<Run, String> {
+    let cancelled = interruption_flag();
+    let launcher = launcher(&arguments.target, &cancelled)?;
     let options = Options {
         variant: arguments.variant.as_deref(),
         only: arguments.at.as_ref(),
         jobs: usize::from(arguments.jobs),
         cancelled: &cancelled,
     };
-    let is_at = |document: &&Document| arguments.at.as_ref().is_none_or(|broker| has_a_step_at(document, broker));
-    let traces: Vec<&Document> = fixtures.iter().map(|fixture| &fixture.document).filter(is_at).collect();
-    if let (Some(broker), true) = (&arguments.at, traces.is_empty()) {
-        return fail(format!("none of the traces has a step at {broker}"));
-    }
-    let run = match runner::run(&traces, launcher.as_ref(), &options) {
+    let traces: Vec<&Document> = traces.iter().collect();
+    let run = match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher.as_ref(), &options) {
         Ok(run) => run,
-        Err(fault) => return not_started(&fault),
+        Err(fault) if fault.kind == FaultKind::Interrupted => {
+            return Ok(Run { interrupted: true, ..empty_run(arguments) });
+        }
+        Err(fault) => return Err(fault.with_standard_error()),
     };
     if arguments.variant.is_some() && run.hello.variants.is_empty() {
-        return fail(format!("{} can't be set to a variant; leave --variant out", run.hello.title()));
+        return Err(format!("{} has no variants; remove --variant", run.hello.title()));
     }
+    if let Some(broker) = &arguments.at
+        && run.results.is_empty()
+        && !run.interrupted
+    {
+        input.errors.push(format!("none of the traces has a step at {broker}"));
+    }
+    Ok(run)
+}
 
-    let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();
-    let apart = match arguments.hold_against {
-        Some(HoldAgainst::All) => false,
-        Some(HoldAgainst::Right) => true,
-        None => !filtered && !own_variant,
+/// A run in which the target never answered `hello`.
+fn empty_run(arguments: &ReplayArgs) -> Run {
+    // The driver's command line may contain secrets, and reports get published.
+    let name = if arguments.target.target == REFERENCE { REFERENCE } else { "driver" };
+    let hello = Hello {
+        protocol_version: PROTOCOL_VERSION,
+        name: name.to_owned(),
+        version: String::new(),
+        protocols: BTreeSet::new(),
+        variants: Vec::new(),
+        kinds: BTreeSet::new(),
+        features: BTreeSet::new(),
+        unseen: BTreeSet::new(),
+        first_epoch: 1,
     };
-    let mut assessment = Assessment::new(run, apart);
-    if let Some(expectations) = expectations {
-        let planned: Vec<&TraceResult> = assessment.planned().collect();
-        let expectations = if arguments.update_expect {
-            let updated = expectations.updated(&planned);
-            if let Err(error) = updated.write() {
-                return fail(error);
+    Run { hello, results: Vec::new(), elapsed: Duration::ZERO, interrupted: false, gave_up: None }
+}
+
+fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> {
+    let mut notes = Vec::new();
+    if let Some(broker) = &arguments.at
+        && !input.left_out.is_empty()
+    {
+        notes.push(format!("Not replayed (no step at {broker}): {}.", some_ids(input.left_out.iter(), IDS_SHOWN)));
+    }
+    for result in &run.results {
+        if matches!(result.verdict, Some(Verdict::Failed(_))) && input.unterminated.contains(&result.id) {
+            notes.push(format!("The input of {} has no final newline and may be truncated.", result.id));
+        }
+    }
+    notes
+}
+
+fn report_files(arguments: &ReplayArgs) -> impl Iterator<Item = (&Path, Format)> {
+    [(&arguments.junit, Format::Junit), (&arguments.markdown, Format::Markdown), (&arguments.json, Format::Json)]
+        .into_iter()
+        .filter_map(|(path, format)| Some((path.as_deref()?, format)))
+}
+
+fn report(arguments: &ReplayArgs, mut summary: Summary<'_>) -> Exit {
+    let render = |format, summary: &Summary<'_>| match format {
+        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose: arguments.verbose }),
+        Format::Json => json::render_summary(summary),
+        Format::Junit => junit::render_summary(summary),
+        Format::Markdown => markdown::render_summary(summary),
+    };
+    let known_errors = summary.errors.len();
+    let mut written = Vec::new();
+    for (path, format) in report_files(arguments) {
+        match write_file(path, render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
+            Ok(()) => written.push((path, format)),
+            Err(error) if summary.errors.contains(&error) => {}
+            Err(error) => summary.errors.push(error),
+        }
+    }
+    let has_only_errors = known_errors > 0 && summary.assessment.run.results.is_empty();
+    if !(has_only_errors && arguments.format == Format::Terminal) {
+        let printed = print(&render(arguments.format, &summary));
+        summary.errors.extend(printed.err());
+    }
+    if summary.errors.len() > known_errors {
+        // A failed write changes the exit code, which the finished reports must show. Streams cannot be rewritten.
+        for (path, format) in written {
+            if path.symlink_metadata().is_ok_and(|found| found.is_file())
+                && let Err(error) = write_file(path, render(format, &summary))
+            {
+                summary.errors.push(cannot_write(path, &error));
             }
-            updated
-        } else {
-            expectations
-        };
-        let checked = expectations.check(&planned, filtered);
-        assessment.checked = Some(checked);
-    }
-    report(arguments, &assessment)
-}
-
-/// Whether a step of the trace goes to `broker`.
-fn has_a_step_at(document: &Document, broker: &BrokerName) -> bool {
-    fn any<V: Vocabulary>(trace: &Trace<V>, broker: &BrokerName) -> bool {
-        match &trace.body {
-            Body::Behaviour(behaviour) => behaviour.steps.iter().any(|step| step.at.as_ref() == Some(broker)),
-            Body::Function(_) => false,
         }
     }
-    match document {
-        Document::Fencing(trace) => any(trace, broker),
-        Document::Compaction(trace) => any(trace, broker),
-        Document::Replication(trace) => any(trace, broker),
-        Document::Consumer(trace) => any(trace, broker),
-    }
-}
-
-fn read_expectations(path: &Path, to_be_written: bool) -> Result<Expectations, Exit> {
-    if to_be_written && !path.exists() {
-        return Ok(Expectations::empty(path));
-    }
-    Expectations::read(path).map_err(fail)
-}
-
-fn report(arguments: &ReplayArgs, assessment: &Assessment) -> Exit {
-    let files = [
-        (&arguments.junit, junit::render as fn(&Assessment) -> String),
-        (&arguments.markdown, markdown::render),
-        (&arguments.json, json::render),
-    ];
-    for (path, render) in files {
-        if let Some(path) = path
-            && let Err(error) = std::fs::write(path, render(assessment))
-        {
-            return fail(format!("{}: {error}", path.display()));
-        }
-    }
-    match arguments.format {
-        Format::Terminal => {
-            print(&terminal::render(assessment, Style { color: color(), verbose: arguments.verbose }));
-        }
-        Format::Json => print(&json::render(assessment)),
-        Format::Junit => print(&junit::render(assessment)),
-        Format::Markdown => print(&markdown::render(assessment)),
-    }
-    assessment.exit()
+    summary.errors.iter().map(fail).fold(summary.exit(), Exit::min)
 }

@@ -2,27 +2,30 @@
 
 use std::fmt::Write as _;
 
-use super::replay::{cancelled_by_signal, launcher};
-use super::{SmokeArgs, color, fail, print};
+use fencepost_fixtures::program::interruption_flag;
+
+use super::replay::launcher;
+use super::{SmokeArgs, color, fail, finish};
 use crate::exit::Exit;
+use crate::report::printable_lines;
 use crate::report::terminal::Style;
 use crate::smoke::{Check, Checked, smoke};
 
 pub(super) fn run(arguments: &SmokeArgs) -> Exit {
-    let cancelled = cancelled_by_signal();
+    let cancelled = interruption_flag();
     let launcher = match launcher(&arguments.target, &cancelled) {
         Ok(launcher) => launcher,
         Err(message) => return fail(message),
     };
     let checks = smoke(launcher.as_ref());
-    print(&render(&checks, Style { color: color(), verbose: false }));
-    if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
+    let exit = if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
         Exit::CutShort
     } else if checks.iter().all(|check| matches!(check.result, Checked::Right | Checked::LeftOut(_))) {
         Exit::AsExpected
     } else {
         Exit::NotAsExpected
-    }
+    };
+    finish(&render(&checks, Style { color: color(), verbose: false }), exit)
 }
 
 /// The checks with what to do about the first that is wrong; those after it may be wrong for the same reason.
@@ -34,14 +37,14 @@ fn render(checks: &[Check], style: Style) -> String {
     for (check, number) in checks.iter().zip(1..) {
         let Check { claim, to_do, result } = check;
         let _ = match result {
-            Checked::Right => writeln!(text, "{number:>2}  {}  {claim}", style.good("right   ")),
-            Checked::LeftOut(reason) => writeln!(text, "{number:>2}  {}  {claim}: {reason}", style.weak("left out")),
-            Checked::NotReached => writeln!(text, "{number:>2}  {}  {claim}", style.weak("        ")),
+            Checked::Right => writeln!(text, "{number:>2}  {}  {claim}", style.good("pass    ")),
+            Checked::LeftOut(reason) => writeln!(text, "{number:>2}  {}  {claim}: {reason}", style.weak("skipped ")),
+            Checked::NotReached => writeln!(text, "{number:>2}  {}  {claim}", style.weak("not run ")),
             Checked::Wrong(reason) => {
-                let reason = reason.replace('\n', "\n              ");
-                let _ = writeln!(text, "{number:>2}  {}  {claim}\n              {reason}", style.bad("WRONG   "));
+                let reason = printable_lines(reason).replace('\n', "\n              ");
+                let _ = writeln!(text, "{number:>2}  {}  {claim}\n              {reason}", style.bad("FAIL    "));
                 if advice {
-                    let _ = writeln!(text, "              To do: {to_do}.");
+                    let _ = writeln!(text, "              To fix: {to_do}.");
                 }
                 advice = false;
                 Ok(())
@@ -50,7 +53,7 @@ fn render(checks: &[Check], style: Style) -> String {
     }
     let right = checks.iter().filter(|check| check.result == Checked::Right).count();
     let left_out = checks.iter().filter(|check| matches!(check.result, Checked::LeftOut(_))).count();
-    let _ = writeln!(text, "{right} of {} right, {left_out} left out.", checks.len());
+    let _ = writeln!(text, "{right} of {} passed, {left_out} skipped.", checks.len());
     if right + left_out == checks.len() {
         let _ = writeln!(text, "Next: fencepost-conformance replay --target '...'");
     }

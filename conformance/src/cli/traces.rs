@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use fencepost_fixtures::reader::Fixture;
 
-use super::{ListArgs, ShowArgs, fail, print};
+use super::{ListArgs, ShowArgs, fail, finish};
 use crate::exit::Exit;
 use crate::pattern;
 use crate::selection::select;
@@ -14,7 +14,7 @@ use crate::show::show as show_document;
 pub(super) fn selected(arguments: &[String]) -> Result<Vec<Fixture>, Exit> {
     select(arguments).map_err(|errors| {
         for error in &errors {
-            eprintln!("error: {error}");
+            fail(error);
         }
         Exit::Broken
     })
@@ -41,11 +41,10 @@ pub(super) fn list(arguments: &ListArgs) -> Exit {
         // Writing to a string does not fail.
         let _ = writeln!(text, "{:<width$}  {}", fixture.id().as_str(), fixture.document.header().title);
     }
-    print(&text);
     if chosen.is_empty() {
-        fail("no trace is like that; `list` without arguments shows them all")
+        fail("no trace matches; run `list` without arguments to see all traces")
     } else {
-        Exit::AsExpected
+        finish(&text, Exit::AsExpected)
     }
 }
 
@@ -64,6 +63,5 @@ pub(super) fn show(arguments: &ShowArgs) -> Exit {
             Err(error) => return fail(error.message),
         }
     }
-    print(&text);
-    Exit::AsExpected
+    finish(&text, Exit::AsExpected)
 }

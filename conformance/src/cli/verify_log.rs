@@ -1,14 +1,18 @@
 //! `verify-log`: reads a partition's directory, with a progress bar where there is a terminal.
 
+use fencepost_fixtures::program::{interruption_flag, write_file};
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::replay::cancelled_by_signal;
-use super::{VerifyLogArgs, fail, print};
+use super::{VerifyLogArgs, cannot_write, check_output, fail, finish};
 use crate::exit::Exit;
+use crate::report::printable_lines;
 use crate::verify_log::{Directory, VerifyError, pass};
 
 pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
-    let stop = cancelled_by_signal();
+    if let Some(Err(error)) = arguments.json.as_deref().map(check_output) {
+        return fail(error);
+    }
+    let stop = interruption_flag();
     let directory = match Directory::open(&arguments.directory) {
         Ok(directory) => directory,
         Err(error) => return fail(error),
@@ -23,18 +27,17 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
     let report = match found {
         Ok(report) => report,
         Err(error @ VerifyError::Interrupted) => {
-            eprintln!("{error}");
+            fail(error);
             return Exit::CutShort;
         }
         Err(error) => return fail(error),
     };
+    let mut exit = if report.has_faults() { Exit::NotAsExpected } else { Exit::AsExpected };
     if let Some(path) = &arguments.json {
-        let json = serde_json::to_string_pretty(&report).map_err(|error| error.to_string());
-        let written = json.and_then(|json| std::fs::write(path, json + "\n").map_err(|error| error.to_string()));
-        if let Err(error) = written {
-            return fail(format!("{}: {error}", path.display()));
+        let json = serde_json::to_string_pretty(&report).map_err(std::io::Error::from);
+        if let Err(error) = json.and_then(|json| write_file(path, json + "\n")) {
+            exit = fail(cannot_write(path, &error));
         }
     }
-    print(&report.text());
-    if report.has_faults() { Exit::NotAsExpected } else { Exit::AsExpected }
+    finish(&printable_lines(&report.text()), exit)
 }

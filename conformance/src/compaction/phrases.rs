@@ -1,5 +1,7 @@
 //! The words in which reports and `show` tell a compaction trace. Two parts that differ never read alike: the replayer
 //! compares states by them.
+//!
+//! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
 use std::collections::BTreeMap;
 
@@ -60,15 +62,15 @@ fn append(append: &Append) -> String {
 
 fn crash(crash: &Crash) -> String {
     let during = match crash.during_swap {
-        None => "the process dies",
-        Some(SwapStep::Cleaned) => "the process dies when the next group's new segment is written",
-        Some(SwapStep::SwapNamed) => "the process dies when the next group's new segment is called .swap",
-        Some(SwapStep::FirstDeleted) => "the process dies when the first old segment is called .deleted",
-        Some(SwapStep::AllDeleted) => "the process dies when the old segments are called .deleted",
-        Some(SwapStep::Renamed) => "the process dies when the next group's new segment has its name",
+        None => "the broker crashes",
+        Some(SwapStep::Cleaned) => "the broker crashes after writing the .cleaned segment",
+        Some(SwapStep::SwapNamed) => "the broker crashes after renaming the new segment to .swap",
+        Some(SwapStep::FirstDeleted) => "the broker crashes after renaming the first old segment to .deleted",
+        Some(SwapStep::AllDeleted) => "the broker crashes after renaming all old segments to .deleted",
+        Some(SwapStep::Renamed) => "the broker crashes after giving the new segment its final name",
     };
-    let snapshots = if crash.loses_snapshots { ", and the producers' snapshots are lost" } else { "" };
-    format!("{during}{snapshots}{}; it comes back", option(", and the log is lost from ", crash.loses_from))
+    let snapshots = if crash.loses_snapshots { ", and the producer snapshots are lost" } else { "" };
+    format!("{during}{snapshots}{}; it restarts", option(", and the log is lost from offset ", crash.loses_from))
 }
 
 fn alter(alter: &Alter) -> String {
@@ -96,26 +98,26 @@ pub fn operation(operation: &Operation) -> String {
                 BytesOrigin::Client => "a client",
                 BytesOrigin::Leader => "the leader",
             };
-            format!("{} B from {who}", asked.bytes.len() / 2)
+            format!("append of {} bytes from {who}", asked.bytes.len() / 2)
         }
-        Operation::EndTransaction(end) => format!("{} of {}", result(end.result), end.producer),
+        Operation::EndTransaction(end) => format!("{} marker for {}", result(end.result), end.producer),
         Operation::Roll(_) => "the segment is rolled".to_owned(),
-        Operation::HighWatermark(offset) => format!("high watermark {offset}"),
-        Operation::ClockMs(now) => format!("clock {now}"),
-        Operation::Clean(_) => "a round of the cleaner".to_owned(),
-        Operation::StartRound(_) => "a round begins".to_owned(),
-        Operation::BuildMap(_) => "the round fills its map".to_owned(),
-        Operation::CleanGroup(_) => "the round rewrites a group of segments".to_owned(),
-        Operation::FinishRound(_) => "the round ends".to_owned(),
-        Operation::AbortRound(_) => "the round is aborted".to_owned(),
+        Operation::HighWatermark(offset) => format!("the high watermark moves to {offset}"),
+        Operation::ClockMs(now) => format!("the clock moves to {now} ms"),
+        Operation::Clean(_) => "the cleaner runs".to_owned(),
+        Operation::StartRound(_) => "the cleaner starts a round".to_owned(),
+        Operation::BuildMap(_) => "the cleaner builds its offset map".to_owned(),
+        Operation::CleanGroup(_) => "the cleaner rewrites a group of segments".to_owned(),
+        Operation::FinishRound(_) => "the cleaner finishes the round".to_owned(),
+        Operation::AbortRound(_) => "the cleaner aborts the round".to_owned(),
         Operation::Crash(asked) => crash(asked),
         Operation::LoseCheckpoint(_) => "the cleaner's checkpoint is lost".to_owned(),
-        Operation::Restart(_) => "the process is stopped and comes back".to_owned(),
+        Operation::Restart(_) => "the broker restarts cleanly".to_owned(),
         Operation::Truncate(offset) => format!("the log is truncated to {offset}"),
         Operation::DeleteRecords(offset) => format!("records below {offset} are deleted"),
         Operation::DeleteSegments(_) => "old segments are deleted".to_owned(),
         Operation::Alter(asked) => alter(asked),
-        Operation::ExpireProducers(_) => "silent producers are forgotten".to_owned(),
+        Operation::ExpireProducers(_) => "idle producers expire".to_owned(),
         Operation::Fetch(_) => "fetch from the leader".to_owned(),
         Operation::Read(read) => {
             let isolation = match read.isolation {
@@ -125,7 +127,7 @@ pub fn operation(operation: &Operation) -> String {
             let batches = read.batches.map(|batches| format!(", {batches} batches")).unwrap_or_default();
             format!("{isolation} read from {}{batches}", read.from)
         }
-        Operation::LookUpMs(timestamp) => format!("look-up of time {timestamp}"),
+        Operation::LookUpMs(timestamp) => format!("offset lookup for timestamp {timestamp}"),
     }
 }
 
@@ -233,7 +235,7 @@ pub fn given(given: &Given) -> Vec<String> {
     let Given { now_ms, delete_retention_ms, map, mapped_to, log_start, log_end, last_stable, segments } = given;
     let map = map.as_ref().map(|map| {
         let entries: Vec<_> = map.iter().collect();
-        format!("map: {}", joined(&entries, ", ", |(key, offset)| format!("{key} at {offset}")))
+        format!("offset map: {}", joined(&entries, ", ", |(key, offset)| format!("{key} at {offset}")))
     });
     [
         now_ms.map(|now| format!("now {now}")),
@@ -256,25 +258,29 @@ pub fn call(call: &Call) -> String {
     match call {
         Call::RetainRecord { offset, key, tombstone, horizon_ms } => {
             let kind = if *tombstone { "tombstone" } else { "record" };
-            let key = key.as_ref().map_or_else(|| "without a key".to_owned(), |key| format!("of {key}"));
-            format!("does the {kind} {key} at {offset} stay{}?", option(", horizon ", *horizon_ms))
+            let key = key.as_ref().map_or_else(|| "without a key".to_owned(), |key| format!("with key {key}"));
+            format!("is the {kind} {key} at offset {offset} retained{}?", option(", horizon ", *horizon_ms))
         }
         Call::RetainMarker { marker, discardable, keep_header, horizon_ms } => {
             let marker = marker.map_or("an emptied marker", result);
             let data = if *discardable { "no data left" } else { "data left" };
             let header = if *keep_header { ", its header is needed" } else { "" };
-            format!("what becomes of {marker}, {data}{header}{}?", option(", horizon ", *horizon_ms))
+            format!("what does the cleaner do with {marker}, {data}{header}{}?", option(", horizon ", *horizon_ms))
         }
         Call::Rebuild { batch, retained, keep_header, discardable_marker } => {
             let header = if *keep_header { ", its header is needed" } else { "" };
             let marker = if *discardable_marker { ", a marker without data" } else { "" };
-            format!("write {} B again with {}{header}{marker}: {batch}", batch.len() / 2, offsets(retained))
+            format!(
+                "rebuild a batch of {} bytes, retaining {}{header}{marker}: {batch}",
+                batch.len() / 2,
+                offsets(retained)
+            )
         }
         Call::FirstDirtyOffset { checkpoint } => {
             let checkpoint = checkpoint.map_or_else(|| "no checkpoint".to_owned(), |at| format!("checkpoint {at}"));
-            format!("where does the round begin, {checkpoint}?")
+            format!("what is the first dirty offset, given {checkpoint}?")
         }
-        Call::RoundBound { from } => format!("where does the round that begins at {from} have to end?"),
+        Call::RoundBound { from } => format!("what is the first uncleanable offset for a round from {from}?"),
     }
 }
 

@@ -1,4 +1,6 @@
 //! The words in which reports and `show` tell a consumer's trace. Two parts that differ never read alike.
+//!
+//! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
 use std::fmt::Display;
 
@@ -67,10 +69,10 @@ pub fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Lead(lead) => {
             let alone = if lead.alone { ", the only in-sync replica" } else { "" };
-            format!("leads epoch {}{alone}", lead.leader_epoch)
+            format!("becomes leader in epoch {}{alone}", lead.leader_epoch)
         }
         Operation::Follow(follow) => format!(
-            "follows in epoch {}: cut at {}, then records {}, epochs {}, high watermark {}",
+            "follows in epoch {}: truncates to {}, then appends {}, epochs {}, high watermark {}",
             follow.leader_epoch,
             follow.truncate_to,
             log(&follow.records),
@@ -78,25 +80,25 @@ pub fn operation(operation: &Operation) -> String {
             follow.high_watermark
         ),
         Operation::Append(append) => {
-            format!("append of {}{}", list(&append.records), option(", a transaction of ", append.producer.as_ref()))
+            format!("append of {}{}", list(&append.records), option(" in a transaction of ", append.producer.as_ref()))
         }
         Operation::EndTransaction(end) => {
             format!("{} of {}'s transaction", if end.commit { "commit" } else { "abort" }, end.producer)
         }
-        Operation::HighWatermark(offset) => format!("the followers have what is below {offset}"),
-        Operation::Recreate(recreate) => format!("the topic is created anew, with id {}", recreate.topic_id),
+        Operation::HighWatermark(offset) => format!("the high watermark moves to {offset}"),
+        Operation::Recreate(recreate) => format!("the topic is recreated with id {}", recreate.topic_id),
         Operation::Deliver(name) => format!("{name} arrives"),
         Operation::Assign(assign) => {
             let committed = assign.committed.map_or_else(
                 || "nothing committed".to_owned(),
-                |committed| format!("committed {}", position(committed)),
+                |at| format!("committed offset {}{}", at.offset, option(", last epoch ", at.epoch)),
             );
             format!(
                 "the partition is assigned, {committed}{}",
                 option(", history ", assign.history.as_deref().map(epochs))
             )
         }
-        Operation::Seek(to) => format!("seek to {}", position(*to)),
+        Operation::Seek(to) => format!("seek to offset {}{}", to.offset, option(", last epoch ", to.epoch)),
         Operation::SeekTo(Edge::Beginning) => "seek to the beginning".to_owned(),
         Operation::SeekTo(Edge::End) => "seek to the end".to_owned(),
         Operation::Poll(_) => "poll".to_owned(),
@@ -107,13 +109,13 @@ pub fn operation(operation: &Operation) -> String {
             format!("metadata: {} leads{epoch}{topic}", nobody(metadata.leader.as_ref()))
         }
         Operation::Fail(name) => format!("{name} fails"),
-        Operation::Elapse(_) => "its waits run out".to_owned(),
+        Operation::Elapse(_) => "the consumer's timers expire".to_owned(),
         Operation::Commit(_) => "commit".to_owned(),
         Operation::Position(_) => "position".to_owned(),
-        Operation::Restart(_) => "a new process".to_owned(),
+        Operation::Restart(_) => "the consumer restarts".to_owned(),
         Operation::FindOffset(record) => format!("find the offset {} of epoch {}", record.offset, record.epoch),
         Operation::SeekToNearest(record) => {
-            format!("seek to the nearest of offset {} of epoch {}", record.offset, record.epoch)
+            format!("seek as close as possible to offset {} of epoch {}", record.offset, record.epoch)
         }
     }
 }
@@ -242,7 +244,7 @@ pub fn state(state: &State) -> Vec<String> {
 
 fn leader_position(position: &LeaderPosition) -> String {
     let LeaderPosition { offset, offset_epoch, leader, leader_epoch } = position;
-    let epoch = option(" behind epoch ", *offset_epoch);
+    let epoch = option(", last epoch ", *offset_epoch);
     let leader = option(", leader ", leader.as_ref());
     format!("{offset}{epoch}{leader}{}", option(", leader epoch ", *leader_epoch))
 }
@@ -254,7 +256,7 @@ pub fn given(given: &Given) -> Vec<String> {
     let parts = [
         given.fetch_state.map(|state| format!("the client {}", fetch_state(state))),
         given.position.as_ref().map(|position| format!("position {}", leader_position(position))),
-        given.sent.as_ref().map(|sent| format!("position when it asked {}", leader_position(sent))),
+        given.sent.as_ref().map(|sent| format!("position at the time of the request {}", leader_position(sent))),
         given.reset.map(|reset| format!("auto.offset.reset {}", word(&reset))),
         given.from_follower.map(|follower| format!("{}from a preferred replica", yes(follower))),
         given.last_seen_epoch.map(|epoch| format!("last seen leader epoch {epoch}")),
@@ -262,7 +264,7 @@ pub fn given(given: &Given) -> Vec<String> {
         given.history.as_deref().map(|history| format!("history {}", epochs(history))),
         given.epochs.as_deref().map(|cache| format!("the leader's epochs {}", epochs(cache))),
         given.log.as_deref().map(|records| format!("the leader's log {}", log(records))),
-        given.can_validate.map(|can| format!("the leader can {}be asked for epochs", yes(can))),
+        given.can_validate.map(|can| format!("the leader does {}support OffsetForLeaderEpoch", yes(can))),
     ];
     parts.into_iter().flatten().collect()
 }
@@ -283,28 +285,30 @@ pub fn call(call: &Call) -> String {
         Call::OnValidationReply { error: refused, epoch, end_offset } => {
             let refused = option("error ", *refused);
             let told = option("epoch ", *epoch) + &option(" ends at ", *end_offset);
-            format!("the answer to the validation is {refused}{told}: what now?")
+            format!("handle the OffsetForLeaderEpoch response: {refused}{told}")
         }
         Call::OnFetchReply { error: refused } => {
             let refused = refused.map_or_else(|| "records".to_owned(), error);
-            format!("the answer to the fetch is {refused}: what now?")
+            format!("handle the fetch response: {refused}")
         }
         Call::AcceptMetadata { leader_epoch, topic_id } => {
-            let epoch = leader_epoch.map_or_else(|| "(untold)".to_owned(), |epoch| epoch.to_string());
-            format!("metadata with leader epoch {epoch}, topic id {topic_id}: is it taken?")
+            let epoch = leader_epoch.map_or_else(|| "(absent)".to_owned(), |epoch| epoch.to_string());
+            format!("metadata with leader epoch {epoch}, topic id {topic_id}: is it accepted?")
         }
         Call::OnLeader { leader, leader_epoch } => {
-            format!("{} leads{}: what now?", nobody(leader.as_ref()), option(" epoch ", *leader_epoch))
+            format!("handle a leader change: {} leads{}", nobody(leader.as_ref()), option(" epoch ", *leader_epoch))
         }
-        Call::Transition { to } => format!("may it become one that {}?", fetch_state(*to)),
+        Call::Transition { to } => format!("may the fetch state change to {}?", word(to)),
         Call::Divergence { offset, epoch, end_offset } => {
-            format!("at {offset}, the leader says that epoch {epoch} ends at {end_offset}: where do the logs part?")
+            format!(
+                "at {offset}, the leader reports that epoch {epoch} ends at {end_offset}: where do the logs diverge?"
+            )
         }
         Call::DetectTruncation { fetch_offset, last_epoch } => {
             format!("a fetch at {fetch_offset}, last epoch {last_epoch}: was the log truncated?")
         }
         Call::ResetTarget { choice, offset, epoch } => {
-            format!("at {offset}, behind epoch {epoch}: where is {}?", reset_choice(*choice))
+            format!("at offset {offset}, last epoch {epoch}: where is {}?", reset_choice(*choice))
         }
     }
 }

@@ -1,6 +1,8 @@
 //! The words in which reports and `show` tell a fencing trace: operations, answers and states as a reader would say them.
 //!
 //! Writing to a string does not fail, so that the results of `write!` are dropped here.
+//!
+//! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Display, Write as _};
@@ -66,7 +68,7 @@ fn reported(owned: Option<&BTreeSet<TopicPartition>>) -> String {
 
 fn classic(what: &str, asked: &ClassicRequest) -> String {
     format!(
-        "{what} of {}, generation {}{}{}",
+        "{what} from {}, generation {}{}{}",
         member(&asked.member),
         asked.generation,
         instance(asked.instance.as_ref()),
@@ -74,20 +76,20 @@ fn classic(what: &str, asked: &ClassicRequest) -> String {
     )
 }
 
-/// An operation, as in `commit of a, epoch 2: t-1 = 50`.
+/// An operation, as in `commit from a, epoch 2: t-1 = 50`.
 #[must_use]
 pub fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Target(target) => {
             let moves = target.iter().map(|(name, gets)| format!("{name} gets {}", partitions(gets)));
-            format!("target: {}", joined(moves, ", ", "nobody gets anything"))
+            format!("target assignment: {}", joined(moves, ", ", "empty"))
         }
         Operation::Topics(topics) => {
             let topics = topics.iter().map(|(topic, count)| format!("{topic} with {count} partitions"));
             format!("topics: {}", joined(topics, ", ", "none"))
         }
         Operation::Heartbeat(heartbeat) => {
-            let mut text = format!("heartbeat of {}, epoch {}", member(&heartbeat.member), heartbeat.epoch);
+            let mut text = format!("heartbeat from {}, epoch {}", member(&heartbeat.member), heartbeat.epoch);
             text += &reported(heartbeat.owned.as_ref());
             text += &instance(heartbeat.instance.as_ref());
             if let Some(topics) = &heartbeat.topics {
@@ -109,7 +111,7 @@ pub fn operation(operation: &Operation) -> String {
             request(leave.id.as_ref())
         ),
         Operation::Commit(commit) => format!(
-            "commit of {}, epoch {}: {}{}{}{}",
+            "commit from {}, epoch {}: {}{}{}{}",
             member(&commit.member),
             commit.epoch,
             offsets(&commit.offsets),
@@ -135,7 +137,7 @@ pub fn operation(operation: &Operation) -> String {
             format!("the transaction of {} is {result}{}", end.producer, request(end.id.as_ref()))
         }
         Operation::Fetch(fetch) => format!(
-            "offset fetch of {}, epoch {}: {}{}{}",
+            "offset fetch from {}, epoch {}: {}{}{}",
             fetch.member.as_ref().map_or("nobody", member),
             fetch.epoch,
             partitions(&fetch.partitions),
@@ -149,21 +151,21 @@ pub fn operation(operation: &Operation) -> String {
                 Timer::Join => "join timer",
                 Timer::Sync => "sync timer",
                 Timer::AssignmentInterval => "assignment interval",
-                Timer::OffsetsRetention => "retention of offsets",
+                Timer::OffsetsRetention => "offset retention period",
             };
             let whose = expire.member.as_ref().map(|name| format!(" of {name}")).unwrap_or_default();
-            format!("the {timer}{whose} runs out")
+            format!("the {timer}{whose} expires")
         }
         Operation::Replicate(replicate) => match &replicate.through {
-            None => "the high watermark rises over everything".to_owned(),
-            Some(through) => format!("the high watermark rises through {through}"),
+            None => "the high watermark advances to the log end".to_owned(),
+            Some(through) => format!("the high watermark advances past {through}"),
         },
         Operation::FailOver(fail_over) => match &fail_over.variant {
-            None => "another broker takes over".to_owned(),
-            Some(variant) => format!("a broker of {variant} takes over"),
+            None => "the coordinator fails over".to_owned(),
+            Some(variant) => format!("the coordinator fails over to a {variant} broker"),
         },
         Operation::JoinGroup(join) => {
-            let mut text = format!("JoinGroup of {}{}", member(&join.member), reported(Some(&join.owned)));
+            let mut text = format!("JoinGroup from {}{}", member(&join.member), reported(Some(&join.owned)));
             text += &instance(join.instance.as_ref());
             if let Some(topics) = &join.topics {
                 let _ = write!(text, ", subscribes to {}", joined(topics, " ", "nothing"));
@@ -321,11 +323,11 @@ pub fn given(given: &Given) -> Vec<String> {
 pub fn call(call: &Call) -> String {
     match call {
         Call::EpochCheck { member: name, epoch, owned } => {
-            format!("is a heartbeat of {} with epoch {epoch}{} accepted?", member(name), reported(owned.as_ref()))
+            format!("is a heartbeat from {} with epoch {epoch}{} accepted?", member(name), reported(owned.as_ref()))
         }
         Call::CommitCheck { member: name, epoch, partitions: asked, transactional, version: number, instance: id } => {
             format!(
-                "is a {}commit of {} with epoch {epoch} for {}{}{} accepted?",
+                "is a {}commit from {} with epoch {epoch} for {}{}{} accepted?",
                 if *transactional { "transactional " } else { "" },
                 member(name),
                 partitions(asked),
@@ -334,16 +336,16 @@ pub fn call(call: &Call) -> String {
             )
         }
         Call::Next { member: name, epoch, target_epoch, target, owned, taken } => format!(
-            "NEXT({epoch}) of {name}: target {} of epoch {target_epoch}{}, taken by others {}",
+            "next assignment of {name} at epoch {epoch}: target {} of epoch {target_epoch}{}, other members own {}",
             partitions(target),
             reported(owned.as_ref()),
             partitions(taken)
         ),
         Call::Reconcile { member: name, target_epoch, target, topics, subscription_changed, owned, taken } => format!(
-            "reconcile {name}: target {} of epoch {target_epoch}, subscribed to {}{}{}, taken by others {}",
+            "reconcile {name}: target {} of epoch {target_epoch}, subscribed to {}{}{}, other members own {}",
             partitions(target),
             joined(topics, " ", "nothing"),
-            if *subscription_changed { " since now" } else { "" },
+            if *subscription_changed { " (changed)" } else { "" },
             reported(owned.as_ref()),
             partitions(taken)
         ),

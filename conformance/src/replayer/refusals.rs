@@ -85,7 +85,7 @@ impl<V: Replayable> Run<'_, V> {
             difference.part += " after the refusals";
         }
         self.past(number, step);
-        let doing = "the state is read again after the refusals, which must leave it as it was".to_owned();
+        let doing = "check that the refused requests did not change the state".to_owned();
         Err(self.wrong(behaviour, at, doing, differences, state.map(|state| (number, state))))
     }
 }

@@ -1,4 +1,6 @@
 //! The words in which reports and `show` tell a replication trace. Two parts that differ never read alike.
+//!
+//! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
@@ -88,7 +90,7 @@ fn records(records: &[Record]) -> String {
 }
 
 fn known(epoch: Option<i32>) -> String {
-    option(", knowing leader epoch ", epoch)
+    option(", current leader epoch ", epoch)
 }
 
 fn spec(spec: OffsetSpec) -> String {
@@ -103,18 +105,18 @@ fn spec(spec: OffsetSpec) -> String {
 #[must_use]
 pub fn operation(operation: &Operation) -> String {
     match operation {
-        Operation::Metadata(applied) => format!("applies {}", records(applied)),
+        Operation::Metadata(applied) => format!("applies metadata: {}", records(applied)),
         Operation::Produce(produce) => {
             let acks = match produce.acks {
                 Acks::All => "all",
                 Acks::Leader => "leader",
                 Acks::None => "none",
             };
-            format!("produce {} of {}, acks {acks}", produce.id, list(&produce.records))
+            format!("produce request {} with {}, acks {acks}", produce.id, list(&produce.records))
         }
         Operation::Consume(consume) => {
-            let follower = if consume.from_follower { ", also from a follower" } else { "" };
-            format!("a client's fetch at {}{}{follower}", consume.offset, known(consume.current_leader_epoch))
+            let follower = if consume.from_follower { ", follower reads allowed" } else { "" };
+            format!("consumer fetch at offset {}{}{follower}", consume.offset, known(consume.current_leader_epoch))
         }
         Operation::ListOffsets(asked) => {
             let by = option(" of replica ", asked.replica.as_ref());
@@ -123,32 +125,32 @@ pub fn operation(operation: &Operation) -> String {
         Operation::OffsetForLeaderEpoch(asked) => {
             format!("OffsetForLeaderEpoch: epoch {}{}", asked.epoch, known(asked.current_leader_epoch))
         }
-        Operation::Poll(_) => "the fetcher goes on".to_owned(),
+        Operation::Poll(_) => "the replica fetcher runs".to_owned(),
         Operation::Deliver(name) => format!("{name} arrives"),
-        Operation::Fail(name) => format!("gives up {name}"),
-        Operation::Expire(name) => format!("{name} has waited long enough"),
-        Operation::ShrinkIsr(_) => "looks for members of the ISR that lag, after the lag time".to_owned(),
-        Operation::Checkpoint(_) => "writes its high watermark to the checkpoint".to_owned(),
+        Operation::Fail(name) => format!("request {name} fails"),
+        Operation::Expire(name) => format!("request {name} times out"),
+        Operation::ShrinkIsr(_) => "checks the ISR for lagging replicas".to_owned(),
+        Operation::Checkpoint(_) => "checkpoints its high watermark".to_owned(),
         Operation::DeleteRecords(start) => format!("deletes the records below {start}"),
-        Operation::Stop(_) => "shuts down in good order".to_owned(),
-        Operation::Crash(_) => "dies".to_owned(),
+        Operation::Stop(_) => "shuts down cleanly".to_owned(),
+        Operation::Crash(_) => "crashes".to_owned(),
         Operation::Start(start) => {
             let epoch = option(", broker epoch ", start.broker_epoch);
-            let keep = option(", of its log what is below ", start.keep);
+            let keep = option(", keeping its log below offset ", start.keep);
             let file = option(", leader-epoch-checkpoint ", start.epoch_checkpoint.as_ref().map(word));
-            let rules = option(", by the rules of ", start.rules.as_ref());
-            format!("comes up{epoch}{keep}{file}{rules}")
+            let rules = option(", running ", start.rules.as_ref());
+            format!("starts{epoch}{keep}{file}{rules}")
         }
         Operation::AlterLogDirs(_) => "begins to move its replica to another log directory".to_owned(),
-        Operation::Copy(_) => "its future replica goes on".to_owned(),
+        Operation::Copy(_) => "its future replica fetches".to_owned(),
         Operation::DiskOffline(_) => "the future replica's disk goes offline".to_owned(),
-        Operation::DiskOnline(_) => "the future replica's disk comes back".to_owned(),
+        Operation::DiskOnline(_) => "the future replica's disk comes back online".to_owned(),
         Operation::Elect(election) => {
-            format!("elects: {}{}", word(&election.kind), option(" ", election.leader.as_ref()))
+            format!("leader election: {}{}", word(&election.kind), option(" ", election.leader.as_ref()))
         }
-        Operation::Fence(broker) => format!("no longer hears from {broker}"),
-        Operation::Unfence(broker) => format!("hears from {broker} again"),
-        Operation::ShutDown(broker) => format!("{broker} asks for its controlled shutdown"),
+        Operation::Fence(broker) => format!("fences {broker}"),
+        Operation::Unfence(broker) => format!("unfences {broker}"),
+        Operation::ShutDown(broker) => format!("{broker} requests a controlled shutdown"),
         Operation::Register(registers) => {
             let unclean = if registers.unclean { ", after an unclean shutdown" } else { "" };
             format!("{} registers with broker epoch {}{unclean}", registers.broker, registers.broker_epoch)
@@ -162,7 +164,7 @@ pub fn setup(setup: &Setup) -> String {
     match setup {
         Setup::Do { at, operation: done } => format!("at {}: {}", list(at), operation(done)),
         Setup::Replicate(replicate) => {
-            format!("{} fetch from {} until nothing is left", list(&replicate.to), replicate.from)
+            format!("replicate to {} from {} until caught up", list(&replicate.to), replicate.from)
         }
     }
 }
@@ -357,11 +359,11 @@ pub fn call(call: &Call) -> String {
     match call {
         Call::EndOffsetForEpoch { epoch } => format!("where does epoch {epoch} end?"),
         Call::AssignEpoch { epoch, offset } => format!("epoch {epoch} starts at {offset}"),
-        Call::TruncateEpochsFromEnd { offset } => format!("the log is cut at {offset}"),
-        Call::TruncateEpochsFromStart { offset } => format!("the log starts at {offset} from now on"),
+        Call::TruncateEpochsFromEnd { offset } => format!("the log is truncated to {offset}"),
+        Call::TruncateEpochsFromStart { offset } => format!("the log start offset moves to {offset}"),
         Call::TruncationTarget { fetch_offset, epoch, end_offset } => {
             let epoch = epoch.map_or_else(|| "(untold)".to_owned(), |epoch| epoch.to_string());
-            format!("at {fetch_offset}, the leader says that epoch {epoch} ends at {end_offset}: truncate where?")
+            format!("find the truncation offset: fetch offset {fetch_offset}, epoch {epoch} ends at {end_offset}")
         }
         Call::CheckLeaderEpoch { current_leader_epoch, leader_required } => {
             let who = if *leader_required { "the leader" } else { "any replica" };
@@ -379,17 +381,17 @@ pub fn call(call: &Call) -> String {
         Call::OnAlterPartitionReply { error: refused, leader_epoch, partition_epoch } => {
             let refused = option("error ", *refused);
             let epochs = option("leader epoch ", *leader_epoch) + &option(", partition epoch ", *partition_epoch);
-            format!("the answer to AlterPartition is {refused}{epochs}: what now?")
+            format!("handle the AlterPartition response: {refused}{epochs}")
         }
         Call::AlterPartition { from, broker_epoch, leader_epoch, partition_epoch, isr, recovering } => {
             let recovering = if *recovering { ", recovering" } else { "" };
             format!(
-                "AlterPartition of {from}, broker epoch {broker_epoch}, leader epoch {leader_epoch}, partition epoch \
+                "AlterPartition from {from}, broker epoch {broker_epoch}, leader epoch {leader_epoch}, partition epoch \
                  {partition_epoch}, ISR {}{recovering}",
                 map(isr)
             )
         }
-        Call::Elect { kind } => format!("elect: {}", word(kind)),
+        Call::Elect { kind } => format!("leader election: {}", word(kind)),
         Call::OffsetForLeaderEpochVersion { inter_broker_protocol } => {
             format!("which version of OffsetsForLeaderEpoch with inter-broker protocol {inter_broker_protocol}?")
         }

@@ -1,18 +1,41 @@
 //! A run as JSON: all that the other forms say, for programs.
 
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::Assessment;
+use super::{Assessment, Summary};
 use crate::replayer::Verdict;
 use crate::runner::TraceResult;
 
 /// Renders an assessment, as one JSON object that ends in a line break.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
+    render_summary(&Summary::new(assessment))
+}
+
+#[derive(Serialize)]
+struct Report<'a> {
+    #[serde(flatten)]
+    head: Value,
+    traces: Traces<'a>,
+    faults: Traces<'a>,
+}
+
+/// Converts one trace at a time. The JSON values of a long stream would take gigabytes.
+struct Traces<'a>(&'a Assessment, Vec<&'a TraceResult>);
+
+impl Serialize for Traces<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.1.iter().map(|result| trace(self.0, result)))
+    }
+}
+
+pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
+    let assessment = summary.assessment;
     let run = &assessment.run;
-    let value = json!({
+    let head = json!({
         "target": run.hello,
-        "exit": assessment.exit().number(),
+        "exit": summary.exit().number(),
         "totals": assessment.totals(),
         "compared": run.compared(),
         "not_compared": run.not_compared(),
@@ -20,10 +43,13 @@ pub fn render(assessment: &Assessment) -> String {
         "interrupted": run.interrupted,
         "fingerprints": assessment.fingerprints,
         "stale": assessment.checked.as_ref().map(|checked| &checked.stale),
-        "traces": assessment.planned().map(|result| trace(assessment, result)).collect::<Vec<_>>(),
-        "faults": assessment.faults().map(|result| trace(assessment, result)).collect::<Vec<_>>(),
+        "problems": summary.problems().into_iter().map(|(_, problem)| problem).collect::<Vec<_>>(),
+        "notes": summary.notes,
+        "new_traces": summary.new_traces,
     });
-    format!("{value:#}\n")
+    let traces = Traces(assessment, assessment.planned().collect());
+    let faults = Traces(assessment, assessment.faults().collect());
+    serde_json::to_string_pretty(&Report { head, traces, faults }).expect("all keys are strings") + "\n"
 }
 
 fn trace(assessment: &Assessment, result: &TraceResult) -> Value {

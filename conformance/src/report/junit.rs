@@ -1,60 +1,75 @@
-//! A run as `JUnit` XML, the form in which CI servers take test results: a suite a protocol, a case a trace.
+//! A run as `JUnit` XML: one suite per protocol and one case per trace. Problems of the whole run form the suite `run`.
 
 use fencepost_fixtures::Protocol;
+use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 
-use super::Assessment;
+use super::{Assessment, Summary, printable_lines};
 use crate::replayer::Verdict;
 use crate::runner::TraceResult;
 
 /// Renders an assessment.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
-    let mut report = Report::new(format!("fencepost-conformance: {}", assessment.run.hello.title()));
-    report.set_time(assessment.run.elapsed);
+    render_summary(&Summary::new(assessment))
+}
+
+pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
+    let run = &summary.assessment.run;
+    let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
+    report.set_time(run.elapsed);
+    report.add_test_suites(run_suite(summary));
     for protocol in Protocol::ALL {
         let mut suite = TestSuite::new(protocol.name());
-        let cases = assessment.planned().filter(|result| result.protocol == protocol);
-        suite.add_test_cases(cases.map(|result| case(assessment, result)));
+        let cases = summary.reported().filter(|result| result.protocol == protocol);
+        suite.add_test_cases(cases.map(|result| case(summary, result)));
         if suite.tests > 0 {
             report.add_test_suite(suite);
         }
     }
-    report.to_string().unwrap_or_else(|error| format!("<!-- {error} -->\n"))
+    report.to_string().expect("writing XML to a string does not fail")
 }
 
-fn case(assessment: &Assessment, result: &TraceResult) -> TestCase {
+fn run_suite(summary: &Summary<'_>) -> Option<TestSuite> {
+    let problems: Vec<String> = summary.problems().into_iter().map(|(_, problem)| problem).collect();
+    let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
+    status.set_message(printable(problems.first()?)).set_description(printable_lines(&problems.join("\n")));
+    let mut case = TestCase::new("replay", status);
+    case.set_classname("run");
+    let mut suite = TestSuite::new("run");
+    suite.add_test_case(case);
+    Some(suite)
+}
+
+fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
+    let skipped = |message: &str| {
+        let mut status = TestCaseStatus::skipped();
+        status.set_message(printable(message));
+        status
+    };
+    let failed = |kind, message: &str, description: &str| {
+        if summary.assessment.is_listed(result) {
+            return skipped(&format!("expected deviation at {message}"));
+        }
+        if summary.is_new(result) {
+            return skipped(&format!("newer than the expectation list: {message}"));
+        }
+        let mut status = TestCaseStatus::non_success(kind);
+        status.set_message(printable(message)).set_description(printable_lines(description));
+        status
+    };
     let status = match &result.verdict {
         Some(Verdict::Passed) => TestCaseStatus::success(),
-        Some(Verdict::Failed(failure)) if assessment.is_listed(result) => {
-            let mut status = TestCaseStatus::skipped();
-            status.set_message(format!("expected deviation at {}: {}", failure.at, failure.message()));
-            status
-        }
         Some(Verdict::Failed(failure)) => {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-            status.set_message(format!("{}: {}", failure.at, failure.message()));
             let before = failure.before.iter().map(|step| format!("{} {} -> {}", step.step, step.doing, step.answered));
             let lines: Vec<String> = before.chain([format!("{}: {}", failure.at, failure.doing)]).collect();
-            status.set_description(lines.join("\n"));
-            status
+            failed(NonSuccessKind::Failure, &format!("{}: {}", failure.at, failure.message()), &lines.join("\n"))
         }
         Some(Verdict::Broken(breakdown)) => {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-            status.set_message(breakdown.fault.message.clone());
-            status.set_description(breakdown.fault.standard_error.clone());
-            status
+            failed(NonSuccessKind::Error, &breakdown.fault.message, &breakdown.fault.standard_error)
         }
-        Some(Verdict::Inconclusive(reason)) => {
-            let mut status = TestCaseStatus::skipped();
-            status.set_message(format!("inconclusive: {reason}"));
-            status
-        }
-        None => {
-            let mut status = TestCaseStatus::skipped();
-            status.set_message("not run");
-            status
-        }
+        Some(Verdict::Inconclusive(reason)) => skipped(&format!("inconclusive: {reason}")),
+        None => skipped("not run"),
     };
     let mut case = TestCase::new(result.id.as_str(), status);
     case.set_classname(result.protocol.name());

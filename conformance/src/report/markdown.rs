@@ -1,25 +1,43 @@
-//! A run as Markdown, for the summary that a CI server shows beside a pull request.
+//! A run as Markdown, for the summary of a CI job. Failures come first, and the size is bounded.
 
 use std::fmt::{self, Write as _};
 
-use super::Assessment;
+use fencepost_fixtures::program::printable;
+
 use super::json::verdict;
+use super::{Assessment, Summary, some_ids};
+use crate::exit::Exit;
 use crate::replayer::Verdict;
+
+/// The most bytes in each of the four sections. GitHub drops a summary of more than 1 MiB.
+const SECTION_LIMIT: usize = 128 << 10;
+/// The most characters in a table cell or list item.
+const CELL_LIMIT: usize = 600;
 
 /// Renders an assessment.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
+    render_summary(&Summary::new(assessment))
+}
+
+pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let mut text = String::new();
     // Writing to a string does not fail.
-    let _ = write(&mut text, assessment);
+    let _ = write(&mut text, summary);
     text
 }
 
-fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
+fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
+    let assessment = summary.assessment;
     let totals = assessment.totals();
     let compared = assessment.run.compared();
     writeln!(out, "### {}\n", cell(&assessment.run.hello.title()))?;
-    writeln!(out, "| planned | passed | failed | inconclusive | not run |")?;
+    match summary.exit() {
+        Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
+        exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), exit.meaning())?,
+    }
+    section(out, "", summary.problems().iter().map(|(_, problem)| format!("- {}", cell(problem))))?;
+    writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
     writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;
     writeln!(
         out,
@@ -34,44 +52,73 @@ fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
     for fingerprint in &assessment.fingerprints {
         writeln!(out, "{}", cell(&fingerprint.sentence()))?;
     }
-    let mut heading = false;
-    for result in assessment.planned() {
-        let (place, message) = match &result.verdict {
-            Some(Verdict::Failed(failure)) => (failure.at.to_string(), failure.message()),
-            Some(Verdict::Broken(breakdown)) => {
-                (breakdown.at.map(|at| at.to_string()).unwrap_or_default(), breakdown.fault.message.clone())
-            }
-            Some(Verdict::Inconclusive(reason)) => (String::new(), reason.clone()),
-            Some(Verdict::Passed) | None => continue,
-        };
-        if !heading {
-            writeln!(out, "\n| trace | verdict | where | what | listed |")?;
-            writeln!(out, "| --- | --- | --- | --- | --- |")?;
-            heading = true;
-        }
-        let listed = if assessment.is_listed(result) { "yes" } else { "" };
-        let word = verdict(result.verdict.as_ref());
-        writeln!(out, "| `{}` | {word} | {place} | {} | {listed} |", result.id, cell(&message))?;
-    }
-    if let Some(checked) = &assessment.checked
-        && !checked.stale.is_empty()
-    {
-        writeln!(out, "\nThe list of expected deviations is stale:\n")?;
-        for stale in &checked.stale {
-            writeln!(out, "- {}", cell(stale))?;
-        }
-    }
-    Ok(())
+    write_failures(out, summary)?;
+    section(out, "", summary.notes.iter().map(|note| format!("- {}", cell(note))))?;
+    let groups = summary.inconclusive().into_iter().map(|(reason, ids)| {
+        format!("| {} | {} | {} |", ids.len(), cell(reason), cell(&some_ids(ids.iter().copied(), 2)))
+    });
+    section(out, "| inconclusive | reason | traces |\n| ---: | --- | --- |\n", groups)
 }
 
-/// Text that can't break a table: it comes from a driver, and may be anything.
+fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
+    let mut results: Vec<_> = summary.reported().collect();
+    results.sort_by_key(|result| (summary.assessment.is_listed(result), summary.is_new(result), !result.is_broken()));
+    let rows = results.into_iter().filter_map(|result| {
+        let (place, message) = match result.verdict.as_ref()? {
+            Verdict::Failed(failure) => (Some(failure.at), failure.message()),
+            Verdict::Broken(breakdown) => (breakdown.at, breakdown.fault.with_standard_error()),
+            Verdict::Passed | Verdict::Inconclusive(_) => return None,
+        };
+        let place = place.map(|at| at.to_string()).unwrap_or_default();
+        let listed = match (summary.assessment.is_listed(result), summary.is_new(result)) {
+            (true, _) => "yes",
+            (false, true) => "new trace",
+            (false, false) => "",
+        };
+        let word = verdict(result.verdict.as_ref());
+        Some(format!("| `{}` | {word} | {place} | {} | {listed} |", result.id, cell(&message)))
+    });
+    section(out, "| trace | verdict | where | what | listed |\n| --- | --- | --- | --- | --- |\n", rows)
+}
+
+/// Writes as many rows as fit. Writes nothing if there are none.
+fn section(out: &mut String, heading: &str, rows: impl Iterator<Item = String>) -> fmt::Result {
+    let mut rows = rows.peekable();
+    if rows.peek().is_some() {
+        write!(out, "\n{heading}")?;
+    }
+    let limit = out.len() + SECTION_LIMIT;
+    while let Some(row) = rows.next_if(|row| out.len() + row.len() < limit) {
+        writeln!(out, "{row}")?;
+    }
+    match rows.count() {
+        0 => Ok(()),
+        omitted => writeln!(out, "\n{omitted} more are not shown. The JSON report has all of them."),
+    }
+}
+
+/// Shortens and escapes text, so that Markdown shows it literally on one line.
 fn cell(text: &str) -> String {
-    text.chars()
-        .map(|character| match character {
-            '\n' | '\r' => ' '.to_string(),
-            '|' => "\\|".to_owned(),
-            '<' => "&lt;".to_owned(),
-            other => other.to_string(),
-        })
-        .collect()
+    let characters: Vec<char> = printable(&text.replace(['\n', '\r', '\t'], " ")).chars().collect();
+    let mut cell = String::new();
+    for (index, &character) in characters.iter().enumerate().take(CELL_LIMIT) {
+        let next = characters.get(index + 1).copied().unwrap_or(' ');
+        let is_markup = match character {
+            '`' | '*' | '[' | ']' | '|' | '~' | '#' | '$' | '&' | '@' | '>' => true,
+            // An underscore within a word, as in Kafka's error names, is not emphasis.
+            '_' => !(cell.ends_with(char::is_alphanumeric) && next.is_alphanumeric()),
+            // A bare URL would become a link.
+            ':' => next == '/',
+            '.' => cell.ends_with("www"),
+            _ => false,
+        };
+        match character {
+            '<' => cell.push_str("&lt;"),
+            // Parsers disagree about an escaped backslash before a bar.
+            '\\' => cell.push_str("&#92;"),
+            _ if is_markup => cell.extend(['\\', character]),
+            _ => cell.push(character),
+        }
+    }
+    if characters.len() > CELL_LIMIT { cell + "..." } else { cell }
 }

@@ -3,14 +3,17 @@
 use std::fmt::{self, Write as _};
 
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::program::printable;
 
-use super::Assessment;
+use super::{Assessment, Summary, printable_lines};
 use crate::exit::Exit;
 use crate::replayer::{Breakdown, Failure, Verdict};
 use crate::runner::TraceResult;
 
 /// How many steps before the wrong one are shown.
 const STEPS_BEFORE: usize = 4;
+/// How many reasons for inconclusive traces are shown without `--verbose`.
+const REASONS_SHOWN: usize = 5;
 
 /// How a report looks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -42,9 +45,13 @@ impl Style {
 /// Renders an assessment.
 #[must_use]
 pub fn render(assessment: &Assessment, style: Style) -> String {
+    render_summary(&Summary::new(assessment), style)
+}
+
+pub(crate) fn render_summary(summary: &Summary<'_>, style: Style) -> String {
     let mut text = String::new();
     // Writing to a string does not fail.
-    let _ = write(&mut text, assessment, style);
+    let _ = write(&mut text, summary, style);
     text
 }
 
@@ -57,58 +64,65 @@ pub fn failure(id: &TraceId, failure: &Failure) -> String {
     text
 }
 
-fn write(out: &mut String, assessment: &Assessment, style: Style) -> fmt::Result {
+fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
+    let assessment = summary.assessment;
     let run = &assessment.run;
     let hello = &run.hello;
     let kinds: Vec<String> = hello.kinds.iter().map(ToString::to_string).collect();
     let protocols: Vec<&str> = hello.protocols.iter().map(|protocol| protocol.name()).collect();
-    writeln!(out, "{} ({}): {}", hello.title(), kinds.join(", "), protocols.join(", "))?;
-    for result in assessment.planned() {
-        write_result(out, assessment, result, style)?;
-    }
-    if let Some(fault) = &run.gave_up {
-        writeln!(out, "The rest was not run, because the driver could not be started any more: {fault}")?;
+    writeln!(out, "{} ({}): {}", printable(&hello.title()), kinds.join(", "), protocols.join(", "))?;
+    for result in summary.reported() {
+        write_result(out, summary, result, style)?;
     }
     writeln!(out)?;
     write_totals(out, assessment)?;
+    if !style.verbose {
+        write_inconclusive(out, summary)?;
+    }
     write_faults(out, assessment)?;
     for fingerprint in &assessment.fingerprints {
         writeln!(out, "{}", fingerprint.sentence())?;
     }
-    if let Some(checked) = &assessment.checked {
-        for stale in &checked.stale {
-            writeln!(out, "{} {stale}", style.bad("stale"))?;
-        }
+    for note in &summary.notes {
+        writeln!(out, "{}", printable(note))?;
     }
-    if run.compared().total() == 0 {
-        let hint = "Nothing was compared: no trace fits what the target says of itself in hello.";
-        writeln!(out, "{}", style.bad(hint))?;
+    for (exit, problem) in summary.problems() {
+        let label = if exit == Exit::Stale { "stale" } else { "error" };
+        writeln!(out, "{} {}", style.bad(label), printable(&problem.replace("\n  ", ". ")))?;
     }
-    let exit = assessment.exit();
-    let says = match exit {
-        Exit::AsExpected => "",
-        Exit::NotAsExpected => "  not as expected",
-        Exit::Broken => "  broken: a driver failed, or nothing was compared",
-        Exit::Stale => "  the list of expected deviations is stale",
-        Exit::CutShort => "  cut short",
-    };
-    writeln!(out, "exit {}{says}", exit.number())
+    match summary.exit() {
+        Exit::AsExpected => writeln!(out, "exit 0"),
+        exit => writeln!(out, "exit {}  {}", exit.number(), exit.meaning()),
+    }
 }
 
-fn write_result(out: &mut String, assessment: &Assessment, result: &TraceResult, style: Style) -> fmt::Result {
+fn write_inconclusive(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
+    let groups = summary.inconclusive();
+    if !groups.is_empty() {
+        writeln!(out, "Most common reasons for inconclusive traces (--verbose lists every trace):")?;
+    }
+    for (reason, ids) in groups.iter().take(REASONS_SHOWN) {
+        writeln!(out, "{:>9}  {}", thousands(ids.len()), printable(reason))?;
+    }
+    Ok(())
+}
+
+fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, style: Style) -> fmt::Result {
+    let assessment = summary.assessment;
     let id = &result.id;
     match &result.verdict {
         Some(Verdict::Passed) if style.verbose => writeln!(out, "{id}   {}", style.good("pass")),
         Some(Verdict::Inconclusive(reason)) if style.verbose => {
-            writeln!(out, "{id}   {}   {reason}", style.weak("inconclusive"))
+            writeln!(out, "{id}   {}   {}", style.weak("inconclusive"), printable(reason))
         }
         Some(Verdict::Passed | Verdict::Inconclusive(_)) | None => Ok(()),
         Some(Verdict::Failed(_)) if assessment.is_listed(result) && !style.verbose => Ok(()),
         Some(Verdict::Failed(failure)) => {
             write_failure(out, &result.id, failure, style)?;
             let listed = match (&assessment.checked, assessment.is_listed(result)) {
-                (_, true) => "yes: fails as the list of expected deviations says",
-                (Some(_), false) => "no: not, or not so, in the list of expected deviations",
+                (_, true) => "yes: the expectation list has this failure",
+                _ if summary.is_new(result) => "no, but the trace is newer than the list and does not fail the run",
+                (Some(_), false) => "no: the expectation list does not have this failure",
                 (None, false) => return Ok(()),
             };
             writeln!(out, "    listed?   {listed}")
@@ -122,24 +136,24 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
     let of = if failure.steps > 0 { format!(" of {}", failure.steps) } else { String::new() };
     let place = match (failure.steps, failure.at.step, failure.at.within) {
         (0, ..) => "the call".to_owned(),
-        (_, 0, Some(operation)) => format!("in its setup, operation {operation}"),
+        (_, 0, Some(operation)) => format!("setup operation {operation}"),
         (_, 0, None) => "the start".to_owned(),
         (_, step, None) => format!("step {step}{of}"),
         (_, step, Some(refusal)) => format!("step {step}{of}, refusal {refusal}"),
     };
     writeln!(out, "{id}   {}   {place}", style.bad("FAIL"))?;
-    writeln!(out, "    do        {}", failure.doing)?;
+    writeln!(out, "    do        {}", printable(&failure.doing))?;
     for difference in &failure.differences {
         if difference.part != "answer" {
             writeln!(out, "    {}", difference.part)?;
         }
-        writeln!(out, "    expected  {}", style.good(&difference.expected))?;
-        writeln!(out, "    got       {}", style.bad(&difference.got))?;
+        writeln!(out, "    expected  {}", style.good(&printable(&difference.expected)))?;
+        writeln!(out, "    got       {}", style.bad(&printable(&difference.got)))?;
     }
     let skipped = failure.before.len().saturating_sub(STEPS_BEFORE);
     let mut label = "before";
     for step in failure.before.iter().skip(skipped) {
-        writeln!(out, "    {label:<8}  {:>2}  {} -> {}", step.step, step.doing, step.answered)?;
+        writeln!(out, "    {label:<8}  {:>2}  {} -> {}", step.step, printable(&step.doing), printable(&step.answered))?;
         label = "";
     }
     let mut label = match failure.state_at {
@@ -153,7 +167,7 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
         label = String::new();
     }
     for line in &failure.state_before {
-        writeln!(out, "    {label:<8}  {line}")?;
+        writeln!(out, "    {label:<8}  {}", printable(line))?;
         label = String::new();
     }
     Ok(())
@@ -162,8 +176,8 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
 fn write_breakdown(out: &mut String, result: &TraceResult, breakdown: &Breakdown, style: Style) -> fmt::Result {
     let place = breakdown.at.map_or_else(|| "before its first step".to_owned(), |at| at.to_string());
     writeln!(out, "{}   {}   {place}", result.id, style.bad("DRIVER BROKEN"))?;
-    writeln!(out, "    {}", breakdown.fault.message)?;
-    let standard_error = &breakdown.fault.standard_error;
+    writeln!(out, "    {}", printable(&breakdown.fault.message))?;
+    let standard_error = printable_lines(&breakdown.fault.standard_error);
     if !standard_error.is_empty() {
         writeln!(out, "    its standard error ends with:")?;
         for line in standard_error.lines() {
@@ -191,7 +205,7 @@ fn write_totals(out: &mut String, assessment: &Assessment) -> fmt::Result {
         [one] => format!("{one} compared."),
         [first @ .., last] => format!("{} and {last} compared.", first.join(", ")),
     };
-    let broken = if totals.broken > 0 { format!(" ({} by the driver's fault)", totals.broken) } else { String::new() };
+    let broken = if totals.broken > 0 { format!(" ({} with a driver error)", totals.broken) } else { String::new() };
     writeln!(
         out,
         "{} planned = {} passed + {} failed{broken} + {} inconclusive + {} not run.   {what}   {:.1} s",
@@ -206,7 +220,7 @@ fn write_totals(out: &mut String, assessment: &Assessment) -> fmt::Result {
     if not_compared.total() > 0 {
         writeln!(
             out,
-            "Not compared, because the target can't show it or the trace ended before: {} answers, {} refusals, {} states, {} functions.",
+            "Not compared (not observable, or the trace ended early): {} answers, {} refusals, {} states, {} functions.",
             thousands(not_compared.answers),
             thousands(not_compared.refusals),
             thousands(not_compared.states),
@@ -216,7 +230,7 @@ fn write_totals(out: &mut String, assessment: &Assessment) -> fmt::Result {
     if let Some(checked) = &assessment.checked
         && !checked.listed.is_empty()
     {
-        writeln!(out, "{} of those that failed are listed as expected deviations.", checked.listed.len())?;
+        writeln!(out, "Failures that the expectation list allows: {}.", checked.listed.len())?;
     }
     Ok(())
 }
@@ -231,7 +245,7 @@ fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
         faults.iter().filter(|result| matches!(result.verdict, Some(Verdict::Passed))).collect();
     writeln!(
         out,
-        "{} more traces record faults, which the right rules do not have; of those the target has {}{}",
+        "{} more traces record known bugs. The target reproduces {}{}",
         faults.len(),
         if shown.is_empty() { "none".to_owned() } else { shown.len().to_string() },
         if shown.is_empty() { "." } else { ":" },

@@ -72,7 +72,9 @@ impl Directory {
         segments.sort_by_key(|segment| segment.base);
         unfinished.sort();
         let partition = partition(path);
-        let of = |file: &str| match (&partition, path.parent()) {
+        // `Path::parent` only removes the last component, which is wrong for `.` and `..`.
+        let parent = if path.file_name().is_some() { path.parent().map(Path::to_owned) } else { Some(path.join("..")) };
+        let of = |file: &str| match (&partition, &parent) {
             (Some(partition), Some(parent)) => checkpoint(&parent.join(file), partition),
             _ => Ok(None),
         };
@@ -138,7 +140,7 @@ fn aborted(path: &Path) -> Result<Vec<AbortedTxn>, VerifyError> {
     let entry = |(number, bytes): (usize, &[u8; ENTRY_BYTES])| {
         AbortedTxn::from_bytes(bytes).ok_or_else(|| {
             let at = number * ENTRY_BYTES;
-            VerifyError::Damaged(format!("{}, byte {at}: an entry of a version other than 0", path.display()))
+            VerifyError::Damaged(format!("{}, byte {at}: unsupported entry version (expected 0)", path.display()))
         })
     };
     entries.iter().enumerate().map(entry).collect()

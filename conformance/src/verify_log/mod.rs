@@ -70,14 +70,14 @@ impl Rule {
     #[must_use]
     pub fn statement(self) -> &'static str {
         match self {
-            Self::Batch => "the bytes are batches whose fields fit together",
-            Self::Checksum => "the checksum of each batch is right",
-            Self::Offsets => "offsets rise, within their segment",
-            Self::S8 => "a marker is there as long as data of its transaction are",
-            Self::S9 => "aborted records have their entry in the transaction index",
-            Self::S11 => "an entry of the transaction index has its ABORT marker",
-            Self::S13 => "below the cleaner's checkpoint each key is there once",
-            Self::N2 => "no entry below the first dirty offset can be taken for a later transaction's",
+            Self::Batch => "every record batch is well formed",
+            Self::Checksum => "every batch has a valid checksum",
+            Self::Offsets => "offsets increase and stay within their segment",
+            Self::S8 => "a marker outlives the data of its transaction",
+            Self::S9 => "aborted records have an entry in the transaction index",
+            Self::S11 => "every transaction index entry has an ABORT marker",
+            Self::S13 => "keys are unique below the cleaner checkpoint",
+            Self::N2 => "no old index entry can be applied to a later transaction",
         }
     }
 
@@ -116,7 +116,7 @@ pub enum VerifyError {
     },
     /// No segment is there.
     #[error(
-        "{} has no segment; name a partition's directory of a broker, TOPIC-PARTITION, as in /var/lib/kafka/orders-0",
+        "{} has no segment; pass a TOPIC-PARTITION directory, such as /var/lib/kafka/orders-0",
         .0.display()
     )]
     NoSegments(PathBuf),

@@ -87,7 +87,7 @@ impl Pass<'_> {
             progress(position);
             if read == 0 {
                 if filled > used {
-                    let text = format!("{} bytes at the end are no whole batch", filled - used);
+                    let text = format!("the last {} bytes are an incomplete batch", filled - used);
                     self.unreadable(&segment.log, position, text);
                 }
                 break;
@@ -100,7 +100,7 @@ impl Pass<'_> {
                 buffer.resize(needed.min(left.max(BUFFER_BYTES)), 0);
             }
             if filled == buffer.len() {
-                self.unreadable(&segment.log, position, "a batch that is longer than its file".to_owned());
+                self.unreadable(&segment.log, position, "the batch extends past the end of the file".to_owned());
                 break;
             }
         }
@@ -143,9 +143,9 @@ impl Pass<'_> {
         if first < self.next || limit.is_some_and(|limit| last >= limit) {
             let text = match limit {
                 Some(limit) if last >= limit => {
-                    format!("offsets {first} to {last}, and the next segment begins at {limit}")
+                    format!("offsets {first} to {last} overlap the next segment, which starts at {limit}")
                 }
-                _ => format!("offsets {first} to {last}, and the least that may come is {}", self.next),
+                _ => format!("offsets {first} to {last} start below the next expected offset, {}", self.next),
             };
             self.found(&segment.log, at, (Rule::Offsets, first, text));
         }
@@ -163,7 +163,7 @@ impl Pass<'_> {
             }
         };
         if let Some(record) = records.iter().find(|record| record.offset.0 > last) {
-            let text = format!("a record at {}, and the batch ends at {last}", record.offset);
+            let text = format!("record offset {} is above the batch's last offset, {last}", record.offset);
             self.found(&segment.log, at, (Rule::Batch, first, text));
         }
         self.counts.records += records.len() as u64;
@@ -227,7 +227,7 @@ impl Pass<'_> {
     fn key(&mut self, segment: &Segment, key: &[u8], offset: i64, at: u64) {
         if let Some(other) = self.keys.take(key, offset) {
             let (older, newer) = (other.min(offset), other.max(offset));
-            let text = format!("the key {} is at {older} and at {newer}, both below the checkpoint", shown(key));
+            let text = format!("key {} appears at offsets {older} and {newer}, both below the checkpoint", shown(key));
             self.found(&segment.log, at, (Rule::S13, newer, text));
         }
     }
@@ -265,7 +265,7 @@ impl Pass<'_> {
             if last < first_dirty && self.transactions.has_data_from(producer, first_dirty) {
                 let text = format!(
                     "producer {producer} aborted at {last}, below the first dirty offset {first_dirty}, and has \
-                     transactional data above it: the next round may take them for aborted"
+                     transactional data above it: the cleaner may treat that data as aborted"
                 );
                 self.found(&segment.index, (number * ENTRY_BYTES) as u64, (Rule::N2, last, text));
             }

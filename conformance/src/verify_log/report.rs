@@ -62,38 +62,38 @@ impl Report {
 
     fn write(&self, out: &mut String) -> fmt::Result {
         let Counts { segments, batches, old_batches, records, keys } = self.counts;
-        let known = |offset: Option<i64>| offset.map_or_else(|| "not known".to_owned(), |offset| offset.to_string());
+        let known = |offset: Option<i64>| offset.map_or_else(|| "unknown".to_owned(), |offset| offset.to_string());
         writeln!(out, "{}", self.directory.display())?;
         writeln!(out, "{segments} segments, {batches} batches, {records} records; the log ends at {}", self.log_end)?;
         writeln!(
             out,
-            "cleaner's checkpoint {}, high watermark {}, first open transaction {}",
+            "cleaner checkpoint {}, high watermark {}, first open transaction {}",
             known(self.first_dirty),
             known(self.high_watermark),
             self.first_open.map_or_else(|| "none".to_owned(), |offset| format!("at {offset}"))
         )?;
         if old_batches > 0 {
-            writeln!(out, "{old_batches} batches of a format before 2 were not looked into")?;
+            writeln!(out, "{old_batches} batches in message format v0 or v1 were not checked")?;
         }
         for path in &self.unfinished {
-            writeln!(out, "{} belongs to a swap that did not end; a restart repairs it", path.display())?;
+            writeln!(out, "{} is left from an unfinished segment swap; a broker restart repairs it", path.display())?;
         }
         writeln!(out)?;
         for rule in Rule::ALL {
             let found: Vec<_> = self.findings.iter().filter(|finding| finding.rule == rule).collect();
             let verdict = match (found.len(), rule, self.first_dirty) {
-                (0, Rule::S13 | Rule::N2, None) => "not looked at: there is no checkpoint".to_owned(),
+                (0, Rule::S13 | Rule::N2, None) => "not checked: no cleaner checkpoint".to_owned(),
                 (0, Rule::S13, Some(_)) => format!("holds for {keys} keys"),
                 (0, ..) => "holds".to_owned(),
-                (count, ..) if rule.is_fault() => format!("BROKEN in {count} places"),
-                (count, ..) => format!("warning: {count} places"),
+                (count, ..) if rule.is_fault() => format!("VIOLATED ({count} found)"),
+                (count, ..) => format!("warning ({count} found)"),
             };
             writeln!(out, "{:<9} {:<72} {verdict}", rule.name(), rule.statement())?;
             for finding in found.iter().take(SHOWN) {
                 writeln!(out, "          {}, byte {}: {}", finding.file.display(), finding.position, finding.text)?;
             }
             if found.len() > SHOWN {
-                writeln!(out, "          and {} more; --json has them", found.len() - SHOWN)?;
+                writeln!(out, "          and {} more; --json lists all", found.len() - SHOWN)?;
             }
         }
         Ok(())

@@ -42,7 +42,7 @@ impl Transactions {
             && open.epoch != epoch
         {
             let text = format!(
-                "producer {producer} begins a transaction with epoch {epoch}, and that of {} with epoch {} has no marker",
+                "producer {producer} begins a transaction with epoch {epoch}, but the one at {} (epoch {}) has no marker",
                 open.first, open.epoch
             );
             broken = Some((Rule::S8, open.first, text));
@@ -66,8 +66,8 @@ impl Transactions {
         let open = self.open.remove(&producer)?;
         (open.has_records && !is_listed).then(|| {
             let text = format!(
-                "the ABORT of producer {producer} at {offset} ends a transaction with records from {} on, and the \
-                 transaction index has no entry of it",
+                "the ABORT of producer {producer} at {offset} ends a transaction that starts at {}, but the \
+                 transaction index has no entry for it",
                 open.first
             );
             (Rule::S9, offset, text)
@@ -78,7 +78,7 @@ impl Transactions {
     pub fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
         let open = self.open.remove(&producer)?;
         let text = format!(
-            "the marker of producer {producer} at {offset} was emptied, and its transaction still has a batch at {}",
+            "the marker of producer {producer} at {offset} was emptied, but its transaction still has a batch at {}",
             open.first
         );
         Some((Rule::S8, offset, text))
@@ -91,7 +91,7 @@ impl Transactions {
             .filter(|entry| !aborts.contains(entry))
             .map(|(producer, offset)| {
                 let text = format!(
-                    "the transaction index says that producer {producer} aborted at {offset}, and no ABORT is there"
+                    "the transaction index lists an abort by producer {producer} at {offset}, but the marker is missing"
                 );
                 (Rule::S11, offset, text)
             })

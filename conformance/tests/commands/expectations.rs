@@ -84,7 +84,7 @@ fn a_listed_trace_that_fails_at_another_step_is_stale() {
 #[test]
 fn a_listed_trace_that_fails_otherwise_is_stale() {
     let says = stale(LIST, result("fencing/late-commit", failed(Place::step(7), "error UNKNOWN_MEMBER_ID")));
-    assert!(says.contains("fails otherwise: answer: expected error STALE_MEMBER_EPOCH, got error UNKNOWN"), "{says}");
+    assert!(says.contains("fails differently: answer: expected error STALE_MEMBER_EPOCH, got error UNKNOWN"), "{says}");
 }
 
 #[test]
@@ -155,4 +155,52 @@ fn a_list_with_an_unknown_field_is_refused() {
 fn an_empty_file_is_an_empty_list() {
     assert!(list("").is_empty());
     assert!(list("# nothing deviates\n").is_empty());
+}
+
+/// The text of a list after an update.
+fn rewritten(text: &str, results: &[TraceResult]) -> String {
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let list = Expectations::parse(file.path(), text).expect("a list");
+    list.updated(&results.iter().collect::<Vec<_>>()).write().expect("a writable file");
+    std::fs::read_to_string(file.path()).expect("a readable file")
+}
+
+#[test]
+fn an_update_keeps_the_entries_of_traces_that_were_not_compared() {
+    assert_eq!(rewritten(LIST, &[]), LIST);
+    assert_eq!(rewritten(LIST, &[result("fencing/late-commit", Verdict::Inconclusive(String::new()))]), LIST);
+}
+
+#[test]
+fn an_update_keeps_the_comments_of_changed_and_removed_entries() {
+    let text = "# head\n- trace: fencing/a # one\n  step: 1\n  # two\n  message: m\n  reason: 'bug #1' # three\n# tail";
+    assert_eq!(rewritten(text, &[result("fencing/a", Verdict::Passed)]), "# head\n# one\n# two\n# three\n# tail\n");
+    let changed = rewritten(text, &[result("fencing/a", failed(Place::step(2), "x"))]);
+    assert!(changed.starts_with("# head\n# one\n# two\n# three\n- trace: fencing/a\n  step: '2'\n"), "{changed}");
+    assert!(changed.ends_with("reason: 'bug #1'\n# tail\n"), "{changed}");
+}
+
+#[test]
+fn an_update_handles_any_yaml_style() {
+    let a = "{trace: fencing/a, step: 1, message: m, reason: &shared why}";
+    let b = "{trace: fencing/b, step: 1, message: m, reason: *shared}";
+    for text in [format!("# c\n[{a}, {b}]"), format!("\u{feff}--- # c\r\n  - {a}\r\n  - {b}\r\n...\r\n")] {
+        let updated = rewritten(&text, &[result("fencing/a", Verdict::Passed)]);
+        assert_eq!(updated, "# c\n- trace: fencing/b\n  step: '1'\n  message: m\n  reason: why\n");
+    }
+}
+
+#[test]
+fn an_update_splits_a_wildcard_that_no_longer_fits() {
+    let results =
+        [result("fencing/late-commit", failed(Place::step(7), "committed t-1")), result("fencing/a", Verdict::Passed)];
+    assert_eq!(rewritten(&LIST.replace("late-commit", "*"), &results), LIST);
+}
+
+#[test]
+fn a_deeply_nested_list_is_refused() {
+    for nesting in ["[", "- "] {
+        let error = Expectations::parse(Path::new("deep.yaml"), &nesting.repeat(200_000)).expect_err("too deep");
+        assert!(error.to_string().contains("nested deeper"), "{error}");
+    }
 }

@@ -2,6 +2,11 @@
 
 mod command_line;
 mod expectations;
+mod help_examples;
+mod inputs;
+mod pinned_lists;
+mod reports;
+mod sandbox;
 mod schema;
 mod verdicts;
 mod verify_log;

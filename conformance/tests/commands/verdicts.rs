@@ -1,9 +1,17 @@
 //! A target passes a trace only if it shows the behaviour that the trace tests.
 
-use fencepost_conformance::implementation::{Implementation, Reference, replay_document};
-use fencepost_conformance::replayer::Verdict;
-use fencepost_conformance::target::Settings;
-use fencepost_fixtures::reader;
+use std::sync::atomic::AtomicBool;
+
+use fencepost_conformance::implementation::{FencingOnly, Implementation, Reference, replay_document};
+use fencepost_conformance::replayer::{Verdict, replay};
+use fencepost_conformance::runner::{self, Options, Totals};
+use fencepost_conformance::target::{
+    Answered, Fault, FaultKind, Hello, Input, Kind, Prepared, Ready, Reply, Reset, Settings, Target, Unseen,
+};
+use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::{Document, corpus, reader};
+
+use crate::sandbox::{PASSING, TRACE};
 
 const REFUSAL_AFTER_FOLLOWER_STEP: &str = "
 schema: 0
@@ -37,4 +45,91 @@ fn the_state_after_refusals_is_read_from_the_replica_of_the_step() {
     let replay = replay_document(&trace, &hello, &mut reference, Settings::default());
     assert_eq!(replay.verdict, Verdict::Passed);
     assert_eq!((replay.compared.refusals, replay.compared.states), (1, 3));
+}
+
+fn hello(kinds: &[Kind]) -> Hello {
+    Hello { kinds: kinds.iter().copied().collect(), ..Reference::default().hello().expect("the reference starts") }
+}
+
+fn built_in(id: &str) -> Document {
+    corpus::find(&id.parse().expect("an id")).expect("a built-in trace").document
+}
+
+enum Useless {
+    DoesNothing,
+    TimesOut,
+}
+
+impl<V: Vocabulary<State: Default>> Target<V> for Useless {
+    fn hello(&mut self) -> Result<Hello, Fault> {
+        Ok(hello(&[Kind::Wire]))
+    }
+
+    fn reset(&mut self, _: &Reset<'_, V>) -> Result<Ready, Fault> {
+        Ok(Ready::Ok(Prepared::default()))
+    }
+
+    fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
+        match self {
+            Self::DoesNothing => {
+                Ok(Reply { state: input.observe.then(Default::default), ..Reply::new(Answered::Nothing) })
+            }
+            Self::TimesOut => Err(Fault::new(FaultKind::TimedOut, "no response")),
+        }
+    }
+}
+
+#[test]
+fn a_target_that_does_nothing_passes_no_trace() {
+    let unseen =
+        [Unseen::Group, Unseen::Offsets, Unseen::Staged, Unseen::Segments, Unseen::Producers, Unseen::FirstDirty];
+    let hellos = [&[Kind::Wire][..], &[Kind::State], &[Kind::Wire, Kind::State]]
+        .map(|kinds| Hello { unseen: unseen.into(), ..hello(kinds) });
+    let places = ["A", "B", "consumer"].map(|name| name.parse().expect("a name"));
+    let target = &mut Useless::DoesNothing;
+    for fixture in corpus::all() {
+        for hello in &hellos {
+            for only in places.iter().map(Some).chain([None]) {
+                let settings = Settings { only, ..Settings::default() };
+                let replay = match &fixture.document {
+                    Document::Fencing(trace) => replay(trace, hello, target, settings),
+                    Document::Compaction(trace) => replay(trace, hello, target, settings),
+                    Document::Replication(trace) => replay(trace, hello, target, settings),
+                    Document::Consumer(trace) => replay(trace, hello, target, settings),
+                };
+                assert_ne!(replay.verdict, Verdict::Passed, "{} with {:?} at {only:?}", fixture.id(), hello.kinds);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_wire_only_target_passes_a_silent_decisive_step_if_the_result_is_on_the_wire() {
+    let verdict = |id| {
+        replay_document(&built_in(id), &hello(&[Kind::Wire]), &mut Reference::default(), Settings::default()).verdict
+    };
+    // The next poll shows that the response was dropped.
+    assert_eq!(verdict("consumer/s16/late-answer-not-taken"), Verdict::Passed);
+    // The trace expects only that the cleaner does nothing.
+    assert_eq!(verdict("compaction/regression/kafka-9826-nothing-left-to-clean"), Verdict::Passed);
+    // The counterexample returns records at this step.
+    assert_eq!(verdict("consumer/clean-elections/kip-320/violates-p5-zombie-twin"), Verdict::Passed);
+    // This counterexample is silent too.
+    assert!(matches!(
+        verdict("consumer/answer-after-a-seek/reply-after-seek/violates-p5-calm-twin"),
+        Verdict::Inconclusive(_)
+    ));
+    // Only the state shows the high watermark.
+    assert!(matches!(verdict("replication/restart/high-watermark-of-the-checkpoint"), Verdict::Inconclusive(_)));
+}
+
+#[test]
+fn the_run_stops_after_five_timeouts_despite_inconclusive_traces_between_them() {
+    let (hanging, inconclusive) = (reader::document(TRACE).expect("a valid trace"), built_in(PASSING));
+    let launcher = || Ok(Box::new(FencingOnly(Useless::TimesOut)) as Box<dyn Implementation>);
+    let options = Options { variant: None, only: None, jobs: 1, cancelled: &AtomicBool::new(false) };
+    let run = runner::run(&[&hanging, &inconclusive].repeat(10), &launcher, &options).expect("the target starts");
+    let totals = Totals::of(&run.results);
+    assert_eq!((totals.broken, totals.inconclusive, totals.not_run), (5, 4, 11));
+    assert_eq!(run.gave_up.map(|fault| fault.kind), Some(FaultKind::TimedOut));
 }

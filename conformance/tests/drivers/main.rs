@@ -4,6 +4,8 @@
 //! until it comes to the trace `fencing/bad`, where it does what MODE says; called as a test it replays three traces on
 //! such drivers, with the bad one in the middle.
 
+mod suite;
+
 use std::collections::BTreeSet;
 use std::io::{BufRead, Read, Write};
 use std::path::PathBuf;
@@ -22,12 +24,13 @@ use fencepost_fixtures::{Document, TraceId, reader};
 use libtest_mimic::{Arguments, Failed, Trial};
 use serde_json::{Value, json};
 
-const EXAMPLE: &str = include_str!("../../fixtures/tests/examples/fencing.yaml");
+const EXAMPLE: &str = include_str!("../../../fixtures/tests/examples/fencing.yaml");
 
 /// Long enough for a busy machine to answer, short enough to wait for where a driver hangs.
 const STEP_LIMIT: Duration = Duration::from_secs(3);
 
 fn main() {
+    suite::run_if_child();
     let arguments: Vec<String> = std::env::args().collect();
     if let [_, drive, mode] = arguments.as_slice()
         && drive == "drive"
@@ -49,16 +52,17 @@ fn main() {
         fault("a_driver_that_floods_standard_error", "flood", FaultKind::TimedOut, "did not answer step 3"),
         fault("a_driver_that_dies", "die", FaultKind::Died, "instead of answering step 3"),
         fault("a_driver_that_ends_as_if_all_was_well", "end", FaultKind::Died, "instead of answering step 3"),
-        fault("a_driver_that_prints_garbage", "garbage", FaultKind::Garbage, "is not of the protocol"),
+        fault("a_driver_that_prints_garbage", "garbage", FaultKind::Garbage, "is not a valid protocol message"),
         fault("a_driver_that_prints_bytes", "bytes", FaultKind::Garbage, "is not UTF-8"),
         fault("a_driver_that_never_ends_its_line", "endless", FaultKind::Garbage, "without a line break"),
-        fault("a_driver_that_answers_nothing_and_everything", "both", FaultKind::Garbage, "none or several"),
+        fault("a_driver_that_answers_nothing_and_everything", "both", FaultKind::Garbage, "exactly one of"),
         fault("a_driver_that_answers_the_wrong_step", "wrong-step", FaultKind::WrongStep, "answered step 99"),
         fault("a_driver_that_answers_another_trace", "wrong-trace", FaultKind::WrongStep, "of fencing/other"),
         fault("a_driver_that_answers_twice", "twice", FaultKind::WrongStep, "exactly one answer"),
         fault("a_driver_that_says_it_is_broken", "broken", FaultKind::Broken, "out of cheese"),
         Trial::test("what_a_driver_started_ends_with_it", grandchildren_end),
         Trial::test("ctrl_c_ends_the_run_as_cut_short_and_leaves_no_process", ctrl_c),
+        Trial::test("a_suite_that_compares_nothing_fails", suite::fails_without_comparisons),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }

@@ -1,0 +1,136 @@
+//! The text of an expectation list. An update keeps all comments, and the formatting of unchanged entries.
+
+use fencepost_fixtures::validated;
+use fencepost_fixtures::yaml::{self, YamlError};
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::Entry;
+use super::pins::Pins;
+
+/// One item of the top-level sequence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
+pub(super) enum Item {
+    Entry(Entry),
+    Pins { pinned: Pins },
+}
+
+impl<'de> Deserialize<'de> for Item {
+    // An untagged enum would not say which field is wrong.
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        #[derive(Default, Deserialize, PartialEq)]
+        #[serde(deny_unknown_fields)]
+        struct Fields {
+            trace: Option<String>,
+            step: Option<String>,
+            message: Option<String>,
+            #[serde(default, deserialize_with = "validated::written")]
+            reason: Option<String>,
+            link: Option<String>,
+            pinned: Option<Pins>,
+        }
+        validated::mapping(deserializer, "an entry", |mut fields: Fields| {
+            let required = |value: Option<String>, name| value.ok_or_else(|| format!("missing field `{name}`"));
+            match fields.pinned.take() {
+                Some(pinned) if fields == Fields::default() => Ok(Self::Pins { pinned }),
+                Some(_) => Err("`pinned` must be a separate item of the list".to_owned()),
+                None => Ok(Self::Entry(Entry {
+                    trace: required(fields.trace, "trace")?,
+                    step: required(fields.step, "step")?,
+                    message: required(fields.message, "message")?,
+                    reason: required(fields.reason, "reason")?,
+                    link: fields.link,
+                })),
+            }
+        })
+    }
+}
+
+/// An item, or the text between two items.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Block {
+    pub(super) item: Option<Item>,
+    /// Where the item starts in the file, if that is known.
+    pub(super) line: Option<usize>,
+    /// The original text. Empty for a new item.
+    text: String,
+}
+
+impl Block {
+    pub(super) fn new(item: Item) -> Self {
+        Self { item: Some(item), line: None, text: String::new() }
+    }
+
+    fn between(text: String) -> Self {
+        Self { item: None, line: None, text }
+    }
+
+    /// The blocks that take this block's place when its item is replaced by `items`.
+    pub(super) fn replaced_by(&self, items: Vec<Item>) -> Vec<Self> {
+        if items == self.item.as_slice() {
+            return vec![Self { line: None, ..self.clone() }];
+        }
+        std::iter::once(Self::between(comments(&self.text))).chain(items.into_iter().map(Self::new)).collect()
+    }
+}
+
+pub(super) fn parse(text: &str) -> Result<Vec<Block>, YamlError> {
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let items = items(text)?;
+    let lines: Vec<&str> = text.lines().collect();
+    let dash = |line: &str| line.find('-').filter(|_| line.split_whitespace().next() == Some("-"));
+    let indent = lines.iter().find_map(|line| dash(line));
+    let starts: Vec<usize> = (0..lines.len()).filter(|&at| indent.is_some() && dash(lines[at]) == indent).collect();
+    if items.is_empty() || starts.len() != items.len() {
+        // A flow sequence has no line per item.
+        return Ok(std::iter::once(Block::between(comments(text))).chain(items.into_iter().map(Block::new)).collect());
+    }
+    let join = |lines: &[&str]| lines.iter().flat_map(|line| [*line, "\n"]).collect::<String>();
+    let mut blocks = vec![Block::between(join(&lines[..starts[0]]))];
+    for (index, item) in items.into_iter().enumerate() {
+        let lines = &lines[starts[index]..starts.get(index + 1).copied().unwrap_or(lines.len())];
+        let trailing = lines.iter().rev().take_while(|line| is_blank_or_comment(line)).count();
+        let (own, after) = lines.split_at(lines.len() - trailing);
+        blocks.push(Block { item: Some(item), line: Some(starts[index] + 1), text: join(own) });
+        blocks.push(Block::between(join(after)));
+    }
+    Ok(blocks)
+}
+
+pub(super) fn render(blocks: &[Block]) -> Result<String, YamlError> {
+    let generated = |block: &Block| block.item.as_ref().map_or(Ok(String::new()), |item| yaml::to_string(&[item]));
+    let kept = blocks.iter().map(|block| if block.text.is_empty() { generated(block) } else { Ok(block.text.clone()) });
+    let kept = kept.collect::<Result<String, _>>()?;
+    if items(&kept).is_ok_and(|items| items.iter().eq(blocks.iter().filter_map(|block| block.item.as_ref()))) {
+        return Ok(kept);
+    }
+    // Old and new text do not combine, for example because the list is indented or a removed entry had an anchor.
+    blocks.iter().map(|block| Ok(comments(&block.text) + &generated(block)?)).collect()
+}
+
+fn items(text: &str) -> Result<Vec<Item>, YamlError> {
+    if text.lines().all(is_blank_or_comment) { Ok(Vec::new()) } else { yaml::from_str(text) }
+}
+
+fn is_blank_or_comment(line: &str) -> bool {
+    line.trim_start().chars().next().is_none_or(|first| first == '#')
+}
+
+/// The comments of `text`, one per line.
+///
+/// The parser does not report comments. A `#` starts one if the value stays the same without the rest of its line.
+fn comments(text: &str) -> String {
+    let value = |text: &str| yaml::from_str::<serde_json::Value>(text).ok();
+    let whole = value(text);
+    let (mut found, mut end) = (String::new(), 0);
+    for (start, _) in text.match_indices('#') {
+        let (before, rest) = text.split_at(start);
+        let (comment, after) = rest.split_at(rest.find(['\r', '\n']).unwrap_or(rest.len()));
+        let follows_space = before.chars().next_back().is_none_or(char::is_whitespace);
+        if start >= end && follows_space && value(&[before, after].concat()) == whole {
+            found.extend([comment, "\n"]);
+            end = start + comment.len();
+        }
+    }
+    found
+}

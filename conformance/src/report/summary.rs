@@ -1,0 +1,95 @@
+//! The exit code of a run and the reasons for it. Every report format shows the same summary.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::TraceId;
+
+use super::Assessment;
+use crate::exit::Exit;
+use crate::replayer::Verdict;
+use crate::runner::TraceResult;
+
+/// An assessment, with what only the command knows about the run.
+pub(crate) struct Summary<'a> {
+    pub(crate) assessment: &'a Assessment,
+    /// Built-in traces that are newer than the expectation list. They do not affect the exit code.
+    pub(crate) new_traces: BTreeSet<&'a TraceId>,
+    /// Errors outside any trace: invalid input, a driver that did not start, a failed write.
+    pub(crate) errors: Vec<String>,
+    /// Information that does not affect the exit code.
+    pub(crate) notes: Vec<String>,
+}
+
+impl<'a> Summary<'a> {
+    pub(crate) fn new(assessment: &'a Assessment) -> Self {
+        Self { assessment, new_traces: BTreeSet::new(), errors: Vec::new(), notes: Vec::new() }
+    }
+
+    pub(crate) fn exit(&self) -> Exit {
+        let of_traces = self.reported().filter(|result| self.fails_the_run(result));
+        let of_traces = of_traces.map(|result| if result.is_broken() { Exit::Broken } else { Exit::NotAsExpected });
+        self.problems().into_iter().map(|(exit, _)| exit).chain(of_traces).min().unwrap_or(Exit::AsExpected)
+    }
+
+    /// The reasons for a non-zero exit code, other than the verdicts of single traces.
+    pub(super) fn problems(&self) -> Vec<(Exit, String)> {
+        let assessment = self.assessment;
+        let mut problems: Vec<_> = self.errors.iter().map(|error| (Exit::Broken, error.clone())).collect();
+        if let Some(fault) = &assessment.run.gave_up {
+            problems
+                .push((Exit::Broken, format!("The run stopped after repeated driver errors. The last was: {fault}")));
+        }
+        let not_run = assessment.totals().not_run;
+        if assessment.run.interrupted || not_run > 0 {
+            problems.push((Exit::CutShort, format!("The run was cut short. Traces not run: {not_run}.")));
+        }
+        let counts = |result: &TraceResult| {
+            result.verdict == Some(Verdict::Passed) || (result.was_compared() && !self.is_new(result))
+        };
+        if problems.is_empty() && !assessment.planned().any(counts) {
+            let text = "Nothing was compared conclusively. Check the selected traces and the target's hello.";
+            problems.push((Exit::Broken, text.to_owned()));
+        }
+        let stale = assessment.checked.iter().flat_map(|checked| &checked.stale);
+        problems.extend(stale.map(|stale| (Exit::Stale, stale.clone())));
+        problems
+    }
+
+    /// The planned traces, and any other trace on which the driver broke.
+    pub(super) fn reported(&self) -> impl Iterator<Item = &'a TraceResult> {
+        self.assessment.planned().chain(self.assessment.faults().filter(|result| result.is_broken()))
+    }
+
+    pub(super) fn is_new(&self, result: &TraceResult) -> bool {
+        self.new_traces.contains(&result.id)
+    }
+
+    pub(super) fn fails_the_run(&self, result: &TraceResult) -> bool {
+        matches!(result.verdict, Some(Verdict::Failed(_) | Verdict::Broken(_)))
+            && !self.assessment.is_listed(result)
+            && !self.is_new(result)
+    }
+
+    /// The inconclusive traces by reason, the largest group first.
+    pub(super) fn inconclusive(&self) -> Vec<(&'a str, Vec<&'a TraceId>)> {
+        let mut groups: BTreeMap<&str, Vec<&TraceId>> = BTreeMap::new();
+        for result in self.assessment.planned() {
+            if let Some(Verdict::Inconclusive(reason)) = &result.verdict {
+                groups.entry(reason.lines().next().unwrap_or_default()).or_default().push(&result.id);
+            }
+        }
+        let mut groups: Vec<_> = groups.into_iter().collect();
+        groups.sort_by_key(|(_, ids)| Reverse(ids.len()));
+        groups
+    }
+}
+
+/// Names the first `shown` ids and counts the rest.
+pub(crate) fn some_ids<'a>(mut ids: impl Iterator<Item = &'a TraceId>, shown: usize) -> String {
+    let first = ids.by_ref().take(shown).map(TraceId::as_str).collect::<Vec<_>>().join(", ");
+    match ids.count() {
+        0 => first,
+        more => format!("{first} and {more} more"),
+    }
+}

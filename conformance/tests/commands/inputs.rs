@@ -1,0 +1,52 @@
+//! Standard input is streamed, and nothing that the user names is skipped silently.
+
+use std::io::Write;
+use std::process::Stdio;
+
+use crate::sandbox::{PASSING, Sandbox, TRACE, assert_contains};
+
+#[test]
+fn a_streamed_trace_is_replayed_before_the_input_ends() {
+    let sandbox = Sandbox::new();
+    let trace = sandbox.run(&format!("fencepost-conformance show {PASSING} --format yaml"), 0);
+    // The driver interrupts the run at its first trace, while the second worker waits for input.
+    let mut command = sandbox.command("fencepost-conformance replay - --jobs 2 --target 'python3 faulty.py interrupt'");
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::null()).spawn().expect("a shell");
+    let mut input = child.stdin.take().expect("a pipe");
+    writeln!(input, "{trace}---").expect("an open pipe");
+    assert_eq!(child.wait().expect("a child").code(), Some(4));
+}
+
+#[test]
+fn an_invalid_document_in_a_stream_fails_the_run() {
+    let sandbox = Sandbox::new();
+    sandbox.write("stream", &format!("schema: 9\n---\n{TRACE}"));
+    let output = sandbox.run(&format!("fencepost-conformance replay - {PASSING} < stream"), 2);
+    assert_contains(&output, "2 planned = 2 passed");
+    assert_contains(&output, "standard input:1:9");
+    assert_contains(&sandbox.run(": | fencepost-conformance replay -", 2), "contains no trace");
+}
+
+#[test]
+fn a_missing_final_newline_is_mentioned_only_on_failure() {
+    let sandbox = Sandbox::new();
+    sandbox.write("cut.yaml", TRACE.trim_end());
+    for input in ["cut.yaml", "- < cut.yaml"] {
+        let line = format!("fencepost-conformance replay {input}");
+        assert!(!sandbox.run(&line, 0).contains("truncated"));
+        assert_contains(&sandbox.run(&format!("{line} --variant assignment-epoch-owned"), 1), "may be truncated");
+    }
+}
+
+#[test]
+fn traces_that_at_leaves_out_are_named() {
+    let output =
+        Sandbox::new().run(&format!("fencepost-conformance replay 'replication/produce/*' {PASSING} --at A"), 0);
+    assert!(output.lines().any(|line| line.contains("no step at A") && line.contains(PASSING)), "{output}");
+}
+
+#[test]
+fn verify_log_finds_the_checkpoints_from_inside_the_partition() {
+    let output = Sandbox::new().run("cd kafka-logs/t-0 && fencepost-conformance verify-log .", 0);
+    assert_contains(&output, "warning (1 found)");
+}

@@ -1,0 +1,56 @@
+//! `--update-expect` loses nothing, and pins the traces that were compared.
+
+use crate::sandbox::{BUG, PASSING, Sandbox, assert_contains};
+
+const CHECK: &str = "'fencing/epoch-check/*' --expect list.yaml";
+const UPDATE: &str = "'fencing/epoch-check/*' --expect list.yaml --update-expect";
+
+/// A sandbox with a current list, and the text of that list.
+fn pinned() -> (Sandbox, String) {
+    let sandbox = Sandbox::new();
+    sandbox.replay("fence", UPDATE, 3);
+    let list = format!("# head\n{}", sandbox.read("list.yaml").replace("not explained yet", "\"known\"  # why"));
+    sandbox.write("list.yaml", &list);
+    (sandbox, list)
+}
+
+#[test]
+fn an_incomplete_or_unchanged_run_leaves_the_list_alone() {
+    let (sandbox, list) = pinned();
+    for (mode, exit) in [("fence", 0), ("die newer-epoch", 2), ("skip", 2), ("interrupt newer-epoch", 4)] {
+        assert_eq!(sandbox.replay(mode, UPDATE, exit).contains("was not updated"), exit != 0);
+        assert_eq!(sandbox.read("list.yaml"), list, "{mode}");
+    }
+    sandbox.replay("fence", &format!("{PASSING} --expect list.yaml --update-expect"), 0);
+    assert_eq!(sandbox.read("list.yaml"), list, "unselected traces keep their entries and pins");
+}
+
+#[test]
+fn a_pinned_trace_must_be_compared_until_the_list_is_updated() {
+    let (sandbox, _) = pinned();
+    assert_contains(&sandbox.replay("skip newer-epoch", CHECK, 3), &format!("{PASSING} is pinned but"));
+    sandbox.replay("skip newer-epoch", UPDATE, 0);
+    sandbox.replay("skip newer-epoch", CHECK, 0);
+}
+
+#[test]
+fn a_trace_from_a_later_release_is_reported_but_does_not_fail() {
+    let (sandbox, list) = pinned();
+    let mode = |mode| format!("{mode} {BUG}");
+    sandbox.replay("fence", &format!("{BUG} {CHECK}"), 1);
+    sandbox.write("list.yaml", &list.replace(&format!("{:08x}", crc32c::crc32c(BUG.as_bytes())), "00000000"));
+    for mode in ["fence", "skip", "die"].map(mode) {
+        let output = sandbox.replay(&mode, &format!("{BUG} {CHECK} --junit r.xml"), 0);
+        assert_contains(&output, &format!("--update-expect: {BUG}."));
+        assert_contains(&sandbox.read("r.xml"), r#"failures="0" errors="0""#);
+    }
+    sandbox.replay(&mode("die"), &format!("{BUG} {UPDATE}"), 2);
+}
+
+#[test]
+fn a_users_own_trace_is_never_excused_as_new() {
+    let (sandbox, _) = pinned();
+    let trace = sandbox.run(&format!("fencepost-conformance show {BUG} --format yaml"), 0);
+    sandbox.write("own.yaml", &trace.replace(BUG, "fencing/own"));
+    sandbox.replay("fence", &format!("own.yaml {CHECK}"), 1);
+}

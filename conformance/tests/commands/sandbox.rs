@@ -1,0 +1,63 @@
+//! Runs shell command lines in a temporary directory, with the program on the `PATH`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// A function trace that the faulty driver passes in the mode `fence`.
+pub(crate) const PASSING: &str = "fencing/epoch-check/newer-epoch";
+/// A trace that records a bug, and that the faulty driver fails.
+pub(crate) const BUG: &str = "fencing/commit-check/no-fencing";
+pub(crate) const TRACE: &str = include_str!("../../../fixtures/tests/examples/fencing.yaml");
+
+pub(crate) struct Sandbox(tempfile::TempDir);
+
+impl Sandbox {
+    pub(crate) fn new() -> Self {
+        let sandbox = Self(tempfile::tempdir().expect("a directory"));
+        sandbox.write("faulty.py", include_str!("../data/faulty_driver.py"));
+        sandbox.write("my-trace.yaml", TRACE);
+        sandbox.run("cp -r \"$CRATE/tests/data/kafka-4.4.0\" kafka-logs", 0);
+        sandbox
+    }
+
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    pub(crate) fn write(&self, name: &str, text: &str) {
+        fs::write(self.path(name), text).expect("a writable file");
+    }
+
+    pub(crate) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).expect("a readable file")
+    }
+
+    pub(crate) fn command(&self, line: &str) -> Command {
+        let programs = Path::new(env!("CARGO_BIN_EXE_fencepost-conformance")).parent().expect("a directory");
+        let mut command = Command::new("sh");
+        command.args(["-c", line]).current_dir(self.0.path()).env("CRATE", env!("CARGO_MANIFEST_DIR"));
+        command.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").expect("a PATH")));
+        command
+    }
+
+    /// Asserts the exit code, and returns standard output followed by standard error.
+    #[track_caller]
+    pub(crate) fn run(&self, line: &str, exit: i32) -> String {
+        let output = self.command(line).output().expect("a shell");
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+        assert_eq!(output.status.code(), Some(exit), "{line}\n{text}");
+        text
+    }
+
+    /// Replays on the faulty driver.
+    #[track_caller]
+    pub(crate) fn replay(&self, mode: &str, arguments: &str, exit: i32) -> String {
+        self.run(&format!("fencepost-conformance replay --target 'python3 faulty.py {mode}' {arguments}"), exit)
+    }
+}
+
+#[track_caller]
+pub(crate) fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "{part:?} is missing from:\n{text}");
+}
