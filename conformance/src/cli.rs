@@ -102,6 +102,7 @@ pub struct ShowArgs {
 ///   - transaction markers that were removed before their data (S8)
 ///   - aborted transactions that do not match the transaction index (S9, S11)
 ///   - duplicate keys below the cleaner checkpoint (S13)
+///
 /// It warns about index entries that the cleaner may apply to a later transaction (N2).
 /// See docs/compaction.md for the rules.
 ///

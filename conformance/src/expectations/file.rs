@@ -76,6 +76,8 @@ impl Block {
 
 pub(super) fn parse(text: &str) -> Result<Vec<Block>, YamlError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    // YAML takes a lone carriage return for a line break, but `str::lines` does not.
+    let text = &text.replace("\r\n", "\n").replace('\r', "\n");
     let items = items(text)?;
     let lines: Vec<&str> = text.lines().collect();
     let dash = |line: &str| line.find('-').filter(|_| line.split_whitespace().next() == Some("-"));
@@ -125,7 +127,7 @@ fn comments(text: &str) -> String {
     let (mut found, mut end) = (String::new(), 0);
     for (start, _) in text.match_indices('#') {
         let (before, rest) = text.split_at(start);
-        let (comment, after) = rest.split_at(rest.find(['\r', '\n']).unwrap_or(rest.len()));
+        let (comment, after) = rest.split_at(rest.find('\n').unwrap_or(rest.len()));
         let follows_space = before.chars().next_back().is_none_or(char::is_whitespace);
         if start >= end && follows_space && value(&[before, after].concat()) == whole {
             found.extend([comment, "\n"]);

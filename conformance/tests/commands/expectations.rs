@@ -204,3 +204,11 @@ fn a_deeply_nested_list_is_refused() {
         assert!(error.to_string().contains("nested deeper"), "{error}");
     }
 }
+
+#[test]
+fn a_list_is_read_with_any_line_ending() {
+    let text = format!("# head\n{LIST}");
+    for ending in ["\r\n", "\r"] {
+        assert_eq!(list(&text.replace('\n', ending)), list(&text));
+    }
+}
