@@ -10,7 +10,7 @@ pub(super) const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
 const KAFKA: &str = "kafka-4.4";
 const MTIME: &str = "segment-mtime";
 
-const LONG_ROUND: &str = "N3: time passes, and a consumer reads, between the start of a round and its swap";
+const LONG_ROUND: &str = "N3: a consumer reads between the start of a slow cleaning round and its swap";
 
 struct Rows<'a>(&'a mut List);
 
@@ -29,7 +29,7 @@ pub(super) fn findings(list: &mut List) {
         Smoke,
         &[KAFKA, "repaired-n1", "repaired-n3", ORACLE],
         "early-stamp",
-        "N1: a map of one ends below a tombstone of the same segment",
+        "N1: a one-key offset map fills up before a tombstone in the same segment",
         Bounds { reader: READER, offsets: 2, clock: 3, rolls: 1, ..Bounds::PARTIAL },
     );
     let stale = Bounds { map_least: 1, map_most: 1, offsets: 5, clock: 3, rolls: 1, ..Bounds::TRANSACTION };
@@ -37,21 +37,21 @@ pub(super) fn findings(list: &mut List) {
         Smoke,
         &[KAFKA, "repaired-n2", ORACLE],
         "stale-abort-entry",
-        "N2: a map of one ends inside a segment, after an aborted transaction of the producer",
+        "N2: a one-key offset map fills up inside a segment, after an aborted transaction",
         stale,
     );
     rows.add(
         Smoke,
         &[KAFKA, "repaired-n2", ORACLE],
         "stale-abort-entry-protocol-1",
-        "N2 where the marker has the producer's epoch",
+        "N2 under transaction protocol 1, where markers do not bump the producer epoch",
         Bounds { protocol: 1, ..stale },
     );
     rows.add(
         Smoke,
         &[KAFKA],
         "stale-abort-entry-sparse-index",
-        "N2 does not come about where the index has no entry for the first dirty offset",
+        "N2 does not occur if the offset index has no entry for the first dirty offset",
         Bounds { indexed: false, ..stale },
     );
     let long = Bounds { keys: 2, offsets: 3, clock: 3, grain: Grain::Steps, reader: READER, ..Bounds::BASE };
@@ -61,14 +61,14 @@ pub(super) fn findings(list: &mut List) {
         Smoke,
         &[KAFKA, "horizon-makes-dirty", ORACLE],
         "idle",
-        "N4: nothing is written any more, and a horizon passes",
+        "N4: a delete horizon passes while the log receives no writes",
         Bounds { offsets: 3, rolls: 1, clock: 3, watch: true, ..Bounds::TRANSACTION },
     );
     rows.add(
         Smoke,
         &[KAFKA, "repaired-n5", ORACLE],
         "emptied-marker",
-        "N5: the marker stands for its producer, and is emptied; producers are replayed",
+        "N5: a producer's last marker is emptied, and producer state is rebuilt from the log",
         Bounds {
             crashes: true,
             replays: true,
@@ -86,7 +86,7 @@ pub(super) fn findings(list: &mut List) {
         Smoke,
         &[KAFKA, "repaired-n6", ORACLE],
         "client-horizon",
-        "N6: a client writes a horizon that has passed",
+        "N6: a client writes an expired delete horizon",
         Bounds { client_horizons: true, reader: READER, offsets: 2, clock: 3, ..Bounds::BASE },
     );
 }
@@ -99,21 +99,21 @@ pub(super) fn cuts(list: &mut List) {
         Smoke,
         &[KAFKA, "repaired-n8", ORACLE],
         "policy-and-truncation",
-        "N8: the log is truncated while its policy is delete",
+        "N8: the log is truncated while cleanup.policy is delete",
         cut,
     );
     rows.add(
         Smoke,
         &[KAFKA, ORACLE],
         "truncation",
-        "the policy stays compact: the checkpoint is lowered",
+        "the log is truncated while cleanup.policy is compact, which lowers the cleaner's checkpoint",
         Bounds { policies: 0, ..cut },
     );
     rows.add(
         Smoke,
         &[KAFKA, "repaired-n8", ORACLE],
         "lost-end",
-        "N8: an unclean start loses the end of the log, which then grows past the checkpoint",
+        "N8: a crash loses the end of the log, which then grows past the cleaner's checkpoint",
         Bounds { truncations: 0, policies: 0, losses: 1, ..cut },
     );
     let away = Bounds { replicas: 2, elects: true, keys: 2, offsets: 3, retention: 1, clock: 2, ..Bounds::BASE };
@@ -121,14 +121,14 @@ pub(super) fn cuts(list: &mut List) {
         Smoke,
         &[KAFKA, "repaired-replicas", ORACLE],
         "away-follower",
-        "6.2: a follower misses a tombstone, and becomes leader",
+        "a follower misses a tombstone and becomes the leader",
         away,
     );
     rows.add(
         Full,
         &[KAFKA, "repaired-replicas", ORACLE],
         "away-follower-transactions",
-        "6.2: a follower misses a marker, and becomes leader",
+        "a follower misses a transaction marker and becomes the leader",
         Bounds { keys: 1, deletable: 0, producers: 1, offsets: 5, rolls: 1, map_least: 1, map_most: 1, ..away },
     );
 }
@@ -147,21 +147,21 @@ pub(super) fn questions(list: &mut List) {
             Full,
             &[KAFKA, ORACLE],
             abort,
-            "the map never fills; a round is aborted between a swap and the checkpoint",
+            "cleaning is aborted between a swap and the checkpoint; the offset map never fills",
             Bounds { aborts: true, ..steps },
         );
         rows.add(
             Full,
             &[KAFKA, ORACLE],
             crash,
-            "the map never fills; a crash between any two file operations",
+            "the broker crashes between any two file operations; the offset map never fills",
             Bounds { crashes: true, replays: true, ..steps },
         );
         rows.add(
             Full,
             &[KAFKA, ORACLE],
             merged,
-            "the same where the segments are merged",
+            "the broker crashes between any two file operations while the cleaner merges segments",
             Bounds { crashes: true, replays: true, capacity: 3, ..steps },
         );
     }
@@ -184,14 +184,14 @@ pub(super) fn questions(list: &mut List) {
             Full,
             &[KAFKA, "repaired-n2", ORACLE],
             abort,
-            "the map never fills; after an abort the first dirty offset lies inside a merged segment",
+            "an aborted cleaning round leaves the first dirty offset inside a merged segment",
             Bounds { aborts: true, ..alone },
         );
         rows.add(
             Full,
             &[KAFKA, "repaired-n2", ORACLE],
             crash,
-            "the same after a crash",
+            "a crash leaves the first dirty offset inside a merged segment",
             Bounds { crashes: true, ..alone },
         );
     }
@@ -205,14 +205,14 @@ pub(super) fn behaviours(list: &mut List) {
         Smoke,
         &[KAFKA, "kafka-4.1", "kafka-3.9"],
         "lagging-high-watermark",
-        "KAFKA-17076, KAFKA-20452: which batch tells the log's end",
+        "KAFKA-17076, KAFKA-20452: the cleaner must keep a batch that preserves the log end offset",
         lagging,
     );
     rows.add(
         Smoke,
         &[KAFKA, ORACLE],
         "compact-and-delete",
-        "2.10: the oldest segment goes, and moves the log's start",
+        "retention deletes the oldest segment and advances the log start offset",
         Bounds { deletes: true, reader: READER, offsets: 3, rolls: 3, clock: 2, retention: 1, ..Bounds::BASE },
     );
     rows.add(
@@ -226,14 +226,14 @@ pub(super) fn behaviours(list: &mut List) {
         Smoke,
         &[KAFKA, ORACLE],
         "minimum-lag",
-        "2.2: young segments are not cleaned",
+        "min.compaction.lag.ms keeps recent segments from being cleaned",
         Bounds { min_lag: 1, ..Bounds::BASE },
     );
     rows.add(
         Full,
         &[KAFKA, ORACLE],
         "pairs",
-        "two records a batch: a map that ends inside a batch, a horizon that outlives its tombstone",
+        "two records per batch: the offset map can fill up inside a batch, and a delete horizon can outlive its tombstone",
         Bounds {
             pairs: true,
             unkeyed: true,
@@ -249,28 +249,28 @@ pub(super) fn behaviours(list: &mut List) {
         Smoke,
         &[KAFKA, ORACLE],
         "aborted-data-and-reader",
-        "3.5: a consumer meets aborted data",
+        "a consumer fetches aborted records",
         Bounds { reader: READER, offsets: 3, clock: 1, rolls: 0, ..Bounds::TRANSACTION },
     );
     rows.add(
         Full,
         &[KAFKA, ORACLE],
         "pairs-map-of-two",
-        "the same where every round has a map of two, as in a trace",
+        "two records per batch and a fixed two-key offset map, so that every path can become a trace",
         Bounds { pairs: true, keys: 2, deletable: 2, map_least: 2, map_most: 2, offsets: 4, ..Bounds::BASE },
     );
     rows.add(
         Smoke,
         &[KAFKA, ORACLE],
         "empty-transactions",
-        "3.2: transactions that wrote nothing here",
+        "transactions write a marker but no data to this partition",
         Bounds { empty_transactions: true, watch: true, plain: false, offsets: 4, ..Bounds::TRANSACTION },
     );
     rows.add(
         Smoke,
         &[KAFKA, ORACLE],
         "expiry",
-        "3.4: a producer is forgotten, and the header that was kept for it goes",
+        "a producer expires, and the cleaner removes the empty batch that it kept for it",
         Bounds {
             expiry: Some(1),
             watch: true,
@@ -288,7 +288,7 @@ pub(super) fn behaviours(list: &mut List) {
         Smoke,
         &[KAFKA, ORACLE],
         "idle-round",
-        "S18: a round with nothing to map is tried out in every state",
+        "S18: tries a cleaning round without dirty records in every state",
         Bounds { idempotence: true, offsets: 4, map_least: 1, ..Bounds::TRANSACTION },
     );
 }
@@ -302,23 +302,29 @@ pub(super) fn choices(list: &mut List) {
         Smoke,
         &[KAFKA],
         "dirty-ratio",
-        "2.1: nothing is written any more, and what is dirty is not more than the ratio asks for",
+        "writes stop while the dirty ratio is at or below min.cleanable.dirty.ratio",
         ratio,
     );
     let overdue = Bounds { max_lag: Some(1), ..ratio };
-    rows.add(Smoke, &[KAFKA], "maximum-lag", "KIP-354: the same log is worth a round once it is overdue", overdue);
+    rows.add(
+        Smoke,
+        &[KAFKA],
+        "maximum-lag",
+        "KIP-354: max.compaction.lag.ms makes a log with a low dirty ratio eligible for cleaning",
+        overdue,
+    );
     rows.add(
         Smoke,
         &[KAFKA],
         "maximum-lag-and-a-dirtier-log",
-        "2.1: an overdue log has no precedence, and another that is written without end is always dirtier",
+        "an overdue log has no priority over a dirtier log that keeps receiving writes",
         Bounds { other: 3, ..overdue },
     );
     rows.add(
         Smoke,
         &[KAFKA],
         "maximum-lag-and-a-log-that-rests",
-        "2.1: the dirtier log is written three times, and then it is this one's turn",
+        "an overdue log is cleaned once a dirtier log stops after three writes",
         Bounds { other: 3, other_writes: Some(3), ..overdue },
     );
 }
@@ -332,7 +338,7 @@ pub(super) fn designs(list: &mut List) {
         Smoke,
         &[MTIME, KAFKA, "tombstones-only", ORACLE],
         "rounds-recur-merged",
-        "KAFKA-8522: each round merges all that is clean into one segment",
+        "KAFKA-8522: each cleaning round merges all clean segments into one",
         merged,
     );
     let late = Bounds { keys: 2, offsets: 4, rolls: 3, clock: 2, retention: 1, ..Bounds::BASE };
@@ -347,7 +353,7 @@ pub(super) fn designs(list: &mut List) {
         Full,
         &[MTIME, KAFKA, "tombstones-only", ORACLE],
         "late-first-round-reader",
-        "KAFKA-4545: the same, with a consumer",
+        "KAFKA-4545: a consumer reads while an old tombstone is cleaned for the first time",
         Bounds { reader: READER, ..late },
     );
     let markers =
@@ -357,14 +363,14 @@ pub(super) fn designs(list: &mut List) {
         Full,
         &without,
         "markers",
-        "KAFKA-4545 of markers: their time begins when the transaction's data are gone",
+        "KAFKA-4545 for markers: their retention must start when the transaction's data is removed",
         markers,
     );
     rows.add(
         Full,
         &without,
         "markers-merged",
-        "KAFKA-8522 of markers: each round merges all that is clean into one segment",
+        "KAFKA-8522 for markers: each cleaning round merges all clean segments into one",
         Bounds { capacity: 5, ..markers },
     );
     // A map of one makes as many rounds of one segment as it has records.
@@ -373,35 +379,35 @@ pub(super) fn designs(list: &mut List) {
         Smoke,
         &["checkpoint-pair", "checkpoint-list", "record-header", KAFKA, ORACLE],
         "frequent-rounds",
-        "rounds more frequent than the retention",
+        "the cleaner runs several times within delete.retention.ms",
         Bounds { watch: true, ..strip },
     );
     rows.add(
         Full,
         &["checkpoint-pair", "checkpoint-list", "record-header", KAFKA, ORACLE],
         "rare-rounds",
-        "tombstones alone, with a consumer; the map never fills",
+        "a consumer reads a log without transactions; the offset map never fills",
         Bounds { keys: 2, offsets: 3, rolls: 3, clock: 3, retention: 1, reader: READER, ..Bounds::BASE },
     );
     rows.add(
         Smoke,
         &["checkpoint-list", "record-header", KAFKA, ORACLE],
         "lost-checkpoint",
-        "the checkpoint file is lost",
+        "the cleaner's checkpoint file is lost",
         Bounds { forgets: 1, watch: true, retention: 1, clock: 2, ..strip },
     );
     rows.add(
         Full,
         &["checkpoint-list", "record-header", KAFKA, ORACLE],
         "another-replica",
-        "another replica, which has copied the log, cleans it",
+        "a follower cleans its own copy of the log",
         Bounds { replicas: 2, follower_cleans: true, watch: true, offsets: 3, retention: 1, clock: 2, ..strip },
     );
     rows.add(
         Smoke,
         &["record-header", "checkpoint-list", KAFKA, ORACLE],
         "altered-retention",
-        "delete.retention.ms is lowered after a tombstone was stamped",
+        "delete.retention.ms is lowered after a tombstone got its delete horizon",
         Bounds { altered: Some(0), ..strip },
     );
 }
@@ -422,35 +428,35 @@ pub(super) fn larger(list: &mut List) {
         Full,
         &[ORACLE],
         "reader-crash-two-producers",
-        "the largest: the same with two transactional producers beside the writer without an id",
+        "the largest configuration: a consumer, broker crashes, two transactional producers and a plain one",
         Bounds { producers: 2, ..crash },
     );
     rows.add(
         Full,
         &[KAFKA, ORACLE],
         "reader-two-producers-map-of-one",
-        "a consumer that lags, two producers, partial rounds",
+        "a slow consumer, two producers and a one-key offset map",
         Bounds { producers: 2, map_least: 1, map_most: 1, ..reader },
     );
     rows.add(
         Full,
         &[KAFKA, ORACLE],
         "any-map",
-        "each round has a map of one entry or two",
+        "the offset map holds one or two keys, chosen per cleaning round",
         Bounds { keys: 2, map_least: 1, map_most: 2, retention: 1, clock: 2, offsets: 5, ..Bounds::TRANSACTION },
     );
     rows.add(
         Full,
         &[KAFKA, ORACLE],
         "uncommitted-reader",
-        "a consumer that reads what is not decided yet",
+        "a read_uncommitted consumer reads open transactions",
         Bounds { reader: Some(Isolation::ReadUncommitted), ..reader },
     );
     rows.add(
         Full,
         &[KAFKA, "repaired-n8", ORACLE],
         "policy-and-truncation-tombstone",
-        "N8 to its end: the deleted key comes back",
+        "N8 with enough steps for the deleted key to reappear",
         Bounds { keys: 2, offsets: 4, rolls: 4, retention: 1, clock: 2, truncations: 1, policies: 2, ..Bounds::BASE },
     );
 }

@@ -9,7 +9,7 @@ use crate::protocol::Tier::Smoke;
 /// Every slip that some bounds show.
 pub(super) fn slips(list: &mut List) {
     for (mutant, variant, name, bounds) in table() {
-        list.add(Smoke, variant, mutant, name, "small bounds that show the slip", bounds);
+        list.add(Smoke, variant, mutant, name, "small bounds that expose the mutant", bounds);
     }
 }
 

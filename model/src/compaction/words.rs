@@ -31,7 +31,7 @@ fn record(offset: u8, at: super::batch::Record) -> String {
     if at.tombstone { format!("{}=null", key(at.key)) } else { format!("{}=v{offset}", key(at.key)) }
 }
 
-/// A batch: `3 p k=null (transactional) until 5`.
+/// A batch: `3 p@0 in a transaction k=null, delete horizon 5`.
 #[must_use]
 pub fn batch(batch: &Batch) -> String {
     let mut words = batch.base.to_string();
@@ -53,14 +53,14 @@ pub fn batch(batch: &Batch) -> String {
         let _ = write!(words, " {}", records.join(" "));
     }
     if batch.horizon != 0 {
-        let _ = write!(words, ", until {}", batch.horizon);
+        let _ = write!(words, ", delete horizon {}", batch.horizon);
     }
     words
 }
 
 fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     let log = &broker.log;
-    let role = if broker.role == Role::Leader { "leads" } else { "follows" };
+    let role = if broker.role == Role::Leader { "is the leader" } else { "is a follower" };
     write!(formatter, "{role}, clock {}, log {} to {}", broker.clock, log.start, log.end)?;
     if log.high != log.end {
         write!(formatter, ", high watermark {}", log.high)?;
@@ -71,7 +71,7 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     if log.checkpoint == NONE {
         writeln!(formatter, ", never cleaned")?;
     } else {
-        writeln!(formatter, ", clean below {}", log.checkpoint)?;
+        writeln!(formatter, ", first dirty offset {}", log.checkpoint)?;
     }
     for (at, segment) in log.segments.iter().enumerate() {
         let batches: Vec<_> = log.batches_of(at).map(batch).collect();
@@ -85,7 +85,7 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     for (number, one) in (1..).zip(&log.producers).filter(|(_, one)| one.exists) {
         write!(formatter, "  producer {}: ", producer(number))?;
         if one.epoch == UNKNOWN {
-            write!(formatter, "epoch not known")?;
+            write!(formatter, "epoch unknown")?;
         } else {
             write!(formatter, "epoch {}", one.epoch)?;
         }
@@ -98,10 +98,14 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(formatter)?;
     }
     if broker.world.other > 0 {
-        writeln!(formatter, "  of the other log dirty: {} of {}", broker.world.other, broker.world.other + 1)?;
+        writeln!(formatter, "  other log: {} of {} batches are dirty", broker.world.other, broker.world.other + 1)?;
     }
     if let Some(round) = &broker.round {
-        write!(formatter, "  round at {}: from {}, bound {}", round.now, round.from, round.bound)?;
+        write!(
+            formatter,
+            "  cleaning round started at time {}: first dirty offset {}, upper bound {}",
+            round.now, round.from, round.bound
+        )?;
         if round.is_mapped() {
             let mapped: Vec<_> = (0..3)
                 .filter(|at| round.map[usize::from(*at)] != NONE)
@@ -109,7 +113,7 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
                 .collect();
             write!(formatter, ", mapped up to {} ({})", round.cleaned_to, mapped.join(" "))?;
             if round.has_group() {
-                write!(formatter, ", next group at {}", round.next)?;
+                write!(formatter, ", next segment group at offset {}", round.next)?;
             } else {
                 write!(formatter, ", all groups swapped")?;
             }
@@ -117,7 +121,7 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(formatter)?;
     }
     for (at, offset) in (0_u8..).zip(&broker.truth.dead).filter(|(_, offset)| **offset != 0) {
-        writeln!(formatter, "  (the tombstone of {} at {} is gone)", key(at), offset - 1)?;
+        writeln!(formatter, "  (the tombstone of {} at offset {} was removed)", key(at), offset - 1)?;
     }
     Ok(())
 }
@@ -126,7 +130,7 @@ fn reader(reader: &Reader, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     if reader.target == NONE {
         return Ok(());
     }
-    write!(formatter, "consumer at {} of {}", reader.at, reader.target)?;
+    write!(formatter, "consumer at offset {} of {}", reader.at, reader.target)?;
     for (at, view) in (0_u8..).zip(&reader.view).filter(|(_, view)| view.offset != 0) {
         write!(formatter, ", read {}=v{} at time {}", key(at), view.offset - 1, view.time)?;
     }
@@ -141,10 +145,10 @@ pub fn state(state: &WorldState<Compaction>, formatter: &mut fmt::Formatter<'_>)
     }
     reader(&state.actors.reader, formatter)?;
     for envelope in &state.network {
-        writeln!(formatter, "on its way: {}", message(&envelope.msg))?;
+        writeln!(formatter, "in flight: {}", message(&envelope.msg))?;
     }
     if state.violated != 0 || state.actors.brokers().any(|broker| broker.wrong != 0) {
-        writeln!(formatter, "a step before this state was wrong")?;
+        writeln!(formatter, "an earlier step violated a property")?;
     }
     Ok(())
 }
@@ -163,62 +167,77 @@ pub fn actor(protocol: &Compaction, id: u8) -> String {
 #[must_use]
 pub fn message(msg: &Msg) -> String {
     match msg {
-        Msg::Fetch { from } | Msg::Replicate { from } => format!("fetch from {from}"),
-        Msg::Fetched { batch: Some(one), next, .. } => format!("read {}, next {next}", batch(one)),
-        Msg::Fetched { batch: None, next, .. } => format!("read nothing, next {next}"),
-        Msg::Replicated { batch: Some(one), .. } => format!("copy {}", batch(one)),
-        Msg::Replicated { batch: None, .. } => "nothing to copy".to_owned(),
+        Msg::Fetch { from } | Msg::Replicate { from } => format!("fetch from offset {from}"),
+        Msg::Fetched { batch: Some(one), next, .. } => format!("fetch response [{}], next offset {next}", batch(one)),
+        Msg::Fetched { batch: None, next, .. } => format!("empty fetch response, next offset {next}"),
+        Msg::Replicated { batch: Some(one), .. } => format!("fetch response [{}]", batch(one)),
+        Msg::Replicated { batch: None, .. } => "empty fetch response".to_owned(),
         Msg::Elect { .. } => "become leader".to_owned(),
     }
 }
 
+fn keys(count: u8) -> String {
+    format!("{count} {}", if count == 1 { "key" } else { "keys" })
+}
+
 fn timer(timer: Timer) -> String {
     match timer {
-        Timer::Write { producer: 0, key: of, tombstone: true } => format!("{} is deleted", key(of)),
-        Timer::Write { producer: 0, key: of, tombstone: false } => format!("{} is written", key(of)),
+        Timer::Write { producer: 0, key: of, tombstone: true } => {
+            format!("a client writes a tombstone for key {}", key(of))
+        }
+        Timer::Write { producer: 0, key: of, tombstone: false } => {
+            format!("a client writes a value for key {}", key(of))
+        }
         Timer::Write { producer: by, key: of, tombstone } => {
-            format!("{} {} {}", producer(by), if tombstone { "deletes" } else { "writes" }, key(of))
+            format!(
+                "producer {} writes {} for key {}",
+                producer(by),
+                if tombstone { "a tombstone" } else { "a value" },
+                key(of)
+            )
         }
         Timer::WritePair { first, second } => {
-            let word = |tombstone| if tombstone { "null" } else { "a value" };
-            format!("one batch: k={}, l={}", word(first), word(second))
+            let word = |tombstone| if tombstone { "a tombstone" } else { "a value" };
+            format!("a client writes one batch with {} for key k and {} for key l", word(first), word(second))
         }
-        Timer::WriteUnkeyed => "a record without a key is written".to_owned(),
-        Timer::WriteStamped { key: of } => format!("a client deletes {}, with a horizon that has passed", key(of)),
+        Timer::WriteUnkeyed => "a client writes a record without a key".to_owned(),
+        Timer::WriteStamped { key: of } => {
+            format!("a client writes a tombstone for key {} with an expired delete horizon", key(of))
+        }
         Timer::End { producer: by, commit } => {
-            format!("the transaction of {} {}", producer(by), if commit { "commits" } else { "is aborted" })
+            format!("producer {} {} its transaction", producer(by), if commit { "commits" } else { "aborts" })
         }
-        Timer::Roll => "the active segment is closed".to_owned(),
-        Timer::RaiseHigh => "the high watermark reaches the end".to_owned(),
-        Timer::Tick => "the clock goes on".to_owned(),
-        Timer::Clean { entries } => format!("a round, with a map of {entries}"),
-        Timer::StartRound => "a round begins".to_owned(),
-        Timer::BuildMap { entries } => format!("its map is built, of {entries} at most"),
-        Timer::CleanGroup => "the next group is cleaned and swapped".to_owned(),
-        Timer::FinishRound => "the checkpoint is written".to_owned(),
-        Timer::AbortRound => "the round is aborted".to_owned(),
+        Timer::Roll => "the active segment rolls".to_owned(),
+        Timer::RaiseHigh => "the high watermark advances to the log end offset".to_owned(),
+        Timer::Tick => "the clock advances".to_owned(),
+        Timer::Clean { entries } => format!("the cleaner runs (offset map holds {})", keys(entries)),
+        Timer::StartRound => "the cleaner starts a round".to_owned(),
+        Timer::BuildMap { entries } => format!("the cleaner builds its offset map (at most {})", keys(entries)),
+        Timer::CleanGroup => "the cleaner rewrites the next segment group and swaps it in".to_owned(),
+        Timer::FinishRound => "the cleaner writes its checkpoint".to_owned(),
+        Timer::AbortRound => "the cleaning round is aborted".to_owned(),
         Timer::Crash { moment, replays } => {
             let when = match moment {
-                Moment::Between => "crash",
-                Moment::Cleaned => "crash with a .cleaned file",
-                Moment::SwapNamed => "crash with a .swap file",
-                Moment::FirstDeleted => "crash after the first old file was renamed to .deleted",
-                Moment::AllDeleted => "crash after all old files were renamed to .deleted",
-                Moment::Renamed => "crash after the .swap file got its name",
+                Moment::Between => "crashes",
+                Moment::Cleaned => "crashes after writing the .cleaned file",
+                Moment::SwapNamed => "crashes after renaming .cleaned to .swap",
+                Moment::FirstDeleted => "crashes after renaming the first old segment to .deleted",
+                Moment::AllDeleted => "crashes after renaming all old segments to .deleted",
+                Moment::Renamed => "crashes after giving the .swap file its final name",
             };
-            format!("{when}, and recovery{}", if replays { " without snapshots of producers" } else { "" })
+            format!("the broker {when}, then recovers{}", if replays { " without producer snapshots" } else { "" })
         }
-        Timer::Truncate { to } => format!("the log is truncated to {to}"),
-        Timer::Lose { to } => format!("crash, and everything from {to} on is lost"),
+        Timer::Truncate { to } => format!("the log is truncated to offset {to}"),
+        Timer::Lose { to } => format!("the broker crashes and loses the log from offset {to}"),
         Timer::SwitchPolicy => "cleanup.policy changes".to_owned(),
         Timer::Alter => "delete.retention.ms changes".to_owned(),
-        Timer::Forget => "the checkpoint file is lost".to_owned(),
+        Timer::Forget => "the cleaner's checkpoint file is lost".to_owned(),
         Timer::Expire { producer: of } => format!("producer {} expires", producer(of)),
         Timer::DeleteOldest => "the oldest segment is deleted".to_owned(),
-        Timer::DeleteRecords { to } => format!("records below {to} are deleted"),
-        Timer::WriteOther => "the other log is written to".to_owned(),
-        Timer::CleanOther => "the cleaner takes the other log".to_owned(),
-        Timer::Resign => "resigns, its follower being up to date".to_owned(),
+        Timer::DeleteRecords { to } => format!("records below offset {to} are deleted"),
+        Timer::WriteOther => "a client writes to the other log".to_owned(),
+        Timer::CleanOther => "the cleaner cleans the other log".to_owned(),
+        Timer::Resign => "leadership moves to the caught-up follower".to_owned(),
     }
 }
 
@@ -226,8 +245,8 @@ fn timer(timer: Timer) -> String {
 #[must_use]
 pub fn action(protocol: &Compaction, action: &ActionOf<Compaction>) -> String {
     match action {
-        Action::Deliver(envelope) => format!("{}: {}", actor(protocol, envelope.dst), message(&envelope.msg)),
-        Action::Drop(envelope) => format!("lost: {}", message(&envelope.msg)),
+        Action::Deliver(envelope) => format!("{} receives: {}", actor(protocol, envelope.dst), message(&envelope.msg)),
+        Action::Drop(envelope) => format!("the network drops: {}", message(&envelope.msg)),
         Action::Timeout(id, happens) if protocol.setting.bounds.replicas > 1 => {
             format!("{}: {}", actor(protocol, *id), timer(*happens))
         }
@@ -245,7 +264,7 @@ pub fn step(
 ) -> String {
     let mut words = action(protocol, taken);
     if let Some(round) = protocol.effect(before, taken).and_then(|effect| effect.round) {
-        let _ = write!(words, ": at {}, from {}, bound {}", round.now, round.from, round.bound);
+        let _ = write!(words, "; time {}, first dirty offset {}, upper bound {}", round.now, round.from, round.bound);
         if round.is_mapped() {
             let _ = write!(words, ", mapped up to {}", round.cleaned_to);
         }
@@ -258,7 +277,11 @@ pub fn step(
     let (old, new) = (log(before), log(after));
     let removed = old.iter().any(|batch| !new.contains(batch));
     if removed {
-        let _ = write!(words, " -> {}", if new.is_empty() { "nothing".to_owned() } else { new.join(" · ") });
+        let _ = write!(
+            words,
+            "; the log now holds {}",
+            if new.is_empty() { "nothing".to_owned() } else { new.join(" · ") }
+        );
     }
     words
 }

@@ -22,38 +22,33 @@ pub(super) fn larger(list: &mut List) {
         (
             Smoke,
             "one-lost-answer",
-            "a client gives up one heartbeat and says everything in the next",
+            "one heartbeat times out, and the client sends a full request next",
             Bounds { give_ups: 1, ..SMALL },
         ),
         (
             Smoke,
             "leave-and-return",
-            "a member leaves, and comes back under the same id",
+            "a member leaves and rejoins with the same id",
             Bounds { leaves: 1, returns: 1, ..SMALL },
         ),
-        (
-            Smoke,
-            "session-timer",
-            "a member is removed by its session timer while it lives",
-            Bounds { sessions: 1, ..SMALL },
-        ),
+        (Smoke, "session-timer", "a live member's session times out", Bounds { sessions: 1, ..SMALL }),
         (
             Smoke,
             "rebalance-timer",
-            "a member is removed because it does not give up in time",
+            "a member is removed because it does not revoke its partitions in time",
             Bounds { rebalances: 1, stuck: true, ..SMALL },
         ),
         (
             Smoke,
             "crash",
-            "a member stops for ever, and its session timer removes it",
+            "a member crashes, and its session timeout removes it",
             Bounds { crashes: 1, sessions: 1, ..SMALL },
         ),
-        (Smoke, "join-from-outside", "one member begins outside the group", Bounds { outside: 1, ..ONE_TARGET }),
+        (Smoke, "join-from-outside", "one member starts outside the group", Bounds { outside: 1, ..ONE_TARGET }),
         (
             Smoke,
             "smaller-subscription",
-            "a subscription shrinks while a target waits for the interval",
+            "a subscription shrinks while the assignment interval delays the new target",
             Bounds { topics: Topics { t: 1, u: 1 }, targets: 1, subscriptions: 1, interval: true, ..Bounds::BASE },
         ),
         (
@@ -65,19 +60,19 @@ pub(super) fn larger(list: &mut List) {
         (
             Smoke,
             "transaction",
-            "offsets travel with a producer",
+            "a producer commits offsets in a transaction",
             Bounds { transactions: 1, commits: 1, targets: 1, topics: ONE_PARTITION, ..Bounds::BASE },
         ),
         (
             Smoke,
             "static-restart",
-            "a static member leaves for a while and comes back under another id",
+            "a static member leaves temporarily and rejoins with a new member id",
             Bounds { statics: 1, restarts: 1, leaves: 1, ..SMALL },
         ),
         (
             Smoke,
             "fail-over",
-            "another broker takes over and loses what is above the high watermark",
+            "the coordinator fails over and loses the records above the high watermark",
             Bounds { fail_overs: 1, topics: ONE_PARTITION, targets: 1, ..Bounds::BASE },
         ),
     ];
@@ -101,7 +96,7 @@ fn spent(list: &mut List) {
         add(
             Full,
             "two-commits",
-            "a commit can overtake the one before it, whose member has moved on",
+            "a commit overtakes an earlier commit that has an older epoch",
             Bounds { commits: 2, ..base },
         );
         add(
@@ -113,28 +108,41 @@ fn spent(list: &mut List) {
         add(
             Smoke,
             "three-members-one-target",
-            "a partition can be waited for by two members",
+            "two members can wait for the same partition",
             Bounds { members: 3, targets: 1, ..base },
         );
         add(
             Smoke,
             "three-targets-one-partition",
-            "a partition comes back to a member that has not forgotten it",
+            "a partition is assigned back to its previous owner",
             Bounds { targets: 3, topics: ONE_PARTITION, ..base },
         );
-        add(Smoke, "grip", "the client's hold on a partition is followed", Bounds { grip: true, targets: 1, ..base });
+        add(
+            Smoke,
+            "grip",
+            "tracks how long the client has owned each partition",
+            Bounds { grip: true, targets: 1, ..base },
+        );
         add(
             Full,
             "transaction-two-targets",
-            "the producer's commit is late by two targets",
+            "a transactional commit arrives two target changes late",
             Bounds { commits: 0, transactions: 1, ..base },
         );
     }
     let mut add = |name, reason, bounds| list.add(Full, ORACLE, Mutant::None, name, reason, bounds);
-    add("three-commits", "the largest: three late commits of each consumer", Bounds { commits: 3, ..base });
-    add("three-targets", "a revocation follows a revocation, twice", Bounds { targets: 3, ..base });
-    add("three-members-without-commits", "three members, what moves alone", Bounds { members: 3, commits: 0, ..base });
-    add("fail-over-two-targets", "a revocation is lost halfway", Bounds { fail_overs: 1, ..base });
+    add(
+        "three-commits",
+        "the largest configuration: three delayed commits per consumer",
+        Bounds { commits: 3, ..base },
+    );
+    add("three-targets", "three revocations in a row", Bounds { targets: 3, ..base });
+    add(
+        "three-members-without-commits",
+        "three members rebalance without commits",
+        Bounds { members: 3, commits: 0, ..base },
+    );
+    add("fail-over-two-targets", "the coordinator fails over during a revocation", Bounds { fail_overs: 1, ..base });
 }
 
 /// Faults in pairs: a lost answer with a timer, timers with commits.
@@ -144,38 +152,38 @@ fn faults(list: &mut List) {
     add(
         Smoke,
         "one-lost-answer-and-rebalance-timer",
-        "who never hears what it is to give up, because an older heartbeat came last, is freed by the timer",
+        "a delayed heartbeat makes a member miss its revocation, and the rebalance timeout removes the member",
         Bounds { give_ups: 1, rebalances: 1, ..narrow },
     );
     add(
         Full,
         "one-lost-answer-two-targets",
-        "an older heartbeat reports what is not the member's any more",
+        "a delayed heartbeat reports partitions that the member no longer owns",
         Bounds { give_ups: 1, targets: 2, ..narrow },
     );
-    add(Full, "two-lost-answers", "each client gives up twice", Bounds { give_ups: 2, ..narrow });
+    add(Full, "two-lost-answers", "two heartbeats time out per client", Bounds { give_ups: 2, ..narrow });
     add(
         Smoke,
         "rebalance-timer-two-targets",
-        "the timer runs out for a member that is only slow",
+        "the rebalance timeout expires for a slow member",
         Bounds { rebalances: 1, targets: 2, ..SMALL },
     );
     add(
         Smoke,
         "session-timer-and-commit",
-        "a commit of a member that is gone",
+        "a commit arrives after its member was removed",
         Bounds { sessions: 1, commits: 1, ..narrow },
     );
     add(
         Full,
         "leave-and-return-and-commit",
-        "a commit is older than its member's return",
+        "a commit arrives after its member left and rejoined",
         Bounds { leaves: 1, returns: 1, commits: 1, ..narrow },
     );
     add(
         Smoke,
         "session-timer-and-fetch",
-        "a fetch of a member that is gone, or that has moved on",
+        "an offset fetch arrives after its member was removed or got a new epoch",
         Bounds { sessions: 1, fetches: 1, ..narrow },
     );
 }
@@ -187,38 +195,37 @@ fn members(list: &mut List) {
     add(
         Smoke,
         "full-group",
-        "a group of two turns the third away; a client does not recover from that, so L5 fails for one that was never in",
+        "a full group rejects a third member; the error is fatal for the client, so L5 fails",
         Bounds { members: 3, outside: 1, max_size: 2, ..narrow },
     );
     add(
         Full,
         "two-static-members",
-        "both restart under another id, and timers run out (H5: L5 fails)",
+        "two static members restart with new member ids, and sessions time out",
         Bounds { statics: 3, leaves: 1, restarts: 1, sessions: 1, ..narrow },
     );
     add(
         Smoke,
         "static-leave-and-lost-answer",
-        "a heartbeat comes after the leave for a while (H5: L5 fails)",
+        "a delayed heartbeat arrives after a static member left temporarily",
         Bounds { statics: 1, leaves: 1, give_ups: 1, targets: 0, ..narrow },
     );
     add(
         Smoke,
         "static-leave-and-rebalance-timer",
-        "the rebalance timer of a member that has left for a while",
+        "the rebalance timeout expires for a member that left temporarily",
         Bounds { statics: 1, leaves: 1, rebalances: 1, ..narrow },
     );
     add(
         Full,
         "smaller-subscription-and-lost-answer",
-        "a subscription shrinks while an older heartbeat is still on its way",
+        "a subscription shrinks while an older heartbeat is in flight",
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 1, give_ups: 1, ..SMALL },
     );
     add(
         Smoke,
         "alone-with-smaller-subscription",
-        "one member, whose subscription shrinks before it has taken what it was granted; an older join gives it back at \
-         the same target epoch, so that S6 fails",
+        "a single member unsubscribes before it applies its assignment; a delayed join restores the partition at the same target epoch (S6 fails)",
         Bounds {
             members: 1,
             outside: 1,
@@ -234,13 +241,13 @@ fn members(list: &mut List) {
     add(
         Smoke,
         "two-subscriptions-and-interval",
-        "a subscription changes back while the target waits: what was given up comes back at the same epoch (S6)",
+        "a subscription changes back during the assignment interval, so a revoked partition returns at the same epoch (S6 fails)",
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, interval: true, targets: 0, commits: 1, ..SMALL },
     );
     add(
         Smoke,
         "static-restart-and-lost-answer",
-        "a heartbeat of the id that a static member had before (H5: L5 fails)",
+        "a delayed heartbeat carries a static member's previous member id",
         Bounds { statics: 1, leaves: 1, restarts: 1, give_ups: 1, targets: 0, ..narrow },
     );
     add(
@@ -255,7 +262,7 @@ fn members(list: &mut List) {
 fn releases(list: &mut List) {
     let upgrade = Bounds { other: Some(Release::V4_2), fail_overs: 2, targets: 1, ..Bounds::BASE };
     let reason =
-        "a broker of 4.2 takes over and hands back: records without assignment epochs, and the strict check again";
+        "the coordinator fails over to Kafka 4.2 and back; 4.2 writes no assignment epochs and uses the strict check";
     list.add(Smoke, ORACLE, Mutant::None, "rollback", reason, Bounds { topics: ONE_PARTITION, ..upgrade });
     list.add(Smoke, "kafka-4.4", Mutant::None, "rollback", reason, upgrade);
     list.add(
@@ -263,7 +270,7 @@ fn releases(list: &mut List) {
         "kafka-4.3",
         Mutant::None,
         "transaction",
-        "before KIP-1319 a stale transactional commit has a classic error",
+        "before KIP-1319, a stale transactional commit gets ILLEGAL_GENERATION",
         Bounds { transactions: 1, commits: 0, topics: ONE_PARTITION, ..ONE_TARGET },
     );
     list.add(
@@ -271,7 +278,7 @@ fn releases(list: &mut List) {
         "kafka-4.3",
         Mutant::None,
         "smaller-subscription",
-        "a subscription shrinks while a target waits for the interval (H2)",
+        "a subscription shrinks while the assignment interval delays the new target (H2)",
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 1, interval: true, ..ONE_TARGET },
     );
     list.add(
@@ -279,7 +286,7 @@ fn releases(list: &mut List) {
         "kafka-4.0",
         Mutant::None,
         "session-timer-and-lost-answer",
-        "KAFKA-19233: a client that was removed, and whose join is not answered, can't join again",
+        "KAFKA-19233: a removed client cannot rejoin if its join response is lost",
         Bounds { sessions: 1, give_ups: 1, targets: 0, topics: ONE_PARTITION, ..SMALL },
     );
 }
@@ -289,20 +296,16 @@ fn clients(list: &mut List) {
     let base = Bounds { answers: true, ..ONE_TARGET };
     for variant in ["client-exclusion", "client-listener"] {
         let mut add = |name, reason, bounds| list.add(Smoke, variant, Mutant::None, name, reason, bounds);
-        add("no-answer-lost", "what the rule promises where every answer comes", base);
-        add("one-commit-answer-lost", "a client gives up one commit", Bounds { commit_give_ups: 1, ..base });
-        add(
-            "one-lost-answer",
-            "a client gives up one heartbeat",
-            Bounds { give_ups: 1, topics: ONE_PARTITION, ..base },
-        );
+        add("no-answer-lost", "checks the client rule when every response arrives", base);
+        add("one-commit-answer-lost", "one commit times out", Bounds { commit_give_ups: 1, ..base });
+        add("one-lost-answer", "one heartbeat times out", Bounds { give_ups: 1, topics: ONE_PARTITION, ..base });
     }
     list.add(
         Smoke,
         "client-exclusion",
         Mutant::None,
         "one-lost-answer-two-partitions",
-        "a heartbeat that was given up raises the epoch behind a commit",
+        "a timed-out heartbeat raises the member epoch while a commit is in flight",
         Bounds { give_ups: 1, ..base },
     );
     list.add(
@@ -310,7 +313,7 @@ fn clients(list: &mut List) {
         "client-listener",
         Mutant::RetryAnywhere,
         "no-answer-lost",
-        "H3: a retry that is stamped anew, for a partition that is another's",
+        "H3: a commit is retried with a new epoch for a partition that another member owns",
         Bounds { topics: ONE_PARTITION, ..base },
     );
 }
@@ -321,7 +324,7 @@ pub(super) fn mutants(list: &mut List) {
         // What the oracle refuses all the same shows under the shipped rule.
         let shipped = matches!(mutant, Mutant::UnreleasedEarly | Mutant::CommitsUnowned);
         let variant = if shipped { "kafka-4.4" } else { ORACLE };
-        list.add(Smoke, variant, mutant, name, "the smallest bounds that show the slip", bounds);
+        list.add(Smoke, variant, mutant, name, "the smallest bounds that expose the mutant", bounds);
     }
 }
 

@@ -64,7 +64,7 @@ fn coordinator_words(
         let one = coordinator.member(slot);
         let name = member(members, slot);
         if one.epoch == AWAY {
-            write!(formatter, "member {name}: away, keeps {}", since(topics, one.assigned, one))?;
+            write!(formatter, "member {name}: left temporarily, keeps {}", since(topics, one.assigned, one))?;
         } else {
             write!(
                 formatter,
@@ -75,7 +75,7 @@ fn coordinator_words(
             )?;
         }
         if !one.pending.is_empty() {
-            write!(formatter, ", is to give up {}", since(topics, one.pending, one))?;
+            write!(formatter, ", must revoke {}", since(topics, one.pending, one))?;
         }
         writeln!(formatter, " (target {})", plain(topics, coordinator.target[usize::from(slot)]))?;
     }
@@ -91,10 +91,10 @@ fn coordinator_words(
         writeln!(formatter, "committed: {}", offsets(&coordinator.committed))?;
     }
     if coordinator.staged.iter().any(|id| *id != 0) {
-        writeln!(formatter, "staged: {}", offsets(&coordinator.staged))?;
+        writeln!(formatter, "pending in a transaction: {}", offsets(&coordinator.staged))?;
     }
     if coordinator.interval_runs {
-        writeln!(formatter, "the assignment interval runs")?;
+        writeln!(formatter, "the assignment interval has not elapsed")?;
     }
     Ok(())
 }
@@ -106,18 +106,18 @@ fn client(topics: Topics, consumer: &Consumer) -> String {
         Life::Left => return "has left".to_owned(),
         Life::Crashed => return "has crashed".to_owned(),
         Life::Failed => return "has failed".to_owned(),
-        Life::Active if consumer.epoch == 0 => "joins".to_owned(),
-        Life::Active => format!("knows epoch {}, holds {}", consumer.epoch, plain(topics, consumer.owned)),
+        Life::Active if consumer.epoch == 0 => "is joining".to_owned(),
+        Life::Active => format!("epoch {}, owns {}", consumer.epoch, plain(topics, consumer.owned)),
     };
     let mut words = life;
     if consumer.owned != consumer.wanted {
-        let _ = write!(words, ", is told to hold {}", plain(topics, consumer.wanted));
+        let _ = write!(words, ", new assignment {}", plain(topics, consumer.wanted));
     }
     if consumer.waiting {
-        words += ", waits for an answer";
+        words += ", waiting for a response";
     }
     if consumer.refused {
-        words += ", will commit again";
+        words += ", will retry its commit";
     }
     words
 }
@@ -144,10 +144,10 @@ pub fn state(state: &WorldState<Fencing>, formatter: &mut fmt::Formatter<'_>) ->
             _ => "producer".to_owned(),
         };
         let words = message_words(members, &envelope.msg, |partitions| plain(topics, partitions));
-        writeln!(formatter, "on its way from {} to {}: {words}", name(envelope.src), name(envelope.dst))?;
+        writeln!(formatter, "in flight from {} to {}: {words}", name(envelope.src), name(envelope.dst))?;
     }
     if state.violated != 0 {
-        writeln!(formatter, "a step before this state was wrong")?;
+        writeln!(formatter, "an earlier step violated a property")?;
     }
     Ok(())
 }
@@ -174,21 +174,21 @@ fn message_words(members: u8, msg: &Msg, partitions: impl Fn(Partitions) -> Stri
     let ending = |commit: bool| if commit { "commit" } else { "abort" };
     let outcome = |error: Option<fencepost_fixtures::KafkaError>| match error {
         Some(error) => error.to_string(),
-        None => "done".to_owned(),
+        None => "accepted".to_owned(),
     };
     match msg {
         Msg::Heartbeat(Heartbeat { epoch, owned, full, .. }) => {
-            let owned = owned.map_or(String::new(), |owned| format!(", holds {}", partitions(owned)));
-            let full = if *full { ", full" } else { "" };
-            format!("heartbeat {epoch}{owned}{full}")
+            let owned = owned.map_or(String::new(), |owned| format!(", owns {}", partitions(owned)));
+            let full = if *full { ", full request" } else { "" };
+            format!("heartbeat (epoch {epoch}{owned}{full})")
         }
         Msg::HeartbeatAnswer { epoch, assigned, .. } => match assigned {
-            Some(assigned) => format!("epoch {epoch}, hold {}", partitions(*assigned)),
-            None => format!("epoch {epoch}"),
+            Some(assigned) => format!("heartbeat response (epoch {epoch}, assignment {})", partitions(*assigned)),
+            None => format!("heartbeat response (epoch {epoch})"),
         },
         Msg::HeartbeatRefusal { error, .. } => error.to_string(),
         Msg::Commit(Commit { epoch, partitions: set, id, .. }) => {
-            format!("commit #{id} {epoch} {}", partitions(*set))
+            format!("commit #{id} for {} (epoch {epoch})", partitions(*set))
         }
         Msg::CommitAnswer { id, error } => format!("commit #{id}: {}", outcome(*error)),
         Msg::Target(target) => {
@@ -200,23 +200,25 @@ fn message_words(members: u8, msg: &Msg, partitions: impl Fn(Partitions) -> Stri
                 .collect();
             format!("target {}", each.join("; "))
         }
-        Msg::Leave { epoch, .. } => format!("leave {epoch}"),
+        Msg::Leave { epoch, .. } => format!("leave request (epoch {epoch})"),
         Msg::Fetch(Fetch { epoch, partition, .. }) => {
-            format!("fetch {epoch} {}", partitions(Partitions::one(*partition)))
+            format!("offset fetch for {} (epoch {epoch})", partitions(Partitions::one(*partition)))
         }
         Msg::FetchAnswer { partition, id, error } => match (error, id) {
             (Some(error), _) => error.to_string(),
             (None, 0) => format!("{}: no offset", partitions(Partitions::one(*partition))),
-            (None, id) => format!("{}: #{id}", partitions(Partitions::one(*partition))),
+            (None, id) => format!("{}: offset of commit #{id}", partitions(Partitions::one(*partition))),
         },
-        Msg::Hand(Commit { epoch, partitions: set, id, .. }) => format!("offsets #{id} {epoch} {}", partitions(*set)),
+        Msg::Hand(Commit { epoch, partitions: set, id, .. }) => {
+            format!("offsets #{id} for {} (epoch {epoch})", partitions(*set))
+        }
         Msg::TxnCommit(Commit { epoch, partitions: set, id, .. }) => {
-            format!("transactional commit #{id} {epoch} {}", partitions(*set))
+            format!("transactional commit #{id} for {} (epoch {epoch})", partitions(*set))
         }
         Msg::TxnAnswer { id, error } => format!("transactional commit #{id}: {}", outcome(*error)),
         Msg::EndTransaction { commit } => format!("marker: {}", ending(*commit)),
         Msg::TransactionEnded { commit } => format!("marker written: {}", ending(*commit)),
-        Msg::Handed { committed, .. } => format!("transaction over: {}", ending(*committed)),
+        Msg::Handed { committed, .. } => format!("transaction ended: {}", ending(*committed)),
     }
 }
 
@@ -226,39 +228,43 @@ pub fn action(protocol: &Fencing, action: &ActionOf<Fencing>) -> String {
     let setting = &protocol.setting;
     let members = setting.bounds.members;
     match action {
-        Action::Drop(envelope) => format!("lost: {}", message(setting, &envelope.msg)),
+        Action::Drop(envelope) => format!("the network drops: {}", message(setting, &envelope.msg)),
         Action::Deliver(envelope) => {
             let (src, dst) = (actor(protocol, envelope.src), actor(protocol, envelope.dst));
-            format!("{dst} gets from {src}: {}", message(setting, &envelope.msg))
+            format!("{dst} receives from {src}: {}", message(setting, &envelope.msg))
         }
         Action::Timeout(id, timer) => {
             let who = actor(protocol, *id);
             let topics = |set: u8| setting.bounds.topics.words(setting.bounds.topics.of(set));
             let words = |set: Partitions| setting.bounds.topics.words(set);
             match *timer {
-                Timer::Heartbeat => format!("{who} heartbeats"),
-                Timer::Reconcile => format!("{who} does what it was told"),
-                Timer::Commit(set) => format!("{who} commits {}", words(set)),
-                Timer::Move(target) => format!("the assignor decides: {}", message(setting, &Msg::Target(target))),
-                Timer::GiveUp => format!("{who} stops waiting for the answer to its heartbeat"),
-                Timer::Leave(AWAY) => format!("{who} leaves for a while"),
-                Timer::Leave(_) => format!("{who} leaves"),
-                Timer::Return => format!("{who} comes back"),
-                Timer::Crash => format!("{who} crashes"),
-                Timer::Restart => format!("{who} starts again, with another member id"),
-                Timer::Subscribe(set) => format!("{who} subscribes to the topics of {}", topics(set)),
-                Timer::Fetch(partition) => format!("{who} fetches the offset of {}", words(Partitions::one(partition))),
-                Timer::Transaction(set) => format!("{who} hands the offset of {} to its producer", words(set)),
+                Timer::Heartbeat => format!("member {who} sends a heartbeat"),
+                Timer::Reconcile => format!("member {who} applies its new assignment"),
+                Timer::Commit(set) => format!("member {who} sends a commit for {}", words(set)),
+                Timer::Move(target) => format!("the assignor computes {}", message(setting, &Msg::Target(target))),
+                Timer::GiveUp => format!("the heartbeat of member {who} times out"),
+                Timer::Leave(AWAY) => format!("member {who} leaves temporarily"),
+                Timer::Leave(_) => format!("member {who} leaves"),
+                Timer::Return => format!("member {who} rejoins"),
+                Timer::Crash => format!("member {who} crashes"),
+                Timer::Restart => format!("member {who} restarts with a new member id"),
+                Timer::Subscribe(set) => format!("member {who} subscribes to the topics of {}", topics(set)),
+                Timer::Fetch(partition) => {
+                    format!("member {who} fetches the committed offset of {}", words(Partitions::one(partition)))
+                }
+                Timer::Transaction(set) => format!("member {who} passes the offset of {} to its producer", words(set)),
                 Timer::End { commit: true } => "the producer commits its transaction".to_owned(),
                 Timer::End { commit: false } => "the producer aborts its transaction".to_owned(),
-                Timer::Session(slot) => format!("the session timer of {} runs out", member(members, slot)),
-                Timer::Rebalance(slot) => format!("the rebalance timer of {} runs out", member(members, slot)),
-                Timer::Interval => "the assignment interval is over".to_owned(),
-                Timer::Replicate => "the high watermark rises to the end of the log".to_owned(),
-                Timer::FailOver { other: false } => "another broker takes over".to_owned(),
-                Timer::FailOver { other: true } => "a broker of the other release takes over".to_owned(),
-                Timer::GiveUpCommit => format!("{who} stops waiting for the answer to its commit"),
-                Timer::Retry => format!("{who} commits again, with its newest epoch"),
+                Timer::Session(slot) => format!("the session timeout of member {} expires", member(members, slot)),
+                Timer::Rebalance(slot) => format!("the rebalance timeout of member {} expires", member(members, slot)),
+                Timer::Interval => "the assignment interval elapses".to_owned(),
+                Timer::Replicate => "the high watermark advances to the log end offset".to_owned(),
+                Timer::FailOver { other: false } => "the coordinator fails over to another broker".to_owned(),
+                Timer::FailOver { other: true } => {
+                    "the coordinator fails over to a broker that runs the other release".to_owned()
+                }
+                Timer::GiveUpCommit => format!("the commit of member {who} times out"),
+                Timer::Retry => format!("member {who} retries its commit with its latest epoch"),
             }
         }
     }
@@ -285,7 +291,7 @@ pub fn step(
         if !to.exists() {
             let _ = write!(words, "; {name} is removed");
         } else if to.epoch == AWAY {
-            let _ = write!(words, "; {name} is away");
+            let _ = write!(words, "; {name} has left temporarily");
         } else {
             let set = |partitions: Partitions| {
                 if partitions.is_empty() {
@@ -299,7 +305,7 @@ pub fn step(
             };
             let _ = write!(words, "; {name}: epoch {}, {}, owns {}", to.epoch, phase(to.phase), set(to.assigned));
             if !to.pending.is_empty() {
-                let _ = write!(words, ", is to give up {}", set(to.pending));
+                let _ = write!(words, ", must revoke {}", set(to.pending));
             }
         }
     }
@@ -307,7 +313,7 @@ pub fn step(
         && let (COORDINATOR, Msg::Commit(_) | Msg::TxnCommit(_)) = (envelope.dst, envelope.msg)
     {
         let refused = before.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused;
-        words += if refused { "; refused" } else { "; accepted" };
+        words += if refused { "; rejected" } else { "; accepted" };
     }
     words
 }
