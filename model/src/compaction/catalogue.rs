@@ -33,7 +33,8 @@ impl List {
         reason: &'static str,
         bounds: Bounds,
     ) {
-        let Some(rules) = rules(variant) else { return };
+        let rules =
+            rules(variant).unwrap_or_else(|| panic!("configuration {name} names the unknown variant {variant}"));
         let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
         self.0.push(Configuration {
             name: format!("compaction/{variant}{plus}/{name}"),
@@ -61,5 +62,16 @@ impl Catalogue for Compaction {
 
     fn goals() -> Vec<Goal> {
         super::goals::goals()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[should_panic(expected = "unknown variant kafka-44")]
+    fn a_misspelled_variant_panics() {
+        List(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
     }
 }

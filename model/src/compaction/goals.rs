@@ -6,6 +6,8 @@
 mod coverage;
 mod slips;
 
+use fencepost_fixtures::trace::TraceId;
+
 use crate::protocol::{Aim, Goal};
 
 /// A violation: configuration, property, id, title, and what it rests on.
@@ -309,8 +311,8 @@ const SHARED: &[&str] = &["nothing-goes-from-an-idle-log", "checkpoint-list-anot
 /// Adds a violation. Where the oracle does the same, there is nothing that a twin could show.
 fn violation(goals: &mut Vec<Goal>, (configuration, property, id, title, rests_on): &Violation) {
     let shared = SHARED.contains(id) || configuration.starts_with("delete-horizon-repaired/");
-    let twin = if shared { None } else { format!("compaction/{id}-repaired").parse().ok() };
-    let Ok(id) = format!("compaction/{id}").parse() else { return };
+    let twin = if shared { None } else { Some(trace_id(&format!("{id}-repaired"))) };
+    let id = trace_id(id);
     goals.push(Goal {
         id,
         title: (*title).to_owned(),
@@ -336,3 +338,8 @@ pub fn goals() -> Vec<Goal> {
 }
 
 pub use coverage::unreached;
+
+/// The id of a generated trace. The names come from our own tables, so an invalid one panics.
+fn trace_id(name: &str) -> TraceId {
+    format!("compaction/{name}").parse().unwrap_or_else(|error| panic!("goal {name} has an invalid id: {error}"))
+}

@@ -30,7 +30,8 @@ impl List {
         reason: &'static str,
         bounds: Bounds,
     ) {
-        let Some(rules) = rules(variant) else { return };
+        let rules =
+            rules(variant).unwrap_or_else(|| panic!("configuration {name} names the unknown variant {variant}"));
         let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
         self.0.push(Configuration {
             name: format!("fencing/{variant}{plus}/{name}"),
@@ -62,7 +63,7 @@ impl Catalogue for Fencing {
                 variant,
                 Mutant::None,
                 "two-members-two-targets",
-                "the table of section 8: all that it says shows with two members, two partitions, two targets, one commit each",
+                "compares the commit checks with two members, two partitions, two target changes and one commit per member",
                 Bounds::BASE,
             );
         }
@@ -73,5 +74,16 @@ impl Catalogue for Fencing {
 
     fn goals() -> Vec<Goal> {
         super::goals::goals()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[should_panic(expected = "unknown variant kafka-44")]
+    fn a_misspelled_variant_panics() {
+        List(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
     }
 }

@@ -6,6 +6,8 @@
 
 mod slips;
 
+use fencepost_fixtures::trace::TraceId;
+
 use super::traces::ORACLE;
 use crate::protocol::{Aim, Goal};
 
@@ -22,10 +24,10 @@ fn violation(
     // Where the oracle does the same, there is nothing that a twin could show.
     let twin = match property {
         _ if SHARED.contains(&id) => None,
-        "S3" => format!("fencing/{id}-refused").parse().ok(),
-        _ => format!("fencing/{id}-under-the-oracle").parse().ok(),
+        "S3" => Some(trace_id(&format!("{id}-refused"))),
+        _ => Some(trace_id(&format!("{id}-under-the-oracle"))),
     };
-    let Ok(id) = format!("fencing/{id}").parse() else { return };
+    let id = trace_id(id);
     goals.push(Goal {
         id,
         title: title.to_owned(),
@@ -353,7 +355,7 @@ fn cover(goals: &mut Vec<Goal>, bounds: &str, label: &'static str) {
             _ => {}
         }
     }
-    let Ok(id) = format!("fencing/row/{}", slug.trim_end_matches('-')).parse() else { return };
+    let id = trace_id(&format!("row/{}", slug.trim_end_matches('-')));
     goals.push(Goal {
         id,
         title: label.to_owned(),
@@ -364,7 +366,7 @@ fn cover(goals: &mut Vec<Goal>, bounds: &str, label: &'static str) {
     });
 }
 
-/// Why no generated trace has a label, or names an error, where that is meant. The rows are asked by traces written by hand.
+/// Why no generated trace has a label, or names an error, where that is meant. Traces in `fixtures/written` cover them.
 #[must_use]
 pub fn unreached(label: &str) -> Option<&'static str> {
     match label {
@@ -384,4 +386,9 @@ pub fn unreached(label: &str) -> Option<&'static str> {
         "OFFSET_METADATA_TOO_LARGE" => Some("the model's commits have no metadata; see fixtures/written"),
         _ => None,
     }
+}
+
+/// The id of a generated trace. The names come from our own tables, so an invalid one panics.
+fn trace_id(name: &str) -> TraceId {
+    format!("fencing/{name}").parse().unwrap_or_else(|error| panic!("goal {name} has an invalid id: {error}"))
 }

@@ -176,7 +176,7 @@ fn cover(goals: &mut Vec<Goal>, configuration: &str, label: &'static str) {
             _ => {}
         }
     }
-    let Ok(id) = format!("compaction/row/{}", slug.trim_end_matches('-')).parse() else { return };
+    let id = super::trace_id(&format!("row/{}", slug.trim_end_matches('-')));
     goals.push(Goal {
         id,
         title: label.to_owned(),

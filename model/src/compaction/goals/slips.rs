@@ -3,8 +3,7 @@
 //! A slip has one row, the smallest bounds that show it (`slips.rs` of the model), so that its shortest counterexamples are
 //! there. Its twin is the same under the right rules.
 //!
-//! Left out: `markers-by-key`, since a trace's keys are words and a marker's key is none; S5 of `aborted-data-stamped`,
-//! since a marker without data is stamped once, and the slip's words say no more of aborted data.
+//! Left out: `markers-by-key`, since a trace's keys are words and a marker's key is none.
 
 use super::super::Compaction;
 use super::super::mutant::Mutant;
@@ -161,12 +160,16 @@ pub(super) fn goals(goals: &mut Vec<Goal>) {
     let configurations: Vec<_> = Compaction::configurations().into_iter().map(|one| one.name).collect();
     for (mutant, properties) in BROKEN {
         let of = |name: &&String| name.split('/').nth(1).is_some_and(|rules| rules.ends_with(&format!("+{mutant}")));
-        let Some(configuration) = configurations.iter().find(of) else { continue };
+        let configuration =
+            configurations.iter().find(of).unwrap_or_else(|| panic!("mutant {mutant} has goals but no configuration"));
         for (property, title) in *properties {
-            let text = format!("compaction/slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
-            let twin =
-                if ALIKE.contains(&(*mutant, property)) { None } else { format!("{text}/repaired").parse().ok() };
-            let Ok(id) = text.parse() else { continue };
+            let text = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
+            let twin = if ALIKE.contains(&(*mutant, property)) {
+                None
+            } else {
+                Some(super::trace_id(&format!("{text}/repaired")))
+            };
+            let id = super::trace_id(&text);
             goals.push(Goal {
                 id,
                 title: (*title).to_owned(),

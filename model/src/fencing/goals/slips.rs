@@ -192,9 +192,8 @@ const BROKEN: &[Broken] = &[
 pub(super) fn goals(goals: &mut Vec<Goal>) {
     let configurations = Fencing::configurations();
     for (mutant, properties) in BROKEN {
-        // A slip without a row has no goals, which a test of the matrix would notice.
         let row = configurations.iter().find(|configuration| configuration.protocol.setting.mutant == *mutant);
-        let Some(row) = row else { continue };
+        let row = row.unwrap_or_else(|| panic!("mutant {mutant} has goals but no configuration"));
         let rests_on = rests_on(*mutant);
         for (property, title) in *properties {
             let name = match *property {
