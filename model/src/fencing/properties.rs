@@ -42,28 +42,27 @@ pub mod bit {
     pub const L6: u32 = 1 << 20;
 }
 
-const QUIET: &str =
-    "nothing is in flight, no fault or target is left, and every heartbeat leads back to the same state";
+const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 
 /// S1 to S13 and L1 to L6.
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {
         id: "S1",
-        statement: "a partition is owned by one member at most",
+        statement: "a partition has at most one owner",
         assumption: "",
         holds: |_, state| exclusive(now(state)),
-        applies: |_, state| now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty()),
+        applies: |_, state| revoking(state),
     },
     Claim {
         id: "S2",
-        statement: "a partition changes hands only after its owner reported a set without it, left or was removed",
-        assumption: "but for a fail-over, which goes back to the high watermark",
+        statement: "a partition changes owner only after the old owner releases it, leaves or is removed",
+        assumption: "fail-overs are exempt, because they revert to the high watermark",
         holds: |_, state| state.violated & bit::S2 == 0,
-        applies: |_, state| now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty()),
+        applies: |_, state| revoking(state) || state.violated & bit::S2 != 0,
     },
     Claim {
         id: "S3",
-        statement: "an accepted commit's partition has no other owner",
+        statement: "no commit is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
         holds: |world, state| {
             !commits(state).any(|commit| zombie(now(state), &commit.0) && accepted(world, state, commit))
@@ -72,7 +71,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S3'",
-        statement: "a commit that is accepted with an older epoch has no other owner",
+        statement: "no commit with an older member epoch is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
         holds: |world, state| {
             !commits(state).any(|commit| {
@@ -88,8 +87,8 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S4",
-        statement: "a commit of the owner from between assignment epoch and member epoch is not refused",
-        assumption: "with the listener: a commit that is accepted is for partitions that the member still owns",
+        statement: "the owner's commit is accepted if its epoch is between the assignment epoch and the member epoch",
+        assumption: "for client-listener, the check is instead that the member still owns the partitions of an accepted commit",
         holds: |world, state| {
             if world.protocol.setting.rules.client == ClientRule::Listener {
                 return !commits(state).any(|commit| {
@@ -99,15 +98,19 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
             }
             !commits(state).any(|commit| legal(now(state), &commit.0) && !accepted(world, state, commit))
         },
-        applies: |_, state| {
+        applies: |world, state| {
+            if world.protocol.setting.rules.client == ClientRule::Listener {
+                return commits(state)
+                    .any(|(commit, _)| !commit.partitions.within(member_of(state, commit.slot).owned()));
+            }
             commits(state)
                 .any(|(commit, _)| legal(now(state), &commit) && commit.epoch < now(state).member(commit.slot).epoch)
         },
     },
     Claim {
         id: "S4'",
-        statement: "a commit for a partition that the client has held since it was stamped is accepted",
-        assumption: "the member is in the group; only where the client's hold is followed",
+        statement: "a commit is accepted if the client has owned the partition ever since it created the commit",
+        assumption: "the member is in the group, and the configuration tracks client-side ownership",
         holds: |world, state| {
             !commits(state).any(|commit| held_throughout(world, state, &commit.0) && !accepted(world, state, commit))
         },
@@ -122,18 +125,18 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         statement: "assignment epoch of a partition <= member epoch <= target epoch <= group epoch",
         assumption: "the member's epoch is positive",
         holds: |_, state| epochs_ordered(now(state)),
-        applies: |_, state| now(state).assignment_epoch < now(state).group_epoch,
+        applies: |_, state| now(state).assignment_epoch < now(state).group_epoch || !epochs_ordered(now(state)),
     },
     Claim {
         id: "S6",
-        statement: "epochs never fall; an assignment epoch changes only when the partition is granted anew, and rises",
-        assumption: "but for a fail-over, a static member's leave, and a broker that writes no assignment epochs",
+        statement: "epochs never decrease, and an assignment epoch increases exactly when the partition is assigned again",
+        assumption: "fail-overs, a static member's leave and brokers without assignment epochs are exempt",
         holds: |_, state| state.violated & bit::S6 == 0,
-        applies: |_, state| now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty()),
+        applies: |_, state| revoking(state) || state.violated & bit::S6 != 0,
     },
     Claim {
         id: "S7",
-        statement: "a commit from before a partition was granted anew is not accepted with an older epoch",
+        statement: "a commit with an epoch from before the partition's latest assignment is rejected",
         assumption: "",
         holds: |world, state| {
             !commits(state).any(|commit| before_grant(now(state), &commit.0) && accepted(world, state, commit))
@@ -142,10 +145,12 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S8",
-        statement: "a request that is refused changes nothing",
+        statement: "a rejected request changes nothing",
         assumption: "",
         holds: |_, state| state.violated & bit::S8 == 0,
-        applies: |world, state| commits(state).any(|commit| !accepted(world, state, commit)),
+        applies: |world, state| {
+            state.violated & bit::S8 != 0 || commits(state).any(|commit| !accepted(world, state, commit))
+        },
     },
     Claim {
         id: "S9",
@@ -156,15 +161,15 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S10",
-        statement: "what was acknowledged survives a fail-over, after which no more is accepted than before",
+        statement: "acknowledged writes survive a fail-over, and the new coordinator accepts no commit that the old one would reject",
         assumption: "",
         holds: |_, state| state.violated & bit::S10 == 0,
         applies: |_, state| now(state).fail_overs > 0,
     },
     Claim {
         id: "S11",
-        statement: "no commit of a member that is gone is accepted",
-        assumption: "it names a member and an epoch",
+        statement: "a commit from a removed member is rejected",
+        assumption: "the commit carries a member id and an epoch",
         holds: |world, state| {
             !commits(state).any(|commit| gone(now(state), &commit.0) && accepted(world, state, commit))
         },
@@ -179,21 +184,21 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S13",
-        statement: "an absent owned set never releases a partition",
+        statement: "a heartbeat that omits the owned partitions releases none of them",
         assumption: "",
         holds: |_, state| state.violated & bit::S13 == 0,
-        applies: |_, state| now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty()),
+        applies: |_, state| revoking(state) || state.violated & bit::S13 != 0,
     },
     Claim {
         id: "L1",
-        statement: "the target is the group's, and every member is STABLE at it with what it gives",
+        statement: "the target assignment is current, and every member is STABLE and owns its part of it",
         assumption: QUIET,
         holds: |world, state| !Fencing::is_quiescent(world, state) || hopeless(world, state) || converged(world, state),
         applies: |world, state| Fencing::is_quiescent(world, state) && !hopeless(world, state),
     },
     Claim {
         id: "L2",
-        statement: "no member stays UNREVOKED: it gives up what was asked back, or its timer removes it",
+        statement: "no member stays UNREVOKED: it revokes its partitions, or its rebalance timeout removes it",
         assumption: QUIET,
         holds: |world, state| {
             !Fencing::is_quiescent(world, state)
@@ -223,7 +228,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "L5",
-        statement: "a client that was fenced or removed is a member again",
+        statement: "a fenced or removed client rejoins the group",
         assumption: QUIET,
         holds: |world, state| {
             !Fencing::is_quiescent(world, state)
@@ -237,7 +242,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "L6",
-        statement: "a client that crashed is no member any more, and a removal has the target computed anew",
+        statement: "a crashed client is removed, and every removal triggers a new target assignment",
         assumption: QUIET,
         holds: |world, state| {
             let left = now(state).sessions < world.protocol.setting.bounds.sessions;
@@ -255,6 +260,12 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
 
 fn now(state: &State) -> &Coordinator {
     &state.actors.broker.now
+}
+
+/// True if a member has partitions pending revocation. A mutant can skip this state, so a step property that uses it as its
+/// antecedent also applies once a step has violated it.
+fn revoking(state: &State) -> bool {
+    now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty())
 }
 
 fn member_of(state: &State, slot: u8) -> &Member {
