@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.modern.Assignment;
@@ -76,7 +77,9 @@ final class FunctionCall {
         }
         Map.Entry<String, JsonNode> only = call.fields().next();
         FunctionCall function = new FunctionCall(given, only.getValue());
-        function.load();
+        if (!only.getKey().equals("load_log")) {
+            function.load();
+        }
         try {
             return switch (only.getKey()) {
                 case "epoch_check" -> function.epochCheck();
@@ -84,6 +87,7 @@ final class FunctionCall {
                 case "next" -> function.next();
                 case "reconcile" -> function.reconcile();
                 case "load_assignment" -> function.loadAssignment();
+                case "load_log" -> function.loadLog();
                 case "write_assignment" -> function.writeAssignment();
                 default -> throw new Skipped("this driver has no function `" + only.getKey() + "`");
             };
@@ -173,6 +177,20 @@ final class FunctionCall {
             MemberRecords.subscription(
                 "m", TOPICS, false), MemberRecords.assignment("m", call.path("value").asText())));
         return outcome(Observation.member(coordinator.shard(), "m"));
+    }
+
+    /** Replays the records into an empty coordinator. */
+    private Reply loadLog() {
+        List<CoordinatorRecord> log = new ArrayList<>();
+        try {
+            call.path("records").forEach(record ->
+                log.add(MemberRecords.decode(record.path("key").asText(), record.path("value").asText(null))));
+            coordinator.load(log);
+        } catch (RuntimeException failure) {
+            // A log that does not load is an outcome of this function, not a failure of the driver.
+            return Reply.of(Errors.forException(failure));
+        }
+        return Reply.of(JSON.objectNode().set("state", observation.of(coordinator.shard(), id -> id, String::valueOf)));
     }
 
     private Reply writeAssignment() {

@@ -30,6 +30,8 @@ final class Hello {
         }
         if (KafkaRelease.hasAssignmentEpochs()) {
             features.add("assignment_epochs");
+            // The state that `load_log` returns includes assignment epochs.
+            features.add("logs");
         }
         hello.put("first_epoch", firstEpoch());
         return hello;
