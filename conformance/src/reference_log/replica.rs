@@ -43,6 +43,7 @@ impl From<LogError> for Refused {
     fn from(error: LogError) -> Self {
         let name = match &error {
             LogError::OffsetOutOfRange { .. } => "OFFSET_OUT_OF_RANGE",
+            LogError::PolicyViolation => "POLICY_VIOLATION",
             LogError::Refused(refused) => match refused {
                 AppendError::CorruptMessage { .. } => "CORRUPT_MESSAGE",
                 AppendError::InvalidRecord(_) => "INVALID_RECORD",
@@ -283,6 +284,10 @@ impl Replica {
             Isolation::ReadCommitted => log_read::Isolation::Committed,
         };
         let partition = self.partition()?;
+        // Kafka rejects a read below the log start before it looks at the high watermark.
+        if Offset(read.from) >= partition.log().log_start() {
+            partition.align_high_watermark()?;
+        }
         let Some(batches) = read.batches else {
             let handed = partition.read_all(Offset(read.from), isolation)?;
             return Ok(Some(Answer { records: Some(records(&handed.records)?), ..Answer::default() }));
@@ -356,4 +361,24 @@ fn name(bytes: &[u8]) -> Result<RecordName, Refused> {
 /// Records as a trace shows them.
 fn records(handed: &[Record]) -> Result<Vec<LogRecord>, Refused> {
     handed.iter().map(record).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The trace format cannot name this error, so no trace covers it.
+    #[test]
+    fn delete_records_on_a_compact_only_topic_is_a_policy_violation() {
+        let setup = PartitionSetup::new(TopicPartition::new("t", 0));
+        let mut partition = Partition::open(StoppingFs::new(), Path::new(DIRECTORY), setup, Millis(0)).expect("opens");
+        let header = fencepost_reference::storage::batch_builder::BatchHeader::plain(Offset(0));
+        partition.append(header, vec![Record::new(Offset(0), Millis(0), Some(b"k"), Some(b"v"))]).expect("appends");
+        partition.set_high_watermark(Offset(1));
+
+        let refused = partition.delete_records(Offset(1)).map_err(Refused::from);
+
+        assert!(matches!(refused, Err(Refused::Error("POLICY_VIOLATION"))), "{refused:?}");
+        assert_eq!(partition.log().log_start(), Offset(0));
+    }
 }

@@ -106,6 +106,30 @@
   step: '7'
   message: 'first dirty offset: expected 0, got 2'
   reason: 'N8: a truncation lowers the checkpoint only while the policy contains compact (LogCleanerManager#maybeTruncateCheckpoint; docs/findings/checkpoint-above-a-truncation.md)'
+- trace: compaction/regression/abort-entry-after-a-recovery-without-snapshots
+  step: '6'
+  message: 'aborted transactions: expected nothing, got p 0..1 (last stable offset 2)'
+  reason: Before 4.4 the cleaner keeps the empty batch before its upper bound (KAFKA-20452), so recovery still finds the transaction.
+- trace: compaction/regression/empty-fetch-keeps-the-position
+  step: '8'
+  message: 'answer: expected nothing, next 0, got nothing, next 1'
+  reason: Before 4.4 the cleaner keeps the empty batch before its upper bound (KAFKA-20452), so there is no gap.
+- trace: compaction/regression/last-stable-offset-after-a-truncation-repaired
+  step: '7'
+  message: 'last stable offset: expected 2, got 0'
+  reason: A truncation above the high watermark counts completed transactions as unreplicated again (UnifiedLog#truncateTo).
+- trace: compaction/regression/last-stable-offset-below-the-log-start-repaired
+  step: '4'
+  message: 'last stable offset: expected 2, got 1'
+  reason: The last stable offset moves to the base of the batch that contains the log start (UnifiedLog#maybeConvertToOffsetMetadata).
+- trace: compaction/regression/look-up-by-time-below-the-log-start-repaired
+  step: '7'
+  message: 'answer: expected offset 1, timestamp 5000, got no answer'
+  reason: A look-up by time searches only one segment (docs/findings/look-up-by-time-after-an-empty-segment.md).
+- trace: compaction/regression/read-moves-the-high-watermark-across-a-gap-repaired
+  step: '7'
+  message: 'last stable offset: expected 0, got 1'
+  reason: A read moves the high watermark to the base of the next batch (UnifiedLog#fetchHighWatermarkMetadata).
 - trace: compaction/row/2.4-a-gap-at-a-segments-end-is-skipped
   step: '7'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=v1] [3..3 of p transactional ABORT], got [0..0: 0 k=v] [1..1: 1 k=v1] [2..2 of p transactional] [3..3 of p transactional ABORT]'
@@ -355,6 +379,18 @@
   message: 'answer: expected error STALE_MEMBER_EPOCH, got staged t-0'
   reason: An epoch equal to the member epoch is accepted for any partition, owned or not (ConsumerGroup#validateOffsetCommit); the traces hold it against ownership.
   link: docs/findings/late-commit-after-second-revocation.md
+- trace: fencing/regression/classic-group-upgraded-then-compacted
+  step: '1'
+  message: 'outcome: expected epoch 2, target of epoch 2, stable; a: epoch 2, stable, owns t-0@2; committed nothing; staged nothing, got error UNKNOWN_SERVER_ERROR'
+  reason: A consumer group's record after a classic group's record fails the load (KAFKA-21117).
+- trace: fencing/regression/classic-records-compacted-otherwise
+  step: '1'
+  message: 'outcome: expected not reported; committed nothing; staged nothing, got error UNKNOWN_SERVER_ERROR'
+  reason: A consumer group's record after a classic group's record fails the load (KAFKA-21117).
+- trace: fencing/regression/classic-records-in-the-offsets-log
+  step: '1'
+  message: 'outcome: expected not reported; committed nothing; staged nothing, got error UNKNOWN_SERVER_ERROR'
+  reason: A consumer group's record after a classic group's record fails the load (KAFKA-21117).
 - trace: fencing/row/2.8-the-last-member-goes
   step: '2'
   message: 'group: expected epoch 5, target of epoch 5, empty, got epoch 5, target of epoch 3, empty'
@@ -395,6 +431,10 @@
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-0'
   reason: An epoch equal to the member epoch is accepted for any partition, owned or not (ConsumerGroup#validateOffsetCommit); the traces hold it against ownership.
   link: docs/findings/late-commit-after-second-revocation.md
+- trace: fencing/static/static-member-repeats-its-join
+  step: '3'
+  message: 'answer: expected epoch 2, assigned t-0, got error UNRELEASED_INSTANCE_ID'
+  reason: 'H5: a static member cannot repeat its own join (GroupMetadataManager#throwIfInstanceIdIsUnreleased).'
 - trace: replication/acknowledged-record-lost-after-skipped-epoch-twin
   step: '12'
   message: 'completes f3: expected nothing, got to C: fetch reply: error FENCED_LEADER_EPOCH; completes w1: expected nothing, got acknowledged at 0; state of B: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {B, C}, remote ends {A: -1, C: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 1, ISR {B, C}, remote ends {A: 0, C: 1}, epochs {e0 from 0, e2 from 1}, fetcher not failed'

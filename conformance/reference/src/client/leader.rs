@@ -1,7 +1,7 @@
 //! The brokers, as far as a client sees them: a log with its epochs, a high watermark, and what they answer
 //! (docs/consumers.md 2 to 4, 9; docs/replication.md 3.1 to 3.5). How records come from one to another is told to them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::message::{Answer, EpochQuestion, Fetch, Fetched, FoundOffset, OffsetQuestion, Question, ReadError};
 use super::names::{BrokerId, LeaderEpoch, Offset, TopicId};
@@ -264,10 +264,10 @@ impl Broker {
         open.values().copied().min().unwrap_or(self.high_watermark).min(self.high_watermark)
     }
 
-    /// The aborted transactions that have records or their marker between two offsets.
+    /// The aborted transactions that have records or their marker between two offsets, in the order of their markers.
     fn aborted(&self, from: Offset, to: Offset) -> Vec<(String, Offset)> {
         let mut first: BTreeMap<&str, Offset> = BTreeMap::new();
-        let mut aborted = BTreeSet::new();
+        let mut aborted = Vec::new();
         for record in &self.log {
             let Some(producer) = record.producer.as_deref() else { continue };
             match record.entry {
@@ -280,12 +280,12 @@ impl Broker {
                         && record.offset >= from
                         && begun < to
                     {
-                        aborted.insert((begun, producer.to_owned()));
+                        aborted.push((producer.to_owned(), begun));
                     }
                 }
             }
         }
-        aborted.into_iter().map(|(begun, producer)| (producer, begun)).collect()
+        aborted
     }
 
     fn epoch_end(&self, asked: &EpochQuestion) -> Result<EpochEnd, ReadError> {

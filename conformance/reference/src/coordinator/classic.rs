@@ -39,13 +39,12 @@ pub(crate) fn join(
     check_size(context, draft, &member_id, request.instance_id.as_ref())?;
     let known = request.instance_id.as_ref().map(|id| draft.group().static_members.get(id).cloned());
     match known {
-        None if !is_first && draft.member(&member_id).is_none() => return Err(ErrorCode::UnknownMemberId),
         Some(None) if !is_first => return Err(ErrorCode::UnknownMemberId),
         Some(Some(known)) if is_first => {
             static_member::replace(context, draft, &known, &member_id, Protocol::Classic)?;
         }
         Some(Some(known)) if known != member_id => return Err(ErrorCode::FencedInstanceId),
-        // A new member, or one that is who it says.
+        // An unknown dynamic member is created: after `MEMBER_ID_REQUIRED` a client joins with an id that is not stored yet.
         _ => {}
     }
 
@@ -53,7 +52,7 @@ pub(crate) fn join(
     let metadata = ConsumerGroupMemberMetadataValue {
         instance_id: request.instance_id.as_ref().map(|id| id.as_str().to_owned()).or(before.instance_id),
         subscribed_topic_names: request.topics.iter().map(|name| name.as_str().to_owned()).collect(),
-        subscribed_topic_regex: None,
+        subscribed_topic_regex: Some(String::new()),
         rebalance_timeout_ms: request.rebalance_timeout_ms,
         classic_member_metadata: Some(ClassicMemberMetadata {
             session_timeout_ms: request.session_timeout_ms,
@@ -86,6 +85,8 @@ pub(crate) fn sync(
         draft.timers.push(await_join(&request.member_id, delay_ms));
         return Err(ErrorCode::RebalanceInProgress);
     }
+    let session = restart_session(context, &request.member_id, &member.metadata_or_default());
+    draft.timers.push(session);
     draft.timers.push(TimerAction::Cancel { member_id: request.member_id.clone(), kind: TimerKind::Sync });
     Ok(current.assigned.into_keys().collect())
 }
@@ -112,17 +113,21 @@ pub(crate) fn heartbeat(
     let rebalances = current.member_epoch < group.assignment_epoch()
         || current.state == MemberState::Unrevoked
         || (current.state == MemberState::Unreleased && all_free());
-    draft.timers.push(TimerAction::Arm {
-        member_id: request.member_id.clone(),
-        kind: TimerKind::Session,
-        delay_ms: session_timeout_ms(context.config.session_timeout_ms, &metadata),
-        epoch: None,
-    });
+    draft.timers.push(restart_session(context, &request.member_id, &metadata));
     if rebalances {
         draft.timers.push(await_join(&request.member_id, i64::from(metadata.rebalance_timeout_ms)));
         return Err(ErrorCode::RebalanceInProgress);
     }
     Ok(())
+}
+
+fn restart_session(
+    context: &Context<'_>,
+    member_id: &MemberId,
+    metadata: &ConsumerGroupMemberMetadataValue,
+) -> TimerAction {
+    let delay_ms = session_timeout_ms(context.config.session_timeout_ms, metadata);
+    TimerAction::Arm { member_id: member_id.clone(), kind: TimerKind::Session, delay_ms, epoch: None }
 }
 
 /// Whoever is told to rebalance has that long to join, counted from the first time.
@@ -155,13 +160,10 @@ pub(crate) fn leave_group(
     Ok(errors)
 }
 
-/// Without an instance id only classic members go this way; with one, an administrator may leave the member id empty.
+/// `LeaveGroup` removes members of either protocol. With an instance id, an administrator may leave the member id empty.
 fn leaver(draft: &Draft<'_>, member_id: &MemberId, instance_id: Option<&InstanceId>) -> Result<MemberId, ErrorCode> {
     match instance_id {
-        None => match draft.member(member_id) {
-            Some(member) if member.protocol() == Protocol::Classic => Ok(member_id.clone()),
-            _ => Err(ErrorCode::UnknownMemberId),
-        },
+        None => draft.member(member_id).map(|_| member_id.clone()).ok_or(ErrorCode::UnknownMemberId),
         Some(instance_id) => match draft.group().static_members.get(instance_id) {
             None => Err(ErrorCode::UnknownMemberId),
             Some(known) if !member_id.is_empty() && known != member_id => Err(ErrorCode::FencedInstanceId),

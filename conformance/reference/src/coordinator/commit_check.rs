@@ -150,7 +150,8 @@ pub fn commit_check<'a>(
             if rules.slips(Mutation::CommitFastPath) {
                 accept_all
             } else {
-                by_assignment_epoch
+                // The validator's mutants belong to row 7.
+                Ok(CommitValidator::AssignmentEpoch { member, epoch: call.epoch, stale, mutation: None })
             }
         }
         // Row 5: the fast path; and no rows at all.

@@ -55,8 +55,6 @@ pub(crate) struct Draft<'a> {
     pub(crate) timers: Vec<TimerAction>,
     /// Members whose revocation epoch became known, with it (rejected alternative 3).
     pub(crate) revocation_epochs: Vec<(MemberId, Epoch)>,
-    /// The slip of 2.7: members that were replaced and commit all the same.
-    pub(crate) replaced: Vec<MemberId>,
 }
 
 /// What is left of a draft that was accepted.
@@ -66,7 +64,6 @@ pub(crate) struct Accepted {
     pub(crate) records: Vec<Record>,
     pub(crate) timers: Vec<TimerAction>,
     pub(crate) revocation_epochs: Vec<(MemberId, Epoch)>,
-    pub(crate) replaced: Vec<MemberId>,
 }
 
 impl<'a> Draft<'a> {
@@ -81,8 +78,8 @@ impl<'a> Draft<'a> {
     }
 
     fn over(rules: &'a Rules, group: Cow<'a, ConsumerGroup>) -> Self {
-        let (records, timers, revocation_epochs, replaced) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        Self { rules, group, records, timers, revocation_epochs, replaced }
+        let (records, timers, revocation_epochs) = (Vec::new(), Vec::new(), Vec::new());
+        Self { rules, group, records, timers, revocation_epochs }
     }
 
     /// The group as the records so far leave it.
@@ -98,8 +95,8 @@ impl<'a> Draft<'a> {
     /// Ends the work.
     pub(crate) fn accept(self) -> Accepted {
         let group = (!self.records.is_empty()).then_some(self.group).map(Cow::into_owned);
-        let Self { records, timers, revocation_epochs, replaced, .. } = self;
-        Accepted { group, records, timers, revocation_epochs, replaced }
+        let Self { records, timers, revocation_epochs, .. } = self;
+        Accepted { group, records, timers, revocation_epochs }
     }
 
     /// Adds a record as this version writes it. One that does not fit is the coordinator's own fault.

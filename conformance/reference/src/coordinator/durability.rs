@@ -12,7 +12,7 @@ use crate::coordinator::machine::{
 };
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::reconciliation::MemberState;
-use crate::coordinator::records::{RecordError, RecordFormat};
+use crate::coordinator::records::{Record, RecordError, RecordFormat};
 use crate::coordinator::replay::ReplayError;
 use crate::coordinator::request::{Answer, Response};
 use crate::coordinator::rules::Rules;
@@ -56,7 +56,9 @@ impl Coordinator {
     pub(crate) fn write(&mut self, entries: Vec<Entry>, group: Option<ConsumerGroup>, response: Response) -> Output {
         let appended = self.append(entries, group);
         let waits = self.log.high_watermark() < self.log.end_offset();
-        let reply = if waits && !self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) {
+        let early =
+            self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
+        let reply = if waits && !early {
             let ticket = Ticket(self.next_ticket);
             self.next_ticket += 1;
             self.waiting.push_back(Waiting { ticket, position: self.log.end_offset(), response });
@@ -124,9 +126,6 @@ impl Coordinator {
     fn raise_high_watermark(&mut self, to: u64) {
         let from = self.log.high_watermark();
         self.log.advance_high_watermark(to);
-        if self.log.high_watermark() > from {
-            self.earlier_high_watermark = from;
-        }
         if self.log.high_watermark() == self.log.end_offset() {
             self.replicated = None;
         } else if let Some(replicated) = &mut self.replicated {
@@ -170,11 +169,12 @@ impl Coordinator {
     pub fn fail_over(&mut self, rules: Rules, survives: Survives) -> Result<Vec<(Ticket, Answer)>, LoadError> {
         let mut log = self.log.clone();
         if survives == Survives::HighWatermark {
-            log.truncate_to(if self.rules.slips(Mutation::HighWatermarkIgnored) {
-                self.earlier_high_watermark
-            } else {
-                log.high_watermark()
-            });
+            if self.rules.slips(Mutation::HighWatermarkIgnored) {
+                let is_commit =
+                    |entry: &Entry| matches!(entry, Entry::Record { record: Record::OffsetCommit { .. }, .. });
+                log = Log::from_entries(self.log.entries().iter().filter(|(_, entry)| !is_commit(entry)).cloned());
+            }
+            log.truncate_to(self.log.high_watermark());
         }
         let mut next = Self { rules, ..Self::new(self.rules.clone(), self.config.clone()) };
         next.topics.clone_from(&self.topics);

@@ -245,7 +245,9 @@ fn restart_timers(
     let metadata = member.metadata_or_default();
     let is_new = before.member_epoch == Epoch::JOIN;
     let mut timers = Vec::new();
-    if after.state == MemberState::Unrevoked {
+    if metadata.classic_member_metadata.is_some() {
+        // The join and sync timers bound a classic member's rebalance (`GroupMetadataManager#maybeReconcile`).
+    } else if after.state == MemberState::Unrevoked {
         if after != before || rules.slips(Mutation::RebalanceTimerRestarted) {
             timers.push(TimerAction::Arm {
                 member_id: member_id.clone(),

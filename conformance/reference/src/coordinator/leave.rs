@@ -9,6 +9,7 @@ use crate::coordinator::names::{Epoch, InstanceId, MemberId};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::request::{HeartbeatRequest, HeartbeatResponse};
 use crate::coordinator::rules::EmptyGroup;
+use crate::coordinator::target;
 
 /// A heartbeat with epoch -1 or -2. There is no epoch check: a late leave removes a member that joined again (H6).
 pub(crate) fn leave(
@@ -77,7 +78,7 @@ pub(crate) fn remove(context: &Context<'_>, draft: &mut Draft<'_>, member_ids: &
         }
         draft.timers.push(TimerAction::CancelAll { member_id: member_id.clone() });
     }
-    let (epoch, hash) = (draft.group().group_epoch().next(), draft.group().metadata_hash());
+    let (epoch, hash) = (draft.group().group_epoch().next(), target::hash_after_removal(context, draft.group()));
     if !context.rules.slips(Mutation::RemovalWithoutBump) {
         draft.group_metadata(epoch, hash)?;
     }

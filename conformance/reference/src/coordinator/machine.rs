@@ -1,7 +1,7 @@
 //! The shell: requests in, answers and records out. Decisions are elsewhere; here they meet the log, the timers and the
 //! answers that wait for replication.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use crate::coordinator::classic;
@@ -38,7 +38,7 @@ pub struct Config {
     pub offset_metadata_max_size: usize,
     /// How long offsets of a group without members are kept (7 days).
     pub offsets_retention_ms: i64,
-    /// The least time between two targets of a group (KIP-1263, Kafka 4.3: 1 s); `None` for no wait.
+    /// The least time between two targets of a group (KIP-1263). Default: `None`, no wait. Kafka defaults to 1 s since 4.3.
     pub assignment_interval_ms: Option<i64>,
     /// The time at the start. Not 0, which stands for "no target yet" in a target's time.
     pub start_ms: i64,
@@ -165,10 +165,6 @@ pub struct Coordinator {
     pub(crate) refreshed: BTreeMap<GroupId, u64>,
     /// The slip of KAFKA-17507: markers that are answered and not applied.
     pub(crate) late_markers: Vec<Entry>,
-    /// The slip of 2.7: members that were replaced and commit all the same.
-    pub(crate) replaced: BTreeSet<(GroupId, MemberId)>,
-    /// The slip of 4.3: the high watermark before it rose last.
-    pub(crate) earlier_high_watermark: u64,
 
     // The world around it.
     pub(crate) topics: Topics,
@@ -204,8 +200,6 @@ impl Coordinator {
             revocation_epochs: BTreeMap::new(),
             refreshed: BTreeMap::new(),
             late_markers: Vec::new(),
-            replaced: BTreeSet::new(),
-            earlier_high_watermark: 0,
             topics: Topics::default(),
             scripts: BTreeMap::new(),
             world_version: 0,
@@ -388,7 +382,8 @@ impl Coordinator {
             state: &self.state,
             now_ms: self.now_ms,
             revocation_epoch: self.revocation_epochs.get(&(group_id.clone(), member_id.clone())).copied(),
-            replaced: self.replaced.contains(&(group_id.clone(), member_id.clone())),
+            replaced: self.rules.slips(Mutation::ReplacedMemberAccepted)
+                && super::static_member::has_successor(&self.log, group_id, member_id),
         };
         offset_commit::commit(&context, commit)
     }
@@ -442,9 +437,6 @@ impl Coordinator {
     pub(crate) fn write_draft(&mut self, group_id: &GroupId, accepted: Accepted, response: Response) -> Output {
         for (member_id, epoch) in accepted.revocation_epochs {
             self.revocation_epochs.insert((group_id.clone(), member_id), epoch);
-        }
-        for member_id in accepted.replaced {
-            self.replaced.insert((group_id.clone(), member_id));
         }
         self.apply_timers(group_id, accepted.timers);
         let entries = accepted.records.into_iter().map(|record| Entry::Record { record, producer: None }).collect();

@@ -31,7 +31,7 @@ pub(crate) fn admit(
     match known {
         None if request.member_epoch == Epoch::JOIN => Ok(()),
         None => Err(ErrorCode::UnknownMemberId),
-        Some(known) if request.member_epoch == Epoch::JOIN => {
+        Some(known) if request.member_epoch == Epoch::JOIN && !rejoins(context, draft, &known, member_id) => {
             static_member::replace(context, draft, &known, member_id, Protocol::Consumer)
         }
         Some(known) if known != *member_id && !context.rules.slips(Mutation::InstanceIdNotFenced) => {
@@ -42,6 +42,15 @@ pub(crate) fn admit(
             None => Err(ErrorCode::UnknownMemberId),
         },
     }
+}
+
+/// True if the active holder of an instance id repeats its own join, and the rules treat that like a dynamic member's rejoin.
+fn rejoins(context: &Context<'_>, draft: &Draft<'_>, holder: &MemberId, member_id: &MemberId) -> bool {
+    context.rules.accepts_repeated_static_join()
+        && holder == member_id
+        && draft.member(holder).is_some_and(|member| {
+            member.protocol() == Protocol::Consumer && member.member_epoch() != Epoch::LEAVE_TEMPORARILY
+        })
 }
 
 /// A group that is full takes nobody new, except under an instance id that it knows (since Kafka 4.4).

@@ -37,6 +37,7 @@ pub mod commit_check;
 pub mod describe;
 mod draft;
 mod durability;
+mod encoded_log;
 pub mod epoch_check;
 mod error;
 mod expiry;

@@ -201,9 +201,9 @@ mutations! {
     ReplayRefusesAbsent = "replay-refuses-absent",
     /// 4.2: the tombstone of an offset leaves the pending one.
     OffsetTombstoneKeepsPending = "offset-tombstone-keeps-pending",
-    /// 4.3: a write is answered before it is replicated.
+    /// 4.3: a commit is answered before it is replicated.
     AnsweredAboveTheHighWatermark = "answered-above-the-high-watermark",
-    /// 4.3: the next leader has not all that is below the high watermark: the last rise of it is lost.
+    /// 4.3: the new coordinator loses the committed offsets below the high watermark.
     HighWatermarkIgnored = "high-watermark-ignored",
     /// S8: a heartbeat that is refused bumps the group epoch.
     RefusalBumps = "refusal-bumps",

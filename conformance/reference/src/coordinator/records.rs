@@ -7,6 +7,7 @@
 //!
 //! ```text
 //! offset_commit               kinds 0 and 1, the only value with several versions
+//! classic_group               kind 2, read only
 //! consumer_group              kinds 3 and 4
 //! member_metadata             kind 5
 //! target_assignment           kinds 6 and 7
@@ -19,6 +20,7 @@
 //!
 //! What a record *means* is the coordinator's (docs/fencing.md 4.2); nothing here decides or defaults beyond the schema.
 
+mod classic_group;
 mod consumer_group;
 mod current_member_assignment;
 mod error;
@@ -42,6 +44,7 @@ pub use target_assignment::{
 };
 pub use uuid::Uuid;
 
+pub(crate) use classic_group::{ClassicGroupRecord, ClassicGroupState};
 use wire::{Reader, Writer};
 
 /// Which coordinator's bytes are written: the schemas before or after the tagged fields of Kafka 4.3.
@@ -141,6 +144,7 @@ pub struct EncodedRecord {
 mod kind {
     pub(super) const LEGACY_OFFSET_COMMIT: i16 = 0;
     pub(super) const OFFSET_COMMIT: i16 = 1;
+    pub(super) const CLASSIC_GROUP_METADATA: i16 = 2;
     pub(super) const CONSUMER_GROUP_METADATA: i16 = 3;
     pub(super) const CONSUMER_GROUP_PARTITION_METADATA: i16 = 4;
     pub(super) const CONSUMER_GROUP_MEMBER_METADATA: i16 = 5;

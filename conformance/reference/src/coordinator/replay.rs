@@ -48,6 +48,12 @@ pub enum ReplayError {
         /// What was to be deleted.
         String,
     ),
+    /// A consumer group's record follows a classic group's record with no tombstone in between (KAFKA-21117).
+    #[error("group {0} is not a consumer group")]
+    NotConsumerGroup(
+        /// The group id.
+        String,
+    ),
 }
 
 impl ConsumerGroup {

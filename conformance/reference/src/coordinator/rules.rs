@@ -19,6 +19,7 @@ pub enum CommitCheck {
     /// KIP-1251: the member epoch, or an older one not before the partition's assignment epoch. Kafka 4.3 and later.
     AssignmentEpoch,
     /// As [`CommitCheck::AssignmentEpoch`], and an equal epoch has to own the partition too: the repair of H1 and H2.
+    /// This check identifies the fixed variant, which also lets a static member repeat its join (H5).
     AssignmentEpochOwned,
 }
 
@@ -225,7 +226,7 @@ impl Rules {
         }
     }
 
-    /// The oracle: Kafka 4.4 with H1, H2 and H9 repaired.
+    /// The fixed variant: Kafka 4.4 with H1, H2, H5, H9 and KAFKA-21117 fixed.
     #[must_use]
     pub fn assignment_epoch_owned() -> Self {
         Self {
@@ -262,6 +263,11 @@ impl Rules {
     /// Whether a changed instance id leaves no mapping behind (KAFKA-20747).
     pub(crate) fn removes_old_instance_mapping(&self) -> bool {
         self.instance_mapping == InstanceMapping::OldRemoved && !self.slips(Mutation::StaleInstanceMappingKept)
+    }
+
+    /// True if a static member may repeat its join with the same member id (H5). Only the fixed variant allows it.
+    pub(crate) fn accepts_repeated_static_join(&self) -> bool {
+        self.commit_check == CommitCheck::AssignmentEpochOwned
     }
 
     /// Whether the coordinator makes this slip.

@@ -3,9 +3,11 @@
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::error::ErrorCode;
+use crate::coordinator::log::{Entry, Log};
 use crate::coordinator::mutation::Mutation;
-use crate::coordinator::names::{Epoch, MemberId};
+use crate::coordinator::names::{Epoch, GroupId, MemberId};
 use crate::coordinator::reconciliation::CurrentAssignment;
+use crate::coordinator::records::Record;
 
 /// Puts a successor in the place of the member that has the instance id: same subscription, state, partitions and assignment
 /// epochs, member epoch 0. Its heartbeat then goes on as any other and ends at the target epoch.
@@ -33,9 +35,6 @@ pub(crate) fn replace(
     if !rules.slips(Mutation::ReplacedMemberStays) {
         draft.remove_member(old_id)?;
     }
-    if rules.slips(Mutation::ReplacedMemberAccepted) {
-        draft.replaced.push(old_id.clone());
-    }
     draft.member_metadata(new_id, old.metadata_or_default())?;
     draft.target_member(new_id, &target)?;
     let current = if rules.slips(Mutation::ReplacementForgetsAssignment) {
@@ -45,4 +44,18 @@ pub(crate) fn replace(
     };
     let successor = CurrentAssignment { member_epoch: Epoch::JOIN, previous_member_epoch: Epoch::JOIN, ..current };
     draft.current_assignment(new_id, &successor)
+}
+
+/// True if another member later joined with this member's instance id. Only [`Mutation::ReplacedMemberAccepted`] needs it.
+pub(crate) fn has_successor(log: &Log, group_id: &GroupId, member_id: &MemberId) -> bool {
+    let mut holders = log.entries().iter().filter_map(|(_, entry)| match entry {
+        Entry::Record { record: Record::ConsumerGroupMemberMetadata { key, value: Some(value) }, .. }
+            if key.group_id == group_id.as_str() =>
+        {
+            Some((key.member_id.as_str(), value.instance_id.as_deref()?))
+        }
+        _ => None,
+    });
+    let own = holders.find(|(holder, _)| *holder == member_id.as_str());
+    own.is_some_and(|(member, instance)| holders.any(|(holder, held)| held == instance && holder != member))
 }

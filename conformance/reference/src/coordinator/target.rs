@@ -82,11 +82,25 @@ fn partition_counts(context: &Context<'_>) -> BTreeMap<crate::coordinator::recor
 ///
 /// It is in the group's record, so a group whose record was lost with a coordinator notices the change again.
 pub(crate) fn metadata_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
+    let topics = topics_hash(context, group);
+    context.script.map_or(topics, |(_, version)| (version.cast_signed() << 32) | (topics & TOPIC_BITS))
+}
+
+/// The hash that a removal writes (`GroupMetadataManager#consumerGroupFenceMembers`).
+///
+/// It covers the topics of the remaining members, so they cause no second epoch bump. A new scripted target stays pending
+/// until the next heartbeat.
+pub(crate) fn hash_after_removal(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
+    let topics = topics_hash(context, group);
+    context.script.map_or(topics, |_| (group.metadata_hash() & !TOPIC_BITS) | (topics & TOPIC_BITS))
+}
+
+/// The part of a scripted group's hash that covers its topics. The other bits hold the script's version.
+const TOPIC_BITS: i64 = 0xffff_ffff;
+
+fn topics_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
     let names: BTreeSet<&str> = group.all_subscribed_names();
     let mut hash = 0_u64;
-    if let Some((_, version)) = context.script {
-        hash = fnv(FNV_OFFSET, &version.to_be_bytes());
-    }
     for (name, id, count) in context.topics.iter() {
         if names.contains(name.as_str()) {
             hash = fnv(if hash == 0 { FNV_OFFSET } else { hash }, name.as_str().as_bytes());

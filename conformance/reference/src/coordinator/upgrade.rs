@@ -93,6 +93,7 @@ fn metadata(member: &ClassicGroupMember) -> ConsumerGroupMemberMetadataValue {
     ConsumerGroupMemberMetadataValue {
         instance_id: member.instance_id.as_ref().map(|id| id.as_str().to_owned()),
         subscribed_topic_names: member.topics.iter().map(|name| name.as_str().to_owned()).collect(),
+        subscribed_topic_regex: Some(String::new()),
         rebalance_timeout_ms: member.rebalance_timeout_ms,
         classic_member_metadata: Some(ClassicMemberMetadata {
             session_timeout_ms: member.session_timeout_ms,

@@ -1,4 +1,4 @@
-//! The numbers and names of replication that must not be mixed up (docs/replication.md 0.3). Offsets and leader epochs are
+//! The numbers and names of replication that must not be mixed up. Offsets and leader epochs are
 //! the log's.
 
 use std::fmt;

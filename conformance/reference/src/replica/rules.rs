@@ -40,7 +40,7 @@ pub enum Fencing {
 /// What a reply must have in common with the follower's entry to be used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ReplyMatch {
-    /// The offset: Kafka 2.7 to 4.0 (KAFKA-18991).
+    /// The offset: Kafka 2.7 to 3.9.0, and 4.0.0 (KAFKA-18991).
     Offset,
     /// The offset and the leader epoch: Kafka 4.1 and later.
     OffsetAndEpoch,
@@ -51,7 +51,7 @@ pub enum ReplyMatch {
 pub enum Appended {
     /// All.
     All,
-    /// What comes before the first batch of a later epoch than the follower's own: KAFKA-18723, Kafka 4.1 and later.
+    /// What comes before the first batch of a later epoch than the follower's own: KAFKA-18723, since 3.9.1 and 4.0.1.
     UpToOwnEpoch,
 }
 

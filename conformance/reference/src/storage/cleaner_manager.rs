@@ -88,7 +88,7 @@ impl LogToClean {
 pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Result<LogToClean, LogError> {
     let fs = &**log.fs();
     let slips = |mutation| log.rules().cleaner.slips(mutation);
-    let first = if slips(Mutation::CheckpointNotReset) {
+    let first = if slips(Mutation::CheckpointNotReset) || slips(Mutation::CheckpointBelowStartFails) {
         FirstDirty { offset: checkpoint.unwrap_or(log.log_start()), correct_checkpoint: false }
     } else {
         first_dirty(checkpoint, log.log_start(), log.end_offset())
@@ -112,12 +112,14 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
     let lowest = if slips(Mutation::BoundBelowFirstDirty) { uncleanable } else { first.offset };
     let upper_bound = round_bound(lowest, uncleanable, &bases);
     let bytes = |from: Offset, to: Offset| log.segments_between(from, to).map(Segment::size).sum();
+    let inside_active = slips(Mutation::EmptyRangeCleaned) && first.offset > log.active_base();
+    let cleanable_end = if inside_active { first.offset } else { upper_bound };
     Ok(LogToClean {
         partition: log.partition().clone(),
         first_dirty: first.offset,
         upper_bound,
         clean_bytes: log.segments().filter(|segment| segment.base() < first.offset).map(Segment::size).sum(),
-        cleanable_bytes: bytes(first.offset.min(upper_bound), upper_bound),
+        cleanable_bytes: bytes(first.offset.min(upper_bound), cleanable_end),
         must_clean: max_lag_exceeded(log, first.offset, now)?,
         correct_checkpoint: first.correct_checkpoint,
         horizon_passed: log.rules().cleaner.worth == Worth::PassedHorizon && horizon_passed(log, first.offset, now)?,

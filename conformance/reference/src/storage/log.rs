@@ -6,6 +6,7 @@
 //! | opening, after a clean or an unclean stop | [`recovery`](super::recovery) |
 //! | appending, as a leader or as a follower | [`log_append`](super::log_append) |
 //! | reading | [`log_read`](super::log_read) |
+//! | the high watermark and the last stable offset | `log_bounds` |
 //! | cutting its end or its start | [`log_truncate`](super::log_truncate) |
 //! | putting a cleaned segment in place of others | [`swap`](super::swap) |
 //!
@@ -19,6 +20,7 @@ use std::path::{Path, PathBuf};
 use super::checkpoint::TopicPartition;
 use super::fs::SharedFs;
 use super::leader_epoch_checkpoint::{EpochAssignment, LeaderEpochs};
+use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{LogConfig, LogRules};
 use super::names::{LeaderEpoch, Millis, Offset};
@@ -40,6 +42,7 @@ pub struct Log {
     pub(super) segments: BTreeMap<Offset, Segment>,
     pub(super) log_start: Offset,
     pub(super) high_watermark: Offset,
+    pub(super) read_bounds: ReadBounds,
     /// Below it every replica has the log, where a removal waits for that; else the largest offset.
     pub(super) replicated: Offset,
     pub(super) recovery_point: Offset,
@@ -116,20 +119,6 @@ impl Log {
     #[must_use]
     pub const fn recovery_point(&self) -> Offset {
         self.recovery_point
-    }
-
-    /// Below it every record is on all replicas and of a transaction, if any, that has ended there
-    /// (docs/compaction.md 2.2).
-    #[must_use]
-    pub fn last_stable_offset(&self) -> Offset {
-        let unstable = self.producers.first_unstable_offset().map(|first| first.max(self.log_start));
-        unstable.map_or(self.high_watermark, |first| first.min(self.high_watermark))
-    }
-
-    /// Moves the high watermark, within the log.
-    pub fn set_high_watermark(&mut self, offset: Offset) {
-        self.high_watermark = offset.max(self.log_start).min(self.next_offset);
-        self.producers.on_high_watermark(self.high_watermark);
     }
 
     /// The producers.
@@ -241,6 +230,9 @@ impl Log {
         self.flush(base)?;
         let segment = Segment::create(&*fs, &self.directory, base, FileStage::Final, &self.config, now)?;
         self.segments.insert(base, segment);
+        if self.high_watermark == self.next_offset {
+            self.set_high_watermark(self.next_offset);
+        }
         Ok(())
     }
 

@@ -14,6 +14,7 @@ use super::control::Marker;
 use super::legacy;
 use super::log::Log;
 use super::log_error::{AppendError, LogError};
+use super::mutation::Mutation;
 use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::producer_append::{AppendOrigin, CompletedTransaction, TransactionProtocol};
 use super::record::Record;
@@ -198,6 +199,7 @@ impl Log {
         }
         self.next_offset = appended.last_offset.next();
         self.producers.set_map_end(self.next_offset);
+        self.update_first_unstable();
         Ok(appended)
     }
 
@@ -228,7 +230,13 @@ impl Log {
         let mut ended = Vec::new();
         for batch in batches {
             let LogBatch::V2(batch) = batch else { continue };
-            if let Some(completed) = self.producers.append(origin, batch)? {
+            let ignores_time = batch.is_control() && self.rules.cleaner.slips(Mutation::ExpiresByData);
+            let completed = if ignores_time {
+                self.producers.append_keeping_timestamp(origin, batch)?
+            } else {
+                self.producers.append(origin, batch)?
+            };
+            if let Some(completed) = completed {
                 ended.push((completed, self.producers.last_stable_offset_after(&completed)));
                 self.producers.complete(&completed);
             }

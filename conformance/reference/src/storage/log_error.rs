@@ -50,6 +50,9 @@ pub enum LogError {
         /// The offset.
         offset: Offset,
     },
+    /// `DeleteRecords` was refused because of the topic's cleanup policy (`Partition#deleteRecordsOnLeader`).
+    #[error("POLICY_VIOLATION: records can be deleted only if cleanup.policy contains `delete`")]
+    PolicyViolation,
 }
 
 impl LogError {

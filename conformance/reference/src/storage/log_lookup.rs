@@ -17,6 +17,9 @@ pub struct FoundByTime {
 
 impl Log {
     /// The first record whose timestamp is not below `timestamp`; `None` if there is none below the high watermark.
+    ///
+    /// Kafka searches only the first segment whose largest timestamp is late enough (`UnifiedLog#searchOffsetInLocalLog`). It
+    /// finds nothing if that segment is empty or its matches are below the log start. The fixed variant searches on.
     pub fn offset_for_timestamp(&self, timestamp: Millis) -> Result<Option<FoundByTime>, LogError> {
         let fs = &**self.fs();
         for segment in self.segments() {
@@ -41,6 +44,9 @@ impl Log {
                     let found = FoundByTime { offset: record.offset, timestamp: record.timestamp };
                     return Ok((found.offset < self.high_watermark()).then_some(found));
                 }
+            }
+            if !self.rules.is_fixed() {
+                break;
             }
         }
         Ok(None)

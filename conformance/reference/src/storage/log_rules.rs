@@ -6,7 +6,7 @@ use super::compression::Compression;
 use super::names::Millis;
 use super::rules::Rules;
 
-/// The configuration of a topic, as far as its log knows it. The defaults are Kafka's (docs/compaction.md 8).
+/// The configuration of a topic, as far as its log knows it. The defaults are Kafka's.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogConfig {
     /// `segment.bytes`.
@@ -120,5 +120,11 @@ impl LogRules {
     #[must_use]
     pub const fn repaired() -> Self {
         Self { cleaner: Rules::repaired(), empty_marker: EmptyMarker::RestoresEpoch }
+    }
+
+    /// True for the fixed variant, with or without a mutant. It also fixes the Kafka bugs that have no switch of their own:
+    /// in the look-up by time, the high watermark and the last stable offset.
+    pub(super) fn is_fixed(&self) -> bool {
+        Self { cleaner: Rules { mutation: None, ..self.cleaner }, ..*self } == Self::repaired()
     }
 }

@@ -6,7 +6,7 @@
 
 use super::fs::SharedFs;
 use super::log::Log;
-use super::log_error::{AppendError, LogError};
+use super::log_error::LogError;
 use super::names::{Millis, Offset};
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileStage};
@@ -61,7 +61,11 @@ impl Log {
         self.log_start = self.log_start.min(offset);
         self.epochs.truncate_from_end(offset);
         self.rebuild_producers(now)?;
-        self.set_high_watermark(self.high_watermark.min(offset));
+        // The rebuild counts completed transactions as unreplicated again. Kafka clears them only if the high watermark is
+        // affected; otherwise the next append moves the last stable offset back.
+        if self.high_watermark >= offset || self.rules.is_fixed() {
+            self.set_high_watermark(self.high_watermark.min(offset));
+        }
         Ok(())
     }
 
@@ -80,7 +84,8 @@ impl Log {
         self.next_offset = offset;
         self.log_start = offset;
         self.recovery_point = offset;
-        self.high_watermark = offset;
+        self.locate_log_start()?;
+        self.set_high_watermark(offset);
         Ok(())
     }
 
@@ -88,7 +93,7 @@ impl Log {
     /// contains `delete`. The segments below go with the next retention.
     pub fn delete_records(&mut self, before: Offset) -> Result<(), LogError> {
         if !self.config.delete {
-            return Err(AppendError::InvalidRecord("records are deleted where the policy contains `delete`").into());
+            return Err(LogError::PolicyViolation);
         }
         if before > self.high_watermark {
             let (log_start, end) = (self.log_start, self.high_watermark);
@@ -134,6 +139,8 @@ impl Log {
             self.high_watermark = self.high_watermark.max(offset);
             self.epochs.truncate_from_start(offset);
             self.producers.on_log_start(&*fs, offset)?;
+            self.locate_log_start()?;
+            self.update_first_unstable();
         }
         Ok(())
     }
@@ -173,7 +180,8 @@ impl Log {
         let is_large = |limit: u64| self.size().saturating_sub(oldest.size) >= limit;
         match () {
             () if oldest.end > self.high_watermark => None,
-            () if oldest.end <= self.log_start => Some(Breach::LogStart),
+            // Kafka compares the next segment's base with the log start, so this never deletes the active segment.
+            () if oldest.end <= self.log_start && self.segments.len() > 1 => Some(Breach::LogStart),
             () if !self.config.delete => None,
             () if self.config.retention_ms.is_some_and(is_old) => Some(Breach::Time),
             () if self.config.retention_bytes.is_some_and(is_large) => Some(Breach::Size),

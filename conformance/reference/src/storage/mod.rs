@@ -73,6 +73,7 @@ pub mod fs;
 pub mod leader_epoch_checkpoint;
 pub mod log;
 pub mod log_append;
+mod log_bounds;
 pub mod log_error;
 pub mod log_lookup;
 pub mod log_read;

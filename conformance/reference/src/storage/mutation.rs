@@ -150,6 +150,12 @@ mutations! {
     OldFilesDeletedLastFirst = "old-files-deleted-last-first",
     /// 3.1: a cleaned segment gets no transaction index.
     IndexNotCopied = "index-not-copied",
+    /// KAFKA-8724: a checkpoint below the log start offset is not reset, and the round fails.
+    CheckpointBelowStartFails = "checkpoint-below-the-start-taken",
+    /// KAFKA-9826: the active segment counts as cleanable if the first dirty offset is inside it.
+    EmptyRangeCleaned = "empty-range-cleaned",
+    /// KAFKA-9144: a marker does not delay its producer's expiration.
+    ExpiresByData = "expires-by-data",
 }
 
 impl std::fmt::Display for Mutation {

@@ -1,4 +1,4 @@
-//! The numbers of a log that must not be mixed up: offsets, times, producers (docs/compaction.md 0.3).
+//! The numbers of a log that must not be mixed up: offsets, times, producers.
 
 use std::fmt;
 

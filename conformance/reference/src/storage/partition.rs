@@ -267,6 +267,11 @@ impl Partition {
         self.log.set_high_watermark(offset);
     }
 
+    /// See [`Log::align_high_watermark`].
+    pub fn align_high_watermark(&mut self) -> Result<(), LogError> {
+        self.log.align_high_watermark()
+    }
+
     /// Below this every replica has the log: the repair of 6.2 removes nothing above it for its age.
     pub fn set_replicated(&mut self, offset: Offset) {
         self.log.replicated = offset;
@@ -369,8 +374,13 @@ impl Partition {
     pub fn truncate(&mut self, offset: Offset) -> Result<(), LogError> {
         let partition = self.log.partition().clone();
         self.manager.abort_and_pause(&partition);
+        // Kafka leaves the checkpoint alone if only the active segment is truncated (`LogManager#truncateTo`).
+        let clamps =
+            offset < self.log.active_base() || self.setup.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always;
         let cut = self.log.truncate_to(offset, self.now).and_then(|()| self.log.flush_epochs());
-        let clamped = cut.and_then(|()| self.manager.truncate_checkpoint(&self.log, self.log.active_base()));
+        let clamped = cut.and_then(|()| {
+            if clamps { self.manager.truncate_checkpoint(&self.log, self.log.active_base()) } else { Ok(()) }
+        });
         self.manager.resume(&partition);
         clamped
     }

@@ -128,6 +128,20 @@ impl ProducerState {
         Ok(completed)
     }
 
+    /// Like [`Self::append`], but a known producer keeps its last timestamp. Only a mutant does this (KAFKA-9144).
+    pub(super) fn append_keeping_timestamp(
+        &mut self,
+        origin: AppendOrigin,
+        batch: &RecordBatch<'_>,
+    ) -> Result<Option<CompletedTransaction>, AppendError> {
+        let before = self.producers.get(&batch.producer_id()).map(|entry| entry.last_timestamp);
+        let completed = self.append(origin, batch)?;
+        if let (Some(timestamp), Some(entry)) = (before, self.producers.get_mut(&batch.producer_id())) {
+            entry.last_timestamp = timestamp;
+        }
+        Ok(completed)
+    }
+
     fn append_control(
         &self,
         entry: &mut ProducerEntry,

@@ -22,6 +22,7 @@ use super::checkpoint::TopicPartition;
 use super::fs::{self, FileSystem, SharedFs};
 use super::leader_epoch_checkpoint::LeaderEpochs;
 use super::log::Log;
+use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{LogConfig, LogRules};
 use super::names::{Millis, Offset};
@@ -67,6 +68,7 @@ impl Log {
             segments: BTreeMap::new(),
             log_start: open.log_start,
             high_watermark: open.log_start,
+            read_bounds: ReadBounds::default(),
             replicated: Offset(i64::MAX),
             recovery_point: open.recovery_point,
             next_offset: open.log_start,
@@ -81,6 +83,7 @@ impl Log {
         log.settle(open)?;
         log.producers = producers(open);
         log.rebuild_producers(open.now)?;
+        log.update_first_unstable();
         Ok(log)
     }
 
@@ -128,6 +131,8 @@ impl Log {
         self.producers =
             ProducerState::new(&self.directory, open.config.producer_id_expiration_ms, open.rules.empty_marker);
         self.replay_producers(open.log_start, base, open.now)?;
+        // A later recovery starts from this snapshot, even if the cleaner has removed the batches below it by then.
+        self.producers.take_snapshot(&*fs)?;
         let mut segment = Segment::rebuild(&*fs, &self.directory, base, &open.config)?;
         let cut = segment.recover(&*fs, &mut self.producers, &mut self.epochs)?;
         segment.finish_rebuild(&*fs)?;
@@ -210,8 +215,7 @@ impl Log {
         self.replay_producers(self.log_start, self.next_offset, now)?;
         self.producers.set_map_end(self.next_offset);
         self.producers.take_snapshot(&*self.fs)?;
-        self.producers.on_high_watermark(self.high_watermark);
-        Ok(())
+        self.locate_log_start()
     }
 
     fn replay_producers(&mut self, log_start: Offset, end: Offset, now: Millis) -> Result<(), LogError> {

@@ -235,10 +235,15 @@ impl MappedRound {
         input: RoundInput,
         map: &mut dyn OffsetMap,
     ) -> Result<Self, RoundError<S::Error>> {
+        if input.rules.slips(Mutation::CheckpointBelowStartFails) && input.first_dirty < input.log_start {
+            return Err(RoundError::NoProgress(input.first_dirty));
+        }
         map.clear();
         let mut mapped = mapping::build(storage, &input, map)?;
-        if mapped.is_none() && input.rules.worth == Worth::PassedHorizon {
-            // It is not for what is dirty that the log was chosen.
+        if mapped.is_none()
+            && (input.rules.worth == Worth::PassedHorizon || input.rules.slips(Mutation::GapHoldsFirstDirtyBack))
+        {
+            // The dirty section has no records, but the clean section is still copied.
             mapped = Some(Offset(input.first_dirty.0.saturating_sub(1)));
         }
         let outcome = RoundOutcome {

@@ -217,9 +217,7 @@ impl Segment {
         if self.size == 0 {
             self.first_timestamp = Some(timestamp);
         }
-        if timestamp.0 > self.largest.map_or(-1, |largest| largest.timestamp.0) {
-            self.largest = Some(TimestampOffset { timestamp, offset });
-        }
+        self.note_timestamp(batch);
         if self.bytes_since_index > self.index_interval {
             self.offset_index.append(fs, offset, self.size)?;
             if let Some(largest) = self.largest {
@@ -262,7 +260,7 @@ impl Segment {
         Ok(base.checked_add(delta) == Some(entry.offset.0))
     }
 
-    /// The first batch whose last offset is `offset` or later (`FileRecords#searchForOffsetWithSize`).
+    /// The first batch whose last offset is `offset` or later (`FileRecords#searchForOffsetFromPosition`).
     pub fn find(&self, fs: &dyn FileSystem, offset: Offset) -> Result<Option<StoredBatch>, LogError> {
         let path = self.path(FileKind::Log);
         for batch in self.batches(fs, self.start_of(fs, offset)?) {
@@ -313,8 +311,25 @@ impl Segment {
             self.first_timestamp = None;
         }
         self.bytes_since_index = 0;
+        self.read_largest_timestamp(fs)
+    }
+
+    /// The time index is sparse, so the batches after its last entry count too (`LogSegment#readLargestTimestamp`).
+    fn read_largest_timestamp(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         self.largest = self.time_index.last();
+        let path = self.path(FileKind::Log);
+        let from = self.largest.map_or(self.base, |entry| entry.offset);
+        for batch in self.batches(fs, self.start_of(fs, from)?) {
+            self.note_timestamp(&batch?.view(&path)?);
+        }
         Ok(())
+    }
+
+    fn note_timestamp(&mut self, batch: &LogBatch<'_>) {
+        let timestamp = batch.max_timestamp();
+        if timestamp.0 > self.largest.map_or(-1, |largest| largest.timestamp.0) {
+            self.largest = Some(TimestampOffset { timestamp, offset: batch.last_offset() });
+        }
     }
 
     /// Nothing more will be appended (for now): the largest timestamp gets its entry.

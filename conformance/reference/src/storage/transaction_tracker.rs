@@ -118,7 +118,9 @@ impl TransactionTracker {
         Ok(match ControlType::of(record)? {
             ControlType::Abort => match self.aborted.remove(&batch.producer_id()) {
                 Some((entry, true)) => {
-                    if !rules.slips(Mutation::AbortedEntryDropped) {
+                    // A second pass over a chunk can pair this marker with a later transaction.
+                    let later = rules.slips(Mutation::ChunkFilteredTwice) && entry.last_offset > batch.last_offset();
+                    if !later && !rules.slips(Mutation::AbortedEntryDropped) {
                         self.retained.push(entry);
                     }
                     rules.slips(Mutation::MarkerIgnoresData)

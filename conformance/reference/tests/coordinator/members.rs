@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 
 use crate::group::{Group, at, g, set, tp};
+use fencepost_reference::coordinator::log::Entry;
 use fencepost_reference::coordinator::reconciliation::MemberState;
-use fencepost_reference::coordinator::records::ClassicProtocol;
+use fencepost_reference::coordinator::records::{ClassicProtocol, Record};
 use fencepost_reference::coordinator::request::{HeartbeatRequest, JoinGroupRequest};
 use fencepost_reference::coordinator::timers::{TimerEffect, TimerKind};
 use fencepost_reference::coordinator::{
@@ -157,13 +158,45 @@ fn a_classic_member_that_does_not_join_or_sync_in_time_is_removed() {
 }
 
 #[test]
-fn a_classic_member_leaves_by_leave_group_and_a_consumer_does_not() {
+fn leave_group_removes_members_of_either_protocol() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.join("a", &["t"]).expect("a joins");
     group.join_classic("c", &["t"]).expect("c joins");
-    assert_eq!(group.leave_group("a"), Ok(vec![ErrorCode::UnknownMemberId]));
+    assert_eq!(group.leave_group("x"), Ok(vec![ErrorCode::UnknownMemberId]));
     assert_eq!(group.leave_group("c"), Ok(vec![ErrorCode::None]));
     assert_eq!((group.has_member("c"), group.group_epoch()), (false, 3));
+    assert_eq!(group.leave_group("a"), Ok(vec![ErrorCode::None]));
+    assert_eq!((group.has_member("a"), group.group_epoch()), (false, 4));
+}
+
+#[test]
+fn join_group_creates_a_dynamic_member_with_an_unknown_id() {
+    let mut group = Group::new(Rules::kafka_4_4());
+    group.join("a", &["t"]).expect("a joins");
+    assert_eq!(group.rejoin_classic("c", &["t"], &[]), Ok(2));
+    assert!(group.member("c").classic);
+}
+
+#[test]
+fn sync_group_restarts_the_session_timer() {
+    let mut group = upgraded(Rules::kafka_4_4());
+    group.coordinator.advance(30_000);
+    group.sync("c", 5).expect("c syncs");
+    group.coordinator.advance(60_000);
+    assert_eq!((group.has_member("c"), group.has_member("d")), (true, false));
+}
+
+#[test]
+fn a_classic_members_record_has_an_empty_regex() {
+    let mut group = upgraded(Rules::kafka_4_4());
+    group.join_classic("e", &["t"]).expect("e joins");
+    let regexes = group.coordinator.log().entries().iter().filter_map(|(_, entry)| match entry {
+        Entry::Record { record: Record::ConsumerGroupMemberMetadata { value: Some(value), .. }, .. } => {
+            Some(value.subscribed_topic_regex.as_deref())
+        }
+        _ => None,
+    });
+    assert_eq!(regexes.collect::<Vec<_>>(), [Some(""); 3]);
 }
 
 fn upgraded(rules: Rules) -> Group {

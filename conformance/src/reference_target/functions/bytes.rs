@@ -10,7 +10,7 @@ use fencepost_fixtures::names::Epoch;
 use fencepost_reference::coordinator as reference;
 use fencepost_reference::coordinator::log::{Entry, Log};
 use fencepost_reference::coordinator::records::{
-    ConsumerGroupCurrentMemberAssignmentValue, CurrentTopicPartitions, MemberKey, Record, RecordFormat,
+    ConsumerGroupCurrentMemberAssignmentValue, CurrentTopicPartitions, EncodedRecord, MemberKey, Record, RecordFormat,
 };
 use fencepost_reference::coordinator::{Config, Coordinator, Rules};
 
@@ -59,26 +59,27 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
 
 /// Loads a log. One that can't be read is the trace's error, as above; one that the coordinator can't load is the answer.
 pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing> {
-    let refused = || Decision::Error("UNKNOWN_SERVER_ERROR".to_owned());
-    let mut entries = Vec::new();
-    let mut topics = BTreeMap::new();
-    for (offset, LogRecord { key, value }) in (0..).zip(records) {
-        let value = match value.as_deref().map(decode_hexadecimal) {
-            Some(None) => return refused(),
-            value => value.flatten(),
+    let decode = |LogRecord { key, value }: &LogRecord| {
+        let value = match value {
+            Some(value) => Some(decode_hexadecimal(value)?),
+            None => None,
         };
-        let record = decode_hexadecimal(key).and_then(|key| Record::decode(&key, value.as_deref()).ok());
-        let Some(record) = record else { return refused() };
-        if let Record::ConsumerGroupCurrentMemberAssignment { value: Some(value), .. } = &record {
+        Some(EncodedRecord { key: decode_hexadecimal(key)?, value })
+    };
+    let records: Option<Vec<_>> = records.iter().map(decode).collect();
+    let loaded = records.and_then(|records| Coordinator::load_encoded(rules.clone(), Config::default(), &records).ok());
+    let Some(coordinator) = loaded else { return Decision::Error("UNKNOWN_SERVER_ERROR".to_owned()) };
+    let mut topics = BTreeMap::new();
+    for (_, entry) in coordinator.log().entries() {
+        if let Entry::Record {
+            record: Record::ConsumerGroupCurrentMemberAssignment { value: Some(value), .. }, ..
+        } = entry
+        {
             let held = value.assigned_partitions.iter().chain(&value.partitions_pending_revocation);
             topics.extend(held.map(|entry| (entry.topic_id, topic_of(entry.topic_id))));
         }
-        entries.push((offset, Entry::Record { record, producer: None }));
     }
-    match Coordinator::load(rules.clone(), Config::default(), &Log::from_entries(entries)) {
-        Ok(coordinator) => Decision::Outcome(Outcome::State(System::loaded(coordinator, topics).state())),
-        Err(_) => refused(),
-    }
+    Decision::Outcome(Outcome::State(System::loaded(coordinator, topics).state()))
 }
 
 /// Writes a member's value, in hexadecimal.

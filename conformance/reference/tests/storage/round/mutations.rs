@@ -38,6 +38,9 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::AbortedUnknown,
     Mutation::StaysAtTheHorizon,
     Mutation::IndexNotCopied,
+    Mutation::CheckpointBelowStartFails,
+    Mutation::EmptyRangeCleaned,
+    Mutation::ExpiresByData,
 ];
 
 #[test]

@@ -80,14 +80,32 @@ impl<'a> Reader<'a> {
         self.malformed(field, Fault::VarintTooLong)
     }
 
-    /// A string with a length of two bytes. Not nullable: no schema here has a nullable one.
+    /// A string with a length of two bytes.
     pub(in crate::coordinator::records) fn string(&mut self, field: &'static str) -> Result<String> {
+        let string = self.nullable_string(field)?;
+        self.not_null(field, string)
+    }
+
+    pub(in crate::coordinator::records) fn nullable_string(&mut self, field: &'static str) -> Result<Option<String>> {
         let length = self.int16(field)?;
         match usize::try_from(length) {
-            Ok(length) => self.text(field, length),
-            Err(_) if length == -1 => self.malformed(field, Fault::Null),
+            Ok(length) => self.text(field, length).map(Some),
+            Err(_) if length == -1 => Ok(None),
             Err(_) => self.malformed(field, Fault::ImpossibleLength { length: length.into(), left: self.left() }),
         }
+    }
+
+    /// An array with a length of four bytes.
+    pub(in crate::coordinator::records) fn array<T>(
+        &mut self,
+        field: &'static str,
+        mut element: impl FnMut(&mut Self) -> Result<T>,
+    ) -> Result<Vec<T>> {
+        let length = self.int32(field)?;
+        let Ok(count) = u32::try_from(length) else {
+            return self.malformed(field, Fault::ImpossibleLength { length: length.into(), left: self.left() });
+        };
+        (0..self.possible_length(field, count)?).map(|_| element(self)).collect()
     }
 
     pub(in crate::coordinator::records) fn compact_string(&mut self, field: &'static str) -> Result<String> {

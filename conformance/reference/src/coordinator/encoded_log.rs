@@ -1,0 +1,52 @@
+//! Loading `__consumer_offsets` from its bytes, including the records of classic groups (Kafka's
+//! `GroupMetadataManager#replay` and `#getOrMaybeCreatePersistedConsumerGroup`).
+//!
+//! A group id can belong to a classic group and a consumer group in turn. Tombstones separate the two, but compaction can
+//! remove them. Kafka then fails to load the log (KAFKA-21117); the fixed variant lets the later record win.
+
+use std::collections::BTreeMap;
+
+use crate::coordinator::durability::LoadError;
+use crate::coordinator::group::ConsumerGroup;
+use crate::coordinator::log::{Entry, Log};
+use crate::coordinator::machine::{Config, Coordinator};
+use crate::coordinator::records::{ClassicGroupRecord, ClassicGroupState, EncodedRecord, Record};
+use crate::coordinator::replay::ReplayError;
+use crate::coordinator::rules::{ReplayChecks, Rules};
+use crate::coordinator::state::State;
+
+impl Coordinator {
+    /// Like [`Coordinator::load`], for non-transactional records in Kafka's bytes, at offsets from 0.
+    ///
+    /// A classic group's record replaces the consumer group of the same id. Classic groups are not served: only their
+    /// committed offsets are kept. Fails if a record is malformed or does not fit the records before it.
+    pub fn load_encoded(rules: Rules, config: Config, records: &[EncodedRecord]) -> Result<Self, LoadError> {
+        let mut last_classic = BTreeMap::new();
+        let mut entries = Vec::new();
+        // Records that a classic group replaces later must still replay without an error.
+        let mut state = State::default();
+        for (offset, encoded) in (0_u64..).zip(records) {
+            if let Some(classic) = ClassicGroupRecord::decode(encoded)? {
+                state.groups.remove(classic.group_id.as_str());
+                last_classic.insert(classic.group_id, (offset, classic.state));
+                continue;
+            }
+            let record = Record::decode(&encoded.key, encoded.value.as_deref())?;
+            let group_id = ConsumerGroup::group_of(&record).map(str::to_owned);
+            if rules.replay_checks == ReplayChecks::IllegalState
+                && let Some(id) = &group_id
+                && let Some((_, ClassicGroupState::Managed)) = last_classic.get(id)
+            {
+                return Err(LoadError::Replay { offset, error: ReplayError::NotConsumerGroup(id.clone()) });
+            }
+            let entry = Entry::Record { record, producer: None };
+            state.replay(&rules, offset, &entry).map_err(|error| LoadError::Replay { offset, error })?;
+            entries.push((offset, group_id, entry));
+        }
+        let current = entries.into_iter().filter_map(|(offset, group_id, entry)| {
+            let classic = group_id.and_then(|id| last_classic.get(&id));
+            classic.is_none_or(|(replaced_at, _)| *replaced_at < offset).then_some((offset, entry))
+        });
+        Self::load(rules, config, &Log::from_entries(current))
+    }
+}

@@ -1,0 +1,78 @@
+//! The offsets that bound a consumer's read: the high watermark and the last stable offset (Kafka's
+//! `UnifiedLog#updateHighWatermark`, `#maybeIncrementFirstUnstableOffset` and `#maybeConvertToOffsetMetadata`).
+//!
+//! Kafka stores both with a file position. Looking up that position replaces the offset with the base offset of the batch
+//! found there, so either can move down within a batch, or up across a gap. The fixed variant keeps them exact.
+
+use super::log::Log;
+use super::log_error::LogError;
+use super::names::Offset;
+use super::segment_files::FileKind;
+
+/// Values that Kafka caches. They are part of the behaviour, because not every operation refreshes them.
+#[derive(Debug, Default)]
+pub(super) struct ReadBounds {
+    /// The first offset of the oldest transaction that is open or whose marker is not replicated.
+    first_unstable: Option<Offset>,
+    /// The first unstable offset of a transaction that began below the log start.
+    located_log_start: Offset,
+    /// True if the high watermark's file position is known.
+    high_watermark_aligned: bool,
+}
+
+impl Log {
+    /// The offset below which all records are replicated and all transactions are complete (docs/compaction.md 2.2).
+    ///
+    /// Under Kafka's rules it can be below the log start, if that is inside a batch.
+    #[must_use]
+    pub fn last_stable_offset(&self) -> Offset {
+        self.read_bounds.first_unstable.map_or(self.high_watermark, |first| first.min(self.high_watermark))
+    }
+
+    /// Moves the high watermark, within the log.
+    pub fn set_high_watermark(&mut self, offset: Offset) {
+        self.read_bounds.high_watermark_aligned = offset >= self.next_offset;
+        self.store_high_watermark(offset.max(self.log_start).min(self.next_offset));
+    }
+
+    /// Moves the high watermark to a batch boundary, as Kafka does before it serves a consumer's fetch
+    /// (`UnifiedLog#fetchHighWatermarkMetadata`). Fails if the log cannot be read.
+    pub fn align_high_watermark(&mut self) -> Result<(), LogError> {
+        if !self.read_bounds.high_watermark_aligned {
+            self.store_high_watermark(self.locate(self.high_watermark)?);
+            self.read_bounds.high_watermark_aligned = true;
+        }
+        Ok(())
+    }
+
+    fn store_high_watermark(&mut self, offset: Offset) {
+        self.high_watermark = offset;
+        self.producers.on_high_watermark(offset);
+        self.update_first_unstable();
+    }
+
+    pub(super) fn update_first_unstable(&mut self) {
+        let within_log = |first| if first < self.log_start { self.read_bounds.located_log_start } else { first };
+        self.read_bounds.first_unstable = self.producers.first_unstable_offset().map(within_log);
+    }
+
+    /// Must be called after the log start moves and after the producer state is rebuilt.
+    pub(super) fn locate_log_start(&mut self) -> Result<(), LogError> {
+        let needed = self.producers.first_unstable_offset().is_some_and(|first| first < self.log_start);
+        self.read_bounds.located_log_start = if needed { self.locate(self.log_start)? } else { self.log_start };
+        Ok(())
+    }
+
+    /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.
+    fn locate(&self, offset: Offset) -> Result<Offset, LogError> {
+        if self.rules.is_fixed() {
+            return Ok(offset);
+        }
+        for segment in self.segments_between(offset, self.next_offset) {
+            if let Some(batch) = segment.find(&*self.fs, offset)? {
+                return Ok(batch.view(&segment.path(FileKind::Log))?.base_offset());
+            }
+        }
+        Ok(self.next_offset)
+    }
+}
