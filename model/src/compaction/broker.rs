@@ -200,7 +200,9 @@ impl Broker {
                 let clamps = self.world.compacts || setting.rules.clamp == ClampRule::Always;
                 self.cut(setting, to, clamps, trail);
             }
-            Timer::Lose { to } => self.cut(setting, to, setting.rules.clamp == ClampRule::Always, trail),
+            Timer::Lose { to } => {
+                self.cut(setting, self.log.recovered_end(to), setting.rules.clamp == ClampRule::Always, trail)
+            }
             Timer::SwitchPolicy => {
                 self.world.compacts = !self.world.compacts;
                 self.world.policies += 1;
@@ -463,6 +465,7 @@ impl Broker {
         self.round = None;
         if replays {
             trail.mark(Label::Replayed);
+            self.log.rebuild_active_index(&setting.rules);
             let seen = self.log.producers.map(|producer| producer.seen);
             self.log.producers = self.log.replayed(&setting.rules, trail);
             for (producer, seen) in self.log.producers.iter_mut().zip(seen) {

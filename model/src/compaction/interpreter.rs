@@ -68,9 +68,13 @@ impl Interpreter {
             indexed: configure.index_interval_bytes == 0,
             grain: Grain::Steps,
             expiry,
+            // This makes the log record write times, on which batch sizes depend.
+            patience: Some(0),
             replicas: u8::try_from(names.len().max(1)).unwrap_or(u8::MAX),
             ..Bounds::BASE
         };
+        // This mutant needs a record key with the bytes of a marker's key, and the keys of these traces are words.
+        let mutant = if mutant == Mutant::MarkersByKey { Mutant::None } else { mutant };
         let setting = Setting { rules, mutant, bounds };
         if configure.now_ms != BASE_MS || configure.retention_ms.is_some() || configure.max_compaction_lag_ms.is_some()
         {
@@ -322,7 +326,7 @@ impl Interpreter {
         if !replica.broker.round.as_ref().is_some_and(Round::has_group) {
             return Err("no group is left".to_owned());
         }
-        setting.bounds.capacity = replica.group(limit);
+        setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
         replica.broker.time_out(setting, Timer::CleanGroup);
         Ok(())
     }
@@ -347,7 +351,7 @@ impl Interpreter {
     fn crash(&mut self, place: usize, crash: &Crash) -> Result<(), String> {
         let limit = self.segment_bytes;
         let (replica, setting) = self.replica_mut(place)?;
-        setting.bounds.capacity = replica.group(limit);
+        setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
         let moment = match crash.during_swap {
             None => Moment::Between,
             Some(SwapStep::Cleaned) => Moment::Cleaned,
@@ -388,6 +392,9 @@ impl Interpreter {
         }
         // A trace says when the high watermark rises.
         follower.broker.log.high = high;
+        for (copy, original) in follower.broker.log.times.iter_mut().zip(&leader.broker.log.times).skip(from.into()) {
+            *copy = *original;
+        }
         let last = follower.broker.log.end.saturating_sub(1);
         Ok(first.filter(|first| *first >= from).map_or_else(Reply::default, |first| appended(first, last)))
     }
@@ -399,14 +406,15 @@ impl Interpreter {
         };
         let replica = self.replica(place)?;
         let log = &replica.broker.log;
-        let end = if isolation == Isolation::ReadCommitted { log.stable() } else { log.high };
         let mut next = replica::offset(read.from)?;
+        if !(log.start..=log.end).contains(&next) {
+            return Ok(Reply { answer: None, error: Some(KafkaError::OffsetOutOfRange) });
+        }
         let mut records = Vec::new();
         let mut left = read.batches.unwrap_or(u32::MAX);
         while left > 0 {
             left -= 1;
             let Some((more, after)) = replica.read(isolation, next)? else {
-                next = next.max(end);
                 break;
             };
             records.extend(more);

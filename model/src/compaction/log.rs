@@ -202,6 +202,27 @@ impl Log {
         producers
     }
 
+    /// Rebuilds the active segment's transaction index, as a recovery without producer snapshots does (`LogSegment#recover`).
+    ///
+    /// A transaction then starts at its first remaining batch. It has no entry if the cleaner removed all of its batches.
+    pub(super) fn rebuild_active_index(&mut self, rules: &CompactionRules) {
+        let active = self.active();
+        let mut replay = Self::new(0);
+        for batch in &self.batches {
+            replay.append(rules, Mutant::None, *batch, 0, &mut Trail::default());
+        }
+        self.aborted.retain(|entry| entry.last < active);
+        self.aborted.extend(replay.aborted.into_iter().filter(|entry| entry.last >= active));
+    }
+
+    /// The log end offset that recovery finds after everything from `lost` on is gone (`LogSegment#readNextOffset`).
+    ///
+    /// It is below `lost` if the cleaner left a gap there.
+    pub(super) fn recovered_end(&self, lost: u8) -> u8 {
+        let last_batch_end = self.batches.iter().rfind(|batch| batch.next() <= lost).map_or(0, Batch::next);
+        last_batch_end.max(self.segments[self.segment_of(lost)].base).max(self.start)
+    }
+
     /// Drops everything from `to` on, as a follower does that parted from its leader, or a start that lost the end.
     pub fn truncate(&mut self, rules: &CompactionRules, to: u8, clock: u8) {
         self.batches.retain(|batch| batch.base < to);

@@ -150,7 +150,8 @@ fn step(
                         Some(Isolation::ReadCommitted) => SeenIsolation::ReadCommitted,
                         _ => SeenIsolation::ReadUncommitted,
                     },
-                    from: from.into(),
+                    // The model's consumer resets to the log start offset when its position is below it.
+                    from: from.max(state.actors.brokers().nth(at).ok_or("no such replica")?.log.start).into(),
                     batches: Some(1),
                 }),
                 _ => return Ok(None),
@@ -270,7 +271,8 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
 #[must_use]
 pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let at = state.actors.brokers().position(|broker| broker.role == Role::Leader).unwrap_or(0);
-    let read = Read { isolation: SeenIsolation::ReadCommitted, from: 0, batches: None };
+    let from = state.actors.brokers().nth(at).map_or(0, |broker| broker.log.start.into());
+    let read = Read { isolation: SeenIsolation::ReadCommitted, from, batches: None };
     vec![Planned { at, steps: (0, 0), operations: vec![Operation::Read(read)] }]
 }
 

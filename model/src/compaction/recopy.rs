@@ -101,11 +101,17 @@ impl Pass<'_> {
             output.end = log.segment_end(at);
             let source = Source { mtime: segment.mtime, producers: &producers };
             let kept = output.batches.len();
-            self.filter(at, &source, tracker, &mut output, trail);
+            let mut queue = self.aborted_in(segment.base, output.end);
+            self.filter(at, &source, tracker, &mut queue, &mut output, trail);
             if mutant == Mutant::FilteredTwice {
                 output.batches.truncate(kept);
-                self.filter(at, &source, tracker, &mut output, trail);
+                self.filter(at, &source, tracker, &mut queue, &mut output, trail);
+                // The second pass can pair a marker with a later segment's transaction, which is not indexed here.
+                output.entries.retain(|entry| entry.last < output.end);
             }
+            // An entry whose marker a mutant removed stays in the tracker's queue and applies to the next segment.
+            queue.retain(|entry| entry.last < output.end);
+            tracker.meet(&mut queue, output.end, trail);
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
             output.failed |= mutant == Mutant::EmptyOutputFails && headers_alone;
@@ -116,24 +122,38 @@ impl Pass<'_> {
         output
     }
 
+    /// The aborted transactions that overlap a segment.
+    fn aborted_in(&self, base: u8, end: u8) -> Waiting {
+        let mutant = self.setting.mutant;
+        let upper = if mutant == Mutant::IndexOfMapped { end.min(self.round.cleaned_to) } else { end };
+        let index = self.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
+        waiting(index.filter(|entry| entry.last >= base && entry.first < upper))
+    }
+
     /// Rewrites one segment.
-    fn filter(&self, at: usize, source: &Source<'_>, tracker: &mut Tracker, output: &mut Output, trail: &mut Trail) {
+    fn filter(
+        &self,
+        at: usize,
+        source: &Source<'_>,
+        tracker: &mut Tracker,
+        queue: &mut Waiting,
+        output: &mut Output,
+        trail: &mut Trail,
+    ) {
         let Self { setting, log, round, .. } = *self;
         let mutant = setting.mutant;
-        let (base, end) = (log.segments[at].base, log.segment_end(at));
-        let upper = if mutant == Mutant::IndexOfMapped { end.min(round.cleaned_to) } else { end };
-        let index = log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
-        let mut queue: Waiting = waiting(index.filter(|entry| entry.last >= base && entry.first < upper));
         let mut entries = SmallVec::new();
         for batch in log.batches_of(at) {
             output.failed |= mutant == Mutant::EmptiedMarkerFails && batch.is_control() && batch.is_empty();
-            let discard = tracker.see(mutant, &mut queue, batch, &mut entries, trail);
+            let discard = tracker.see(mutant, queue, batch, &mut entries, trail);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
                 self.marker(*batch, discard, source, output, trail)
             } else if aborted && mutant == Mutant::AbortedStamped {
                 let mut stamped = *batch;
-                stamped.horizon = round.now + self.retention;
+                if stamped.horizon == 0 {
+                    stamped.horizon = round.now + self.retention;
+                }
                 Some(stamped)
             } else if aborted {
                 self.aborted(*batch, source, trail)
@@ -292,7 +312,8 @@ impl Pass<'_> {
             return kept.then_some(batch);
         }
         let at_once = setting.mutant == Mutant::MarkersAtOnce;
-        if !discard && !at_once {
+        // A mapped marker is treated like a value, so only a newer marker removes it.
+        if (!discard && !at_once) || setting.mutant == Mutant::MarkersMapped {
             trail.mark(Label::A3);
             return Some(batch);
         }

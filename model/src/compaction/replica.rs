@@ -23,6 +23,8 @@ pub const TICK_MS: i64 = 50;
 /// The size of a batch's header, in bytes, and of a marker.
 const HEADER: u32 = 61;
 const MARKER: u32 = 78;
+/// The size of the record header in which [`HorizonRule::RecordHeader`] stores its time.
+const TIME_HEADER: u32 = 27;
 
 /// What the clock shows, in milliseconds.
 #[must_use]
@@ -136,16 +138,18 @@ impl Replica {
     /// How many bytes a batch has.
     #[must_use]
     pub fn bytes(&self, batch: &Batch) -> u32 {
+        // Timestamps are stored as varint deltas from the horizon. A delta of two ticks or more takes a second byte.
+        let horizon = if batch.horizon == CLIENT_BIT { 1 } else { batch.horizon };
+        let long_delta = u32::from(horizon != 0 && horizon.abs_diff(self.broker.log.written_at(batch.base)) > 1);
         if batch.is_control() && !batch.is_empty() {
-            return MARKER;
+            return MARKER + long_delta;
         }
         let text = |name: &Option<RecordName>| {
             name.as_ref().map_or(0, |name| u32::try_from(name.as_str().len()).unwrap_or(u32::MAX))
         };
         let records = batch.records().map(|(at, record)| {
             let value = self.values.get(&(batch.base + at)).map_or(0, text);
-            // A horizon makes the timestamp's difference a byte longer.
-            7 + u32::from(record.key != UNKEYED) + value + u32::from(batch.horizon != 0)
+            7 + u32::from(record.key != UNKEYED) + value + long_delta
         });
         HEADER + records.sum::<u32>()
     }
@@ -159,12 +163,26 @@ impl Replica {
     /// The number of batches in the segments that the next group merges (2.5).
     #[must_use]
     pub fn group(&self, limit: Option<u32>) -> u8 {
+        self.group_under(HorizonRule::BatchHeader, limit)
+    }
+
+    /// The size of a batch whose horizon is stored as `rule` says.
+    fn bytes_under(&self, rule: HorizonRule, mut batch: Batch) -> u32 {
+        if rule != HorizonRule::RecordHeader || matches!(batch.horizon, 0 | CLIENT_BIT) {
+            return self.bytes(&batch);
+        }
+        batch.horizon = 0;
+        self.bytes(&batch) + batch.records().filter(|(_, record)| record.tombstone).map(|_| TIME_HEADER).sum::<u32>()
+    }
+
+    /// Like [`Self::group`], with the batch sizes of `rule`.
+    pub(super) fn group_under(&self, rule: HorizonRule, limit: Option<u32>) -> u8 {
         let Some(round) = &self.broker.round else { return 0 };
         let log = &self.broker.log;
         let first = log.segment_of(round.next);
         let (mut size, mut batches) = (0, 0_usize);
         for (at, segment) in log.segments.iter().enumerate().skip(first) {
-            let more = self.segment_bytes(at);
+            let more: u32 = log.batches_of(at).map(|batch| self.bytes_under(rule, *batch)).sum();
             if segment.base >= round.cleaned_to || at > first && limit.is_some_and(|limit| size + more > limit) {
                 break;
             }

@@ -67,9 +67,9 @@ impl Tracker {
         producer != 0 && self.aborted[usize::from(producer - 1)].first != NONE
     }
 
-    /// Takes up the entries that begin at or before the batch.
-    fn meet(&mut self, waiting: &mut Waiting, batch: &Batch, trail: &mut Trail) {
-        while waiting.first().is_some_and(|entry| entry.first <= batch.last()) {
+    /// Takes up the entries that begin at or before `offset`.
+    pub(super) fn meet(&mut self, waiting: &mut Waiting, offset: u8, trail: &mut Trail) {
+        while waiting.first().is_some_and(|entry| entry.first <= offset) {
             let entry = waiting.remove(0);
             let ongoing = &mut self.aborted[usize::from(entry.producer - 1)];
             if ongoing.first == NONE {
@@ -88,7 +88,7 @@ impl Tracker {
         kept: &mut SmallVec<[Entry; 3]>,
         trail: &mut Trail,
     ) -> bool {
-        self.meet(waiting, batch, trail);
+        self.meet(waiting, batch.last(), trail);
         let producer = batch.producer();
         if producer == 0 {
             return false;

@@ -55,7 +55,7 @@ fn check_partition(
             Label::CommitEqualNotOwner
         });
         let accepted = match rules.commit_check {
-            CommitCheck::AssignmentEpochOwned => owned,
+            CommitCheck::AssignmentEpochOwned => owned && member.since[usize::from(partition)] <= epoch,
             CommitCheck::RevocationEpoch => member.mark < epoch,
             CommitCheck::None | CommitCheck::Strict | CommitCheck::AssignmentEpoch => true,
         };

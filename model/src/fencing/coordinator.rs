@@ -6,7 +6,7 @@
 use std::hash::{Hash, Hasher};
 
 use fencepost_fixtures::kafka_error::KafkaError;
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 use serde::{Deserialize, Serialize};
 
 use super::bounds::{MAX_SLOTS, Setting};
@@ -443,6 +443,10 @@ impl Coordinator {
                 Ok(slot)
             }
             (_, 0, Some(resident)) if self.member(resident).epoch != AWAY => {
+                // The fixed variant lets a static member repeat its own join, like a dynamic member (H5).
+                if resident == slot && rules.commit_check == CommitCheck::AssignmentEpochOwned {
+                    return self.check_epoch(setting, rules, request, trail).map(|()| slot);
+                }
                 trail.mark(Label::StaticUnreleased);
                 Err(KafkaError::UnreleasedInstanceId)
             }

@@ -2,7 +2,7 @@
 //!
 //! The handlers mark rows on a [`Trail`] as they decide. A label that no configuration reaches is reported by `check`. So
 //! rows that no client of the model can meet have none: requests that are malformed, of an older version, of no member,
-//! or to a group that does not exist. Traces written by hand hold those.
+//! or to a group that does not exist. Traces in `fixtures/written` cover those.
 
 macro_rules! labels {
     ($($name:ident = $text:literal,)*) => {

@@ -45,7 +45,7 @@ mutants! {
     RejoinFenced = "rejoin-fenced", "KAFKA-19233: a known member may not join again with epoch 0.";
     EmptyGroupLags = "empty-group-lags", "KAFKA-20442: the target of a group that became empty stays behind.";
     MarkerWins = "marker-wins", "KAFKA-14505, KAFKA-5247: a marker's offsets replace a newer plain commit.";
-    AnswersEarly = "answered-above-the-high-watermark", "KAFKA-20634: a write is answered before it is replicated.";
+    AnswersEarly = "answered-above-the-high-watermark", "KAFKA-20634: a commit is answered before it is replicated.";
     GrantsAtOnce = "granted-at-once", "crabka #521: a partition is granted while another member still owns it.";
     NotStrippedPrevious = "strip-keeps-previous-epoch", "PR 21325: STRIP does not set the previous epoch.";
     AbsentIsEmpty = "absent-owned-is-empty", "2.5: an absent owned set counts as an empty one.";
@@ -70,7 +70,7 @@ mutants! {
     FetchRelaxed = "fetch-unchecked", "3.6: a fetch with an older epoch is answered.";
     FetchIgnoresStaged = "unstable-offset-answered", "3.6: an offset on which a transaction is open is answered.";
     LoadsZero = "missing-epochs-are-zero", "3.7: assignment epochs that are missing are loaded as 0.";
-    LoadForgets = "high-watermark-ignored", "4.3: the new coordinator starts from less than the high watermark.";
+    LoadForgets = "high-watermark-ignored", "4.3: the new coordinator loses the committed offsets below the high watermark.";
     RetryAnywhere = "retry-without-listener", "H3: a refused commit is sent again with the new epoch, owned or not.";
     CommitsUnowned = "commit-without-ownership", "kafka-go #1308: a client commits what it does not hold any more.";
     OlderHeartbeat = "any-older-heartbeat", "2.3 row 4: any older epoch is accepted.";

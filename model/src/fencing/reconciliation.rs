@@ -61,7 +61,7 @@ pub fn reconcile(
         target,
         owned,
         free,
-        subscription_changed: subscription_changed && strips,
+        subscription_changed: subscription_changed && filter,
         subscribed,
     };
     let after = table(setting, rules, &before, &inputs, trail);
@@ -72,7 +72,7 @@ pub fn reconcile(
     coordinator.members[index] = after;
     if setting.mutant == Mutant::RegrantForgetsOwner {
         let back = before.pending & after.assigned;
-        coordinator.forgotten = coordinator.forgotten.minus(after.assigned) | back;
+        coordinator.forgotten = coordinator.forgotten.minus(after.owned()) | back;
     }
     true
 }

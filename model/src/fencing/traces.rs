@@ -190,7 +190,8 @@ impl<'a> Rendering<'a> {
             naming: Naming { setting },
             interpreter,
             companion,
-            asks: true,
+            // A probe must leave the state unchanged, which a coordinator that violates S8 does not do.
+            asks: setting.mutant != Mutant::RefusalBumps,
             asked: BTreeSet::new(),
             number,
             behaviour,
@@ -427,8 +428,7 @@ impl Exported for Fencing {
         let variant = variant_name(&setting.rules)?;
         let both = !matches!(goal.aim, Aim::Violation(_)) && variant == ORACLE;
         let mut rendering = Rendering::new(setting, both)?;
-        // A coordinator that changes something when it refuses must not be asked for refusals beside the steps.
-        rendering.asks = goal.aim != Aim::Violation("S8");
+        rendering.asks &= goal.aim != Aim::Violation("S8");
         rendering.follow(&prolonged(goal, world, walk))?;
         if let Some(msg) = harm(goal, world, walk)
             && let Some(operation) = rendering.naming.message(&msg)?
