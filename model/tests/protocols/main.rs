@@ -16,3 +16,4 @@ mod replication_rows;
 mod replication_states;
 mod replication_tables;
 mod tla_parity;
+mod written_traces;

@@ -1,0 +1,34 @@
+//! The models must give the results of the written traces that settled a disagreement with the reference.
+
+use fencepost_fixtures::trace::{Body, Trace};
+use fencepost_fixtures::{Document, corpus};
+use fencepost_model::compaction::{self, mutant::Mutant};
+use fencepost_model::fencing::Fencing;
+use fencepost_model::protocol::Exported as _;
+
+fn trace(id: &str) -> Document {
+    corpus::find(&id.parse().expect("a valid id")).expect("a trace of the corpus").document
+}
+
+#[test]
+fn the_compaction_model_gives_kafkas_results() {
+    let rules = compaction::catalogue::rules("kafka-4.4").expect("a variant");
+    for name in [
+        "abort-entry-after-a-recovery-without-snapshots",
+        "empty-fetch-keeps-the-position",
+        "log-end-after-a-loss-above-a-gap",
+        "near-horizon-does-not-grow-a-batch",
+        "read-below-the-log-start",
+    ] {
+        let document = trace(&format!("compaction/regression/{name}"));
+        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else {
+            panic!("{name} is not a compaction behaviour");
+        };
+        assert_eq!(compaction::traces::meets(&behaviour, rules, Mutant::None), Ok(true), "{name}");
+    }
+}
+
+#[test]
+fn only_the_fixed_variant_accepts_a_repeated_static_join() {
+    assert_eq!(Fencing::holds_for(&trace("fencing/static/static-member-repeats-its-join")), ["assignment-epoch-owned"]);
+}
