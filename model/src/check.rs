@@ -8,6 +8,7 @@
 //! | [`report`] | the table, the counterexamples and the sum, for people |
 //! | [`progress`] | what is shown while the runs go on |
 
+pub(crate) mod outcome;
 pub mod plan;
 pub mod progress;
 pub mod report;
@@ -23,8 +24,9 @@ use crate::distributed::team::TeamError;
 use crate::limits::{Limits, peak_bytes};
 use crate::matrix::{Matrix, MatrixError, Row};
 use crate::protocol::Tier;
-use crate::registry::{Registry, Subject, UnknownName};
+use crate::registry::{Registry, Subject, UnknownName, matches};
 
+use outcome::{Outcome, Unviolated};
 use plan::{Item, execute};
 use progress::Watcher;
 use spread::Spread;
@@ -64,13 +66,13 @@ pub enum CheckError {
     #[error("{0}. `fencepost-model check --list` lists the configurations")]
     Unknown(#[from] UnknownName),
     /// The globs match large configurations only.
-    #[error("{0} match only configurations of the full run; add --all, or name one in full")]
+    #[error("`{0}` matches only large configurations; add --all, or give a full name")]
     OnlyFull(String),
     /// A part of the matrix can't be blessed alone.
-    #[error("--bless rewrites the matrix as a whole; leave the filter out")]
+    #[error("--bless rewrites the whole matrix; remove the filter")]
     BlessFiltered,
     /// What was not exhausted can't be expected.
-    #[error("the matrix is not rewritten: {0}")]
+    #[error("the matrix was not rewritten: {0}")]
     BlessRefused(String),
     /// The workers did not come together, or did not stay.
     #[error(transparent)]
@@ -79,13 +81,27 @@ pub enum CheckError {
 
 /// Runs what the options name.
 pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
+    let outcome = against(registry, options, watcher, &|protocol| Matrix::read(&options.matrix, protocol))?;
+    Ok(outcome.report)
+}
+
+/// Like [`check`], with the expected verdicts of each protocol taken from `matrix_of`.
+pub(crate) fn against(
+    registry: &Registry,
+    options: &Options,
+    watcher: &dyn Watcher,
+    matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
+) -> Result<Outcome, CheckError> {
     let start = Instant::now();
     if options.bless && !options.globs.is_empty() {
         return Err(CheckError::BlessFiltered);
     }
     let matrices: Vec<Matrix> =
-        registry.protocols.iter().map(|entry| Matrix::read(&options.matrix, entry.name)).collect::<Result<_, _>>()?;
-    let chosen = choose(registry, options)?;
+        registry.protocols.iter().map(|entry| matrix_of(entry.name)).collect::<Result<_, _>>()?;
+    if options.bless {
+        registry.protocols.iter().try_for_each(|entry| Matrix::prepare_write(&options.matrix, entry.name))?;
+    }
+    let (chosen, not_run) = choose(registry, options)?;
     let mut items = Vec::new();
     for (entry, matrix) in registry.protocols.iter().zip(&matrices) {
         for subject in &entry.subjects {
@@ -100,7 +116,14 @@ pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> R
     // Labels are looked for by the local search only, so nothing is called dead where the runs are spread.
     let whole = options.globs.is_empty() && options.spread.is_none();
     let (results, places) = match &options.spread {
-        Some(spread) => spread::execute(&items, options, spread, watcher)?,
+        Some(spread) => {
+            // Random walks cannot be split across workers, so each process takes them itself afterwards.
+            items.sort_by_key(|item| item.subject.walks().is_some());
+            let (exhaustive, sampled) = items.split_at(items.partition_point(|item| item.subject.walks().is_none()));
+            let (mut results, places) = spread::execute(exhaustive, options, spread, watcher)?;
+            results.extend(execute(sampled, options, false, &progress::Nothing));
+            (results, places)
+        }
         None => (execute(&items, options, whole, watcher), Vec::new()),
     };
     let mut report = judge(&items, &results);
@@ -121,25 +144,28 @@ pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> R
     if options.bless {
         bless(registry, &matrices, &items, &results, &mut report, options)?;
     }
-    Ok(report)
+    let unviolated = items.iter().zip(&results).filter_map(|(item, results)| {
+        Some((item.subject.name().to_owned(), Unviolated::of(&item.subject.properties(), results.counted.as_ref()?)?))
+    });
+    Ok(Outcome { report, unviolated: unviolated.collect(), not_run })
 }
 
-fn choose(registry: &Registry, options: &Options) -> Result<BTreeSet<String>, CheckError> {
-    let selected = registry.select(&options.globs)?;
-    let chosen: BTreeSet<String> = selected
-        .iter()
+/// Splits the matching configurations into those to run and the large ones that need `--all`.
+fn choose(registry: &Registry, options: &Options) -> Result<(BTreeSet<String>, Vec<String>), CheckError> {
+    let (mut chosen, mut not_run) = (BTreeSet::new(), Vec::new());
+    for subject in registry.select(&options.globs)? {
+        let name = subject.name().to_owned();
         // A configuration that is named in full is run, however large it is.
-        .filter(|subject| {
-            options.all || subject.tier() == Tier::Smoke || options.globs.iter().any(|glob| glob == subject.name())
-        })
-        // Walks are walks of one thread.
-        .filter(|subject| options.spread.is_none() || subject.walks().is_none())
-        .map(|subject| subject.name().to_owned())
-        .collect();
-    if chosen.is_empty() && !selected.is_empty() && !options.globs.is_empty() {
-        return Err(CheckError::OnlyFull(options.globs.join(" ")));
+        if options.all || subject.tier() == Tier::Smoke || options.globs.contains(&name) {
+            chosen.insert(name);
+        } else {
+            not_run.push(name);
+        }
     }
-    Ok(chosen)
+    match options.globs.iter().find(|glob| !chosen.iter().any(|name| matches(glob, name))) {
+        Some(glob) => Err(CheckError::OnlyFull(glob.clone())),
+        None => Ok((chosen, not_run)),
+    }
 }
 
 /// Rows without a configuration, configurations without a row, and properties that do not exist.
@@ -152,13 +178,13 @@ fn stale(registry: &Registry, matrices: &[Matrix]) -> Vec<String> {
                 stale.push(format!("the matrix has two rows for {}", row.configuration));
             }
             let Some(subject) = entry.subjects.iter().find(|subject| subject.name() == row.configuration) else {
-                stale.push(format!("the matrix has a row for {}, which is no configuration", row.configuration));
+                stale.push(format!("the matrix has a row for {}, which is not a configuration", row.configuration));
                 continue;
             };
             let properties: Vec<_> = subject.properties().iter().map(|property| property.id).collect();
             for name in row.fails.keys().chain(&row.vacuous) {
                 if !properties.contains(&name.as_str()) {
-                    stale.push(format!("the row of {} names {name}, which is no property", row.configuration));
+                    stale.push(format!("the row of {} names {name}, which is not a property", row.configuration));
                 }
             }
         }

@@ -289,7 +289,7 @@ pub fn mermaid<P: Protocol>(protocol: &P, walk: &Walk<P>) -> String {
     out
 }
 
-/// Mermaid ends a text at `;` and at `#`.
+/// Mermaid ends a text at `;`, `#` and a line break, and reads `<` as the start of an HTML tag.
 fn plain(text: &str) -> String {
-    text.replace(';', ",").replace('#', "no. ")
+    text.replace(';', ",").replace('#', "no. ").replace('<', "#lt;").replace(char::is_control, " ")
 }

@@ -12,7 +12,7 @@ use crate::path::Indices;
 #[derive(Debug, thiserror::Error)]
 pub enum ServeError {
     /// Not an address.
-    #[error("`{address}` is not an address to serve at: {source}; write HOST:PORT, as in 127.0.0.1:3000")]
+    #[error("`{address}` is not a valid address: {source}; write HOST:PORT, as in 127.0.0.1:3000")]
     Address {
         /// The address as it was given.
         address: String,
@@ -20,10 +20,10 @@ pub enum ServeError {
         source: io::Error,
     },
     /// Something else serves there.
-    #[error("{0} is in use; choose another with --address, or port 0 for any that is free")]
+    #[error("{0} is in use; choose another with --address, or use port 0 to pick a free port")]
     InUse(SocketAddr),
     /// The address can't be served at.
-    #[error("can't serve at {address}: {source}")]
+    #[error("cannot listen on {address}: {source}")]
     Bind {
         /// The address.
         address: SocketAddr,

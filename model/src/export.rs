@@ -10,6 +10,7 @@
 //! | [`verify`] | `export --check` |
 //! | [`gaps`] | what no trace reaches |
 
+mod directory;
 pub mod gaps;
 pub mod verify;
 
@@ -20,15 +21,20 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use fencepost_fixtures::program::check_writable;
 use fencepost_fixtures::trace::TraceId;
 use fencepost_fixtures::{Document, reader, yaml};
 use serde::{Deserialize, Serialize};
 
+use self::directory::{Directory, at, files, update};
 use crate::goals::Sought;
 use crate::limits::Limits;
 use crate::path::Indices;
 use crate::protocol::{Aim, Goal};
 use crate::registry::{Entry, Registry, Subject, UnknownName, matches};
+
+/// Marks a line of [`Report::changes`] about a file that was left alone.
+const KEPT: &str = "kept (edited, or not written by export)";
 
 /// What is exported, and where to.
 #[derive(Clone, Debug)]
@@ -86,24 +92,32 @@ pub struct Contained {
 }
 
 impl Contained {
-    fn file(directory: &Path, protocol: &str) -> PathBuf {
-        directory.join(format!("{protocol}.yaml"))
+    /// Beside the traces, a new record gets a name that `replay` does not take for a trace.
+    fn file(options: &Options, protocol: &str) -> PathBuf {
+        let usual = options.goals.join(format!("{protocol}.yaml"));
+        if options.goals == options.directory && !usual.exists() {
+            options.goals.join(format!(".{protocol}.goals"))
+        } else {
+            usual
+        }
     }
 
-    fn read(directory: &Path, protocol: &str) -> Result<Self, ExportError> {
-        let path = Self::file(directory, protocol);
-        match fs::read_to_string(&path) {
-            Ok(text) => yaml::from_str(&text).map_err(|error| ExportError::Syntax { path, message: error.message }),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Self::default()),
-            Err(source) => Err(ExportError::File { path, source }),
-        }
+    /// A trace directory without a record of its own uses the built-in one.
+    fn read(options: &Options, protocol: &str) -> Result<Self, ExportError> {
+        let path = Self::file(options, protocol);
+        let embedded = crate::embedded::files(protocol).filter(|_| options.goals == options.directory);
+        let Some(bytes) = directory::read(&path)?.or(embedded.map(|files| files.goals.into())) else {
+            return Ok(Self::default());
+        };
+        yaml::from_str(&String::from_utf8_lossy(&bytes))
+            .map_err(|error| ExportError::Syntax { path, message: error.message })
     }
 }
 
 /// What `export` found or did.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// Files that were written anew or changed, or removed: a line each.
+    /// One line per file that was written or removed, or kept although no goal produces it.
     pub changes: Vec<String>,
     /// How many traces there are.
     pub traces: usize,
@@ -147,14 +161,16 @@ impl Report {
         for line in &self.gaps {
             let _ = writeln!(text, "  {line}");
         }
-        let _ = write!(text, "{} traces, {} goals met on the way of another. ", self.traces, self.contained);
+        let _ = write!(text, "{} traces, {} goals covered by another trace. ", self.traces, self.contained);
         let faults = self.faults.len() + self.broken.len();
         let _ = match (checked, faults) {
-            (_, _) if self.cut => writeln!(text, "CUT SHORT."),
-            (true, 0) => writeln!(text, "All are as the model makes them; {} proved to be the shortest.", self.proved),
-            (false, 0) => writeln!(text, "{} changes.", self.changes.len()),
-            (_, 1) => writeln!(text, "1 fault."),
-            (_, faults) => writeln!(text, "{faults} faults."),
+            (_, _) if self.cut => writeln!(text, "CUT SHORT: nothing was written."),
+            (true, 0) => writeln!(text, "All match the model; {} proved to be the shortest.", self.proved),
+            (false, 0) => {
+                writeln!(text, "{} changes.", self.changes.iter().filter(|line| !line.starts_with(KEPT)).count())
+            }
+            (_, 1) => writeln!(text, "1 problem."),
+            (_, faults) => writeln!(text, "{faults} problems."),
         };
         text
     }
@@ -176,7 +192,7 @@ fn chosen<'a>(entry: &'a Entry, globs: &[String]) -> Result<Vec<Chosen<'a>>, Exp
         }
         let subject = entry
             .subject(&goal.configuration)
-            .ok_or_else(|| broken(format!("{} is to be found in {}, which is none", goal.id, goal.configuration)))?;
+            .ok_or_else(|| broken(format!("{} names the unknown configuration {}", goal.id, goal.configuration)))?;
         if globs.is_empty() || globs.iter().any(|glob| matches(glob, goal.id.as_str())) {
             goals.push((goal, subject));
         }
@@ -291,53 +307,71 @@ fn to_yaml(document: &Document) -> Result<String, ExportError> {
     })
 }
 
-/// Every file below a directory.
-fn files(directory: &Path) -> Result<BTreeSet<PathBuf>, ExportError> {
-    let mut found = BTreeSet::new();
-    let mut pending = vec![directory.to_owned()];
-    while let Some(path) = pending.pop() {
-        let entries = match fs::read_dir(&path) {
-            Ok(entries) => entries,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
-            Err(source) => return Err(ExportError::File { path, source }),
-        };
-        for entry in entries {
-            let entry = entry.map_err(|source| ExportError::File { path: path.clone(), source })?;
-            if entry.path().is_dir() {
-                pending.push(entry.path());
-            } else {
-                found.insert(entry.path());
-            }
-        }
-    }
-    Ok(found)
-}
-
-fn write(path: &Path, text: &str, report: &mut Report) -> Result<(), ExportError> {
-    let old = fs::read_to_string(path).ok();
-    if old.as_deref() == Some(text) {
-        return Ok(());
-    }
-    let parent = path.parent().unwrap_or(path);
-    let written = fs::create_dir_all(parent).and_then(|()| fs::write(path, text));
-    written.map_err(|source| ExportError::File { path: path.to_owned(), source })?;
-    let what = if old.is_some() { "changed" } else { "new" };
-    report.changes.push(format!("{what}: {}", path.display()));
-    Ok(())
-}
-
-/// Writes the traces of the goals, and removes what no goal makes (unless only some goals are asked for).
+/// Writes the traces of the goals. Without a filter, also removes its own files that no goal produces any more.
+///
+/// A run that is cut short writes no file.
 pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportError> {
     known(registry, &options.globs)?;
+    let mut directory = open(registry, options)?;
     let mut report = Report::default();
-    let mut all = Vec::new();
+    let mut output = Output::default();
     for entry in &registry.protocols {
-        all.extend(export_protocol(entry, options, &mut report)?);
+        export_protocol(entry, options, &mut output, &mut report)?;
+        if report.cut || options.limits.reached(0).is_some() {
+            return Ok(Report { cut: true, ..Report::default() });
+        }
     }
-    if options.globs.is_empty() && !report.cut {
-        report.gaps = gaps::gaps(registry, &all, &options.directory);
+    let written = output
+        .traces
+        .iter()
+        .try_for_each(|(path, text)| directory.write(path, text).map(|change| report.changes.extend(change)));
+    // After a failed write, the manifest must still list the files that were written.
+    directory.save_manifest()?;
+    written?;
+    for (path, text) in &output.goal_records {
+        report.changes.extend(update(path, text)?);
+    }
+    // A goal that failed has no new trace, and its old one must not be taken for obsolete.
+    if options.globs.is_empty() && report.faults.is_empty() {
+        for entry in &registry.protocols {
+            for path in
+                files(&folder(&options.directory, entry))?.iter().filter(|path| !output.traces.contains_key(*path))
+            {
+                let action = if directory.remove(path)? { "removed" } else { KEPT };
+                report.changes.push(format!("{action}: {}", path.display()));
+            }
+        }
+        directory.save_manifest()?;
+        report.gaps = gaps::gaps(registry, &output.made, &options.directory);
     }
     Ok(report)
+}
+
+/// Checks every output path before the searches start.
+fn open<'a>(registry: &Registry, options: &'a Options) -> Result<Directory<'a>, ExportError> {
+    let directory = Directory::open(&options.directory)?;
+    for entry in &registry.protocols {
+        for (goal, _) in chosen(entry, &options.globs)? {
+            for id in std::iter::once(&goal.id).chain(&goal.twin) {
+                directory.check(&file(&options.directory, id))?;
+            }
+        }
+        let record = Contained::file(options, entry.name);
+        if options.goals == options.directory {
+            directory.check(&record)?;
+        } else if options.globs.is_empty() {
+            fs::create_dir_all(&options.goals).and_then(|()| check_writable(&record)).map_err(at(&record))?;
+        }
+    }
+    Ok(directory)
+}
+
+/// The files of an export, held back until all searches have finished.
+#[derive(Default)]
+struct Output {
+    traces: BTreeMap<PathBuf, String>,
+    goal_records: BTreeMap<PathBuf, String>,
+    made: Vec<Made>,
 }
 
 /// A trace with the configuration and path that it is of; a twin has no path.
@@ -348,19 +382,24 @@ pub struct Made {
     pub from: Option<(Arc<dyn Subject>, Indices)>,
 }
 
-fn export_protocol(entry: &Entry, options: &Options, report: &mut Report) -> Result<Vec<Made>, ExportError> {
+fn export_protocol(
+    entry: &Entry,
+    options: &Options,
+    output: &mut Output,
+    report: &mut Report,
+) -> Result<(), ExportError> {
     let goals = chosen(entry, &options.globs)?;
     let whole = options.globs.is_empty();
     let sought = seek_all(entry.name, &goals, options.threads, &options.limits)?;
-    report.cut |= sought.cut.is_some();
-    let recorded = Contained::read(&options.goals, entry.name)?.contained;
+    if sought.cut.is_some() {
+        report.cut = true;
+        return Ok(());
+    }
+    let recorded = Contained::read(options, entry.name)?.contained;
     let contained = if whole { contained(&goals, &sought.paths) } else { BTreeMap::new() };
-    let mut made = Vec::new();
-    let mut wanted = BTreeSet::new();
     for (index, ((goal, subject), path)) in goals.iter().zip(&sought.paths).enumerate() {
         let Some(path) = path else {
-            let why = if sought.cut.is_some() { "was not found in time" } else { "does not exist" };
-            report.faults.push(format!("{}: a path to it {why} in {}", goal.id, subject.name()));
+            report.faults.push(format!("{}: the goal is unreachable in {}", goal.id, subject.name()));
             continue;
         };
         // Which traces contain others is known only of all of them together.
@@ -382,30 +421,25 @@ fn export_protocol(entry: &Entry, options: &Options, report: &mut Report) -> Res
                         Ok(read) if read == document => {}
                         Ok(_) => report.faults.push(format!("{}: it does not read back as it was written", goal.id)),
                         Err(error) => {
-                            report.faults.push(format!("{}: it is no trace: {error}", goal.id));
+                            report.faults.push(format!("{}: invalid trace: {error}", goal.id));
                             continue;
                         }
                     }
-                    write(&path, &text, report)?;
-                    wanted.insert(path);
-                    made.push(Made { document, from });
+                    output.traces.insert(path, text);
+                    output.made.push(Made { document, from });
                     report.traces += 1;
                 }
                 Err(error) => report.faults.push(format!("{}: {error}", goal.id)),
             }
         }
     }
-    if whole && !report.cut {
-        for path in files(&folder(&options.directory, entry))?.difference(&wanted) {
-            fs::remove_file(path).map_err(|source| ExportError::File { path: path.clone(), source })?;
-            report.changes.push(format!("removed: {}", path.display()));
-        }
+    if whole {
         let names = |index: &usize| goals[*index].0.id.to_string();
         let contained = contained.iter().map(|(index, other)| (names(index), names(other))).collect();
-        let path = Contained::file(&options.goals, entry.name);
+        let path = Contained::file(options, entry.name);
         let text = yaml::to_string(&Contained { contained })
             .map_err(|error| ExportError::Syntax { path: path.clone(), message: error.message })?;
-        write(&path, &text, report)?;
+        output.goal_records.insert(path, text);
     }
-    Ok(made)
+    Ok(())
 }

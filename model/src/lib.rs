@@ -28,10 +28,12 @@
 
 pub mod check;
 pub mod cli;
+mod commands;
 pub mod compaction;
 pub mod consumer;
 pub mod diagram;
 pub mod distributed;
+mod embedded;
 pub mod explore;
 pub mod export;
 pub mod fencing;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::error::Place;
+use fencepost_fixtures::program::{check_writable, write_file};
 use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
 
@@ -42,7 +43,7 @@ pub struct Row {
     /// The properties that fail, each with the length of the shortest path to a violation (of those that walks
     /// met, where it is simulated), in steps. All others hold.
     pub fails: BTreeMap<String, u64>,
-    /// The properties that hold because no state here meets their antecedent. Each must be met by another row.
+    /// The properties that are not exercised: no state meets their antecedent. Another configuration must exercise each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vacuous: Vec<String>,
 }
@@ -88,6 +89,19 @@ impl Matrix {
         yaml::from_str(&text).map_err(|error| MatrixError::Syntax { path, place: error.place, message: error.message })
     }
 
+    /// The matrix that was compiled in. It is empty for a protocol that is defined outside this crate.
+    pub(crate) fn embedded(protocol: &str) -> Self {
+        crate::embedded::files(protocol)
+            .map_or_else(Self::default, |files| yaml::from_str(files.matrix).expect("the shipped matrix is valid"))
+    }
+
+    /// Creates the directory and checks that [`Self::write`] can succeed.
+    pub(crate) fn prepare_write(directory: &Path, protocol: &str) -> Result<(), MatrixError> {
+        let path = Self::file(directory, protocol);
+        let checked = std::fs::create_dir_all(directory).and_then(|()| check_writable(&path));
+        checked.map_err(|source| MatrixError::File { path, source })
+    }
+
     /// Writes a protocol's matrix. Returns whether the file changed.
     pub fn write(&self, directory: &Path, protocol: &str) -> Result<bool, MatrixError> {
         let path = Self::file(directory, protocol);
@@ -99,7 +113,7 @@ impl Matrix {
         if std::fs::read_to_string(&path).is_ok_and(|old| old == text) {
             return Ok(false);
         }
-        let written = std::fs::create_dir_all(directory).and_then(|()| std::fs::write(&path, text));
+        let written = std::fs::create_dir_all(directory).and_then(|()| write_file(&path, text));
         written.map(|()| true).map_err(|source| MatrixError::File { path, source })
     }
 

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, io};
 
+use fencepost_fixtures::program::{check_writable, write_file};
 use serde::{Deserialize, Serialize};
 
 use crate::check::report::grouped;
@@ -69,6 +70,8 @@ const END: &str = "<!-- end of what was measured -->";
 /// Measures configurations, each in a process of its own, both ways; and puts the table into a page, between its marks.
 /// Returns the table.
 pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureError> {
+    let in_page = |source| MeasureError::Page { path: page.to_owned(), source };
+    check_writable(page).map_err(in_page)?;
     let program = std::env::current_exe().map_err(MeasureError::Start)?;
     let mut rows = Vec::new();
     for configuration in configurations {
@@ -85,7 +88,6 @@ pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureEr
         }
     }
     let table = format!("{BEGIN}\n\n{}\n\n{}\n{END}\n", machine(), markdown(&rows));
-    let in_page = |source| MeasureError::Page { path: page.to_owned(), source };
     let old = match fs::read_to_string(page) {
         Ok(old) => old,
         Err(error) if error.kind() == io::ErrorKind::NotFound => "# Performance\n\n".to_owned(),
@@ -95,7 +97,7 @@ pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureEr
         (Some((before, _)), Some((_, after))) => (before, after.trim_start_matches('\n')),
         _ => (old.as_str(), ""),
     };
-    fs::write(page, format!("{before}{table}{after}")).map_err(in_page)?;
+    write_file(page, format!("{before}{table}{after}")).map_err(in_page)?;
     Ok(table)
 }
 
@@ -121,7 +123,7 @@ fn machine() -> String {
 }
 
 fn markdown(rows: &[Measured]) -> String {
-    let mut text = "| configuration | order | unique states | generated | user CPU, s | unique/s | bytes a state |\n\
+    let mut text = "| configuration | order | unique states | generated | user CPU, s | unique/s | bytes per state |\n\
                     |---|---|---:|---:|---:|---:|---:|\n"
         .to_owned();
     for row in rows {

@@ -194,12 +194,12 @@ pub trait Exported: Catalogue {
     /// asked where they are new.
     fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let _ = (goal, world, walk);
-        Err(format!("the traces of {} are not written yet", Self::NAME))
+        Err(format!("the protocol {} does not export traces", Self::NAME))
     }
     /// The twin: the same choices under the oracle. The exporter sets `holds_for` of its header.
     fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let _ = (goal, world, walk);
-        Err(format!("the traces of {} are not written yet", Self::NAME))
+        Err(format!("the protocol {} does not export traces", Self::NAME))
     }
     /// The variants that meet every expectation of the trace.
     #[must_use]
@@ -217,6 +217,6 @@ pub trait Exported: Catalogue {
         walk: &Walk<Self>,
     ) -> Result<Document, String> {
         let _ = (id, configuration, seed, number, world, walk);
-        Err(format!("the traces of {} are not written yet", Self::NAME))
+        Err(format!("the protocol {} does not export traces", Self::NAME))
     }
 }

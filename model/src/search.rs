@@ -121,12 +121,12 @@ pub fn search<P: Protocol>(world: &World<P>, bound: usize, limits: &Limits, visi
             if visit.done() || tree.len() >= bound {
                 return Searched { tree, exhausted: false, cut: None };
             }
-            expanded += 1;
             if expanded.is_multiple_of(BLOCK)
                 && let Some(cut) = limits.reached(tree.len() as u64)
             {
                 return Searched { tree, exhausted: false, cut: Some(cut) };
             }
+            expanded += 1;
             actions.clear();
             world.actions(&state, &mut actions);
             for (index, action) in actions.iter().enumerate() {

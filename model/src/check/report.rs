@@ -35,7 +35,7 @@ pub fn text(report: &Report, program: &str) -> String {
         let _ = writeln!(text, "\nstale: {stale}");
     }
     if !report.stale.is_empty() {
-        let _ = writeln!(text, "`{program} check --all --bless` writes the matrix anew.");
+        let _ = writeln!(text, "`{program} check --all --bless` rewrites the matrix.");
     }
     if !report.dead.is_empty() {
         text.push('\n');
@@ -47,7 +47,7 @@ pub fn text(report: &Report, program: &str) -> String {
         let _ = writeln!(text, "\nrewritten: {file}");
     }
     if report.blessing && report.blessed.is_empty() {
-        let _ = writeln!(text, "\nThe matrix says all this already.");
+        let _ = writeln!(text, "\nThe matrix is already up to date.");
     }
     text.push('\n');
     places(&mut text, &report.places);
@@ -62,7 +62,7 @@ fn places(text: &mut String, places: &[Place]) {
         let workers: Vec<String> = place.workers.iter().map(|unique| grouped(*unique)).collect();
         let _ = writeln!(
             text,
-            "process {}{here}: {} states on {} {} ({}), {} made, {}",
+            "process {}{here}: {} states on {} {} ({}), {} generated, {}",
             place.process,
             grouped(place.workers.iter().sum()),
             place.workers.len(),
@@ -95,6 +95,9 @@ fn table(verdicts: &[Verdict]) -> String {
                     Answer::Holds => "HOLDS".to_owned(),
                     Answer::Cut(_) | Answer::Unknown => found.to_uppercase(),
                 };
+            }
+            if verdict.is_summary() && verdict.differences.is_empty() && !verdict.statement.is_empty() {
+                found.clone_from(&verdict.statement);
             }
             if let Some(walks) = verdict.simulated {
                 let _ = write!(found, ", simulated: {} walks, seed {}", grouped(walks.number), walks.seed);
@@ -166,10 +169,10 @@ fn explain(text: &mut String, verdict: &Verdict, program: &str) {
         let _ = writeln!(text, "\n{property} \"{statement}\" fails in {steps} steps:");
         text.push_str(&numbered(&verdict.steps));
     }
-    let _ = writeln!(text, "Look at it:   {program} explore {configuration} --violates {property}");
+    let _ = writeln!(text, "Explore it:   {program} explore {configuration} --violates {property}");
     let _ = writeln!(
         text,
-        "Keep it:      {program} show {configuration} --violates {property} --format yaml > {}.yaml",
+        "Save it:      {program} show {configuration} --violates {property} --format yaml > {}.yaml",
         property.to_lowercase()
     );
 }
@@ -195,18 +198,18 @@ fn sum(text: &mut String, report: &Report) {
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();
     let wrong = report.verdicts.iter().filter(|verdict| !verdict.as_expected).count();
     let verdicts = if all == 1 { "verdict" } else { "verdicts" };
-    let _ = write!(text, "{all} {verdicts}, {failures} of them failures that must be found. ");
+    let _ = write!(text, "{all} {verdicts}, {failures} of them expected violations. ");
     let _ = match (report.cut, wrong) {
-        (true, _) => writeln!(text, "CUT SHORT: this says nothing of what was not looked at."),
+        (true, _) => writeln!(text, "CUT SHORT: the check is incomplete and gives no verdict."),
         (false, 0) if report.exit_code() == 0 => writeln!(text, "All as expected."),
-        (false, 0) => writeln!(text, "All of them as expected, but see above."),
+        (false, 0) => writeln!(text, "The verdicts match, but the check FAILED for the reasons above."),
         (false, 1) => writeln!(text, "1 of them is not as expected."),
         (false, wrong) => writeln!(text, "{wrong} of them are not as expected."),
     };
     let memory = memory(report.peak_memory_bytes);
     let _ = writeln!(
         text,
-        "{} states in {:.1} s, {memory} at most. Expected number of fingerprint collisions: {:.1e}.",
+        "{} states in {:.1} s, peak memory {memory}. Expected number of fingerprint collisions: {:.1e}.",
         short(report.unique),
         report.seconds,
         report.expected_collisions

@@ -11,6 +11,7 @@ use crate::registry::Entry;
 use crate::walks::Walks;
 
 use super::Options;
+use super::outcome::Unviolated;
 use super::plan::{Item, Results};
 
 /// What a property does in a configuration.
@@ -45,7 +46,7 @@ pub struct Verdict {
     pub configuration: String,
     /// The property, or `all` (`others` where some are expected to fail).
     pub property: String,
-    /// What the property says, where it is one.
+    /// The property's statement. For `all` and `others`: how many of them were not exercised, if any.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub statement: String,
     /// What the matrix expects.
@@ -81,6 +82,11 @@ pub struct Verdict {
 }
 
 impl Verdict {
+    /// True for the line that covers all properties without a violation.
+    pub(crate) fn is_summary(&self) -> bool {
+        matches!(self.property.as_str(), "all" | "others")
+    }
+
     /// Takes what was found for what is expected.
     pub(super) fn accept(&mut self) {
         self.expected = self.found;
@@ -205,24 +211,24 @@ fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
             let failed = counted.failed & (1 << index) != 0;
             let applied = counted.applied & (1 << index) != 0;
             if row.fails.contains_key(id) && !failed {
-                differences.push(format!("{id} fails in no state"));
+                differences.push(format!("{id} is expected to fail, but no state violates it"));
             }
             match (row.vacuous.iter().any(|name| name == id), applied) {
-                (false, false) => differences.push(format!("{id} says nothing: no state meets its antecedent")),
-                (true, true) => differences.push(format!("{id} says something here, and the matrix calls it vacuous")),
+                (false, false) => differences.push(format!("{id} is not exercised: no state meets its antecedent")),
+                (true, true) => differences.push(format!("{id} is exercised, but the matrix lists it as vacuous")),
                 _ => {}
             }
         }
     }
     if let Some(event) = &counted.ignored {
-        differences.push(format!("a handler ignores an event, which is no step: {event}"));
+        differences.push(format!("a handler neither changes state nor sends a message: {event}"));
     }
-    let some_fail = item.row.as_ref().map_or(counted.failed != 0, |row| !row.fails.is_empty());
+    let some_fail = counted.failed != 0 || item.row.as_ref().is_some_and(|row| !row.fails.is_empty());
     let found = counted.cut.map_or(Answer::Holds, Answer::Cut);
     Some(Verdict {
         configuration: item.subject.name().to_owned(),
         property: if some_fail { "others" } else { "all" }.to_owned(),
-        statement: String::new(),
+        statement: Unviolated::of(&properties, counted).map(|rest| rest.caveat()).unwrap_or_default(),
         expected: if item.row.is_some() { Answer::Holds } else { Answer::Unknown },
         found,
         as_expected: item.row.is_some() && found == Answer::Holds && differences.is_empty(),
@@ -369,10 +375,13 @@ impl Dead {
             let expected: BTreeSet<&String> = expected.iter().collect();
             let found: BTreeSet<&String> = found.iter().collect();
             for name in found.difference(&expected) {
-                tell(format!("the smoke run no longer reaches the {what} `{name}`"), true);
+                tell(format!("the default run no longer reaches the {what} `{name}`"), true);
             }
             for name in expected.difference(&found) {
-                tell(format!("the smoke run reaches the {what} `{name}`, and the matrix says that it does not"), true);
+                tell(
+                    format!("the default run reaches the {what} `{name}`, but the matrix says that it does not"),
+                    true,
+                );
             }
         };
         compare("label", &matrix.labels_beyond_smoke, labels_beyond_smoke(of_protocol.clone()));

@@ -41,7 +41,7 @@ pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String>
     for document in made.iter().map(|made| &made.document) {
         collect(document, &mut errors);
     }
-    // Traces that are written by hand stand beside the generated ones.
+    // The other traces of the corpus are in a sibling directory.
     let written = directory.parent().map(|parent| parent.join("written")).unwrap_or_default();
     for path in files(&written).unwrap_or_default() {
         if let Some(document) = fs::read_to_string(path).ok().and_then(|text| reader::document(&text).ok()) {

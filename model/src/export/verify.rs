@@ -50,7 +50,7 @@ fn verify_protocol(
     report: &mut Report,
 ) -> Result<Vec<Made>, ExportError> {
     let goals = chosen(entry, &options.globs)?;
-    let recorded = Contained::read(&options.goals, entry.name)?.contained;
+    let recorded = Contained::read(options, entry.name)?.contained;
     let mut made = Vec::new();
     let mut wanted = BTreeSet::new();
     // The stored path to each goal; of a contained one, the beginning of its container's.
@@ -66,7 +66,12 @@ fn verify_protocol(
         }
         let Some(source) = stored_source(&path, report) else { continue };
         if source.configuration != subject.name() {
-            report.faults.push(format!("{}: of {}, and not of {}", goal.id, source.configuration, subject.name()));
+            report.faults.push(format!(
+                "{}: its configuration is {}, expected {}",
+                goal.id,
+                source.configuration,
+                subject.name()
+            ));
             continue;
         }
         if let Some(documents) = render_again(goal, subject, &source.path, options, report)? {
@@ -81,7 +86,7 @@ fn verify_protocol(
         let path =
             at.and_then(|other| stored_source(&file(&options.directory, &other.id), report).map(|source| source.path));
         let Some(path) = path else {
-            report.faults.push(format!("{}: it should be met in {container}, which is no trace", goal.id));
+            report.faults.push(format!("{}: the trace that should cover it, {container}, is missing", goal.id));
             continue;
         };
         match subject.met_at(&goal.aim, &path) {
@@ -92,10 +97,12 @@ fn verify_protocol(
     }
     if options.globs.is_empty() {
         for id in recorded.keys().filter(|id| !entry.goals.iter().any(|goal| goal.id.as_str() == id.as_str())) {
-            report.faults.push(format!("{id}: recorded as met in another trace, and no goal"));
+            report.faults.push(format!("{id}: recorded as covered by another trace, but there is no such goal"));
         }
         for path in files(&folder(&options.directory, entry))?.difference(&wanted) {
-            report.faults.push(format!("{}: no goal makes it", path.display()));
+            if path.extension().is_some_and(|extension| extension == "yaml" || extension == "yml") {
+                report.faults.push(format!("{}: no goal makes it", path.display()));
+            }
         }
     }
     proofs(entry, &goals, &stored, options, prove, report)?;
@@ -130,7 +137,7 @@ fn render_again(
             return Ok(None);
         }
         Err(error) => {
-            report.faults.push(format!("{}: its path is none of {} any more: {error}", goal.id, subject.name()));
+            report.faults.push(format!("{}: its path is no longer valid in {}: {error}", goal.id, subject.name()));
             return Ok(None);
         }
     }
@@ -179,7 +186,7 @@ fn compare(path: &Path, expected: &str, report: &mut Report) {
     let lines = stored.lines().zip(expected.lines()).take_while(|(stored, expected)| stored == expected).count();
     let line = |text: &str| text.lines().nth(lines).unwrap_or("(its end)").trim().to_owned();
     report.faults.push(format!(
-        "{}:{}: `{}`, and the model says `{}`",
+        "{}:{}: found `{}`, but the model produces `{}`",
         path.display(),
         lines + 1,
         line(&stored),
@@ -218,7 +225,7 @@ fn proofs(
         }
     }
     if options.globs.is_empty() && prove == Prove::All && sought.cut.is_none() {
-        let recorded = Contained::read(&options.goals, entry.name)?.contained;
+        let recorded = Contained::read(options, entry.name)?.contained;
         let names = |index: usize| proved[index].0.id.to_string();
         let now = contained(&proved, &sought.paths).into_iter().map(|(index, other)| (names(index), names(other)));
         if now.collect::<std::collections::BTreeMap<_, _>>() != recorded {

@@ -1,6 +1,7 @@
-//! The explorer in a real browser: chromium, without a window. Where there is none, the test says so and passes.
+//! The explorer in a real browser: headless Chromium. Without it the test is skipped with a notice, or fails under `CI`.
 
-use std::path::Path;
+use std::io::Write;
+use std::os::unix::fs::MetadataExt;
 use std::process::Command;
 use std::sync::Arc;
 
@@ -10,13 +11,16 @@ use fencepost_model::registry::Registry;
 
 use crate::toy::Toy;
 
-const CHROMIUM: &str = "/usr/bin/chromium";
+const CHROMIUM: &str = "chromium";
 
 /// The page as the browser has it when it has settled.
 fn opened(url: &str) -> String {
     let profile = tempfile::tempdir().expect("a directory");
+    let is_root = profile.path().metadata().expect("metadata").uid() == 0;
     let output = Command::new(CHROMIUM)
-        .args(["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run"])
+        // Chromium refuses to start as root with its sandbox on.
+        .args(is_root.then_some("--no-sandbox"))
+        .args(["--headless", "--disable-gpu", "--disable-quic", "--no-first-run"])
         .args(["--disable-background-networking", "--disable-component-update", "--disable-sync"])
         .arg(format!("--user-data-dir={}", profile.path().display()))
         // The browser's own clock runs ahead while it waits for nothing, so this takes no time.
@@ -28,8 +32,10 @@ fn opened(url: &str) -> String {
 
 #[test]
 fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram() {
-    if !Path::new(CHROMIUM).exists() {
-        eprintln!("{CHROMIUM} is not there: the explorer is not tested in a browser");
+    if Command::new(CHROMIUM).arg("--version").output().is_err() {
+        assert!(std::env::var_os("CI").is_none(), "{CHROMIUM} is not on the PATH");
+        // The test harness would capture `eprintln!` and hide the notice.
+        std::io::stderr().write_all(b"SKIPPED: the browser test needs chromium on the PATH\n").expect("a notice");
         return;
     }
     let registry = Registry::default().with::<Toy>();

@@ -235,6 +235,7 @@ fn a_filter_runs_what_it_names() {
     assert_eq!(names(&["*/polite/*"], false).expect("checked"), ["toy/polite/one-ask", "toy/polite/lossy"]);
     assert_eq!(names(&["toy/polite/three-asks"], false).expect("checked"), ["toy/polite/three-asks"]);
     assert!(matches!(names(&["*three-asks"], false), Err(CheckError::OnlyFull(_))));
+    assert!(matches!(names(&["toy/careless", "*three-asks"], false), Err(CheckError::OnlyFull(_))));
     let error = names(&["toy/polit/one-ask"], false).expect_err("no such name");
     assert!(error.to_string().contains("did you mean toy/polite/one-ask"), "{error}");
 }

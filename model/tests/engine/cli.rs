@@ -96,3 +96,16 @@ fn usage_has_an_exit_code_of_its_own() {
     assert_eq!(code(&["frobnicate"]).0, 2);
     assert_eq!(code(&["simulate", "toy/polite/one-ask", "--count", "0"]).0, 0);
 }
+
+#[test]
+fn workers_do_not_skip_a_sampled_configuration() {
+    let directory = tempfile::tempdir().expect("a directory");
+    let matrix = directory.path().to_str().expect("a name");
+    let report = format!("{matrix}/report.json");
+    assert_eq!(code(&["check", "--all", "--bless", "--matrix", matrix]).0, 0);
+    for names in [&["toy/careless/walks"][..], &["toy/careless/walks", "toy/polite/one-ask"]] {
+        assert_eq!(code(&[&["check", "--workers", "1", "--matrix", matrix, "--report", &report], names].concat()).0, 0);
+        let json = std::fs::read_to_string(&report).expect("a report");
+        assert!(names.iter().all(|name| json.contains(&format!("\"configuration\": \"{name}\""))), "{json}");
+    }
+}

@@ -147,13 +147,65 @@ fn a_path_that_is_not_the_shortest_is_a_fault() {
     assert!(report.faults.iter().any(|fault| fault.contains("the first of the shortest")), "{report:?}");
 }
 
+/// Exports again after the goal `refused` was removed from the model.
+fn export_without_refused(directory: &Path) -> Report {
+    let mut registry = registry();
+    registry.protocols[0].goals.retain(|goal| goal.id.as_str() != "fencing/toy/refused");
+    export::export(&registry, &options(directory)).expect("exported")
+}
+
 #[test]
-fn what_no_goal_makes_is_removed() {
+fn an_unchanged_obsolete_trace_is_removed() {
     let directory = exported();
-    fs::copy(trace(directory.path(), "refused"), trace(directory.path(), "stray")).expect("copied");
-    let report = export::export(&registry(), &options(directory.path())).expect("exported");
-    assert_eq!(report.changes.len(), 1);
-    assert!(!trace(directory.path(), "stray").exists());
+    assert_eq!(export_without_refused(directory.path()).changes.len(), 1);
+    assert!(!trace(directory.path(), "refused").exists());
+}
+
+#[test]
+fn edited_and_foreign_files_are_kept_and_named() {
+    let directory = exported();
+    let [edited, copy] = ["refused", "stray"].map(|name| trace(directory.path(), name));
+    fs::copy(&edited, &copy).expect("copied");
+    fs::write(&edited, "my notes").expect("written");
+    let report = export_without_refused(directory.path()).text(false);
+    for file in [edited, copy] {
+        assert!(file.exists() && report.contains(&file.display().to_string()), "{report}");
+    }
+}
+
+#[test]
+fn each_edit_is_saved_before_the_trace_is_replaced() {
+    let directory = exported();
+    let file = trace(directory.path(), "refused");
+    for edit in ["first", "second"] {
+        fs::write(&file, edit).expect("written");
+        export::export(&registry(), &options(directory.path())).expect("exported");
+    }
+    let saved = ["yaml.orig", "yaml.orig.orig"].map(|end| fs::read_to_string(file.with_extension(end)).expect("saved"));
+    assert_eq!(saved, ["first", "second"]);
+    assert_eq!(check(directory.path()).exit_code(), 0);
+}
+
+#[test]
+fn links_are_followed_neither_to_remove_nor_to_write() {
+    let directory = exported();
+    let (outside, folder) = (directory.path().join("outside"), directory.path().join("generated/fencing"));
+    fs::rename(folder.join("toy"), &outside).expect("moved");
+    std::os::unix::fs::symlink(&outside, folder.join("toy")).expect("linked");
+    let error = export::export(&registry(), &options(directory.path())).expect_err("a link").to_string();
+    assert!(error.contains("symbolic link"), "{error}");
+    fs::rename(folder.join("toy"), folder.join("other")).expect("moved");
+    export_without_refused(directory.path());
+    assert_eq!(fs::read_dir(&outside).expect("listed").count(), 4);
+}
+
+#[test]
+fn an_interrupted_export_writes_nothing() {
+    let directory = tempfile::tempdir().expect("a directory");
+    let options = options(directory.path());
+    options.limits.interrupted.store(true, std::sync::atomic::Ordering::Relaxed);
+    assert_eq!(export::export(&registry(), &options).expect("a report").exit_code(), 4);
+    assert_eq!(fs::read_dir(&options.directory).expect("listed").count(), 0);
 }
 
 #[test]

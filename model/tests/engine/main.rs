@@ -6,6 +6,7 @@ mod cli;
 mod export;
 mod names;
 mod path;
+mod program;
 mod show;
 mod toy;
 mod world;

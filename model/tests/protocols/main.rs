@@ -10,6 +10,7 @@ mod consumer_states;
 mod fencing_parity;
 mod fencing_rows;
 mod fencing_states;
+mod matrix;
 mod replication_moves;
 mod replication_parity;
 mod replication_rows;

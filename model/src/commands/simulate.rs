@@ -1,0 +1,47 @@
+//! `fencepost-model simulate`.
+
+use std::io::Write;
+
+use clap::Args;
+use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_fixtures::reader;
+
+use super::CliError;
+use crate::registry::Registry;
+
+/// Arguments of `simulate`.
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  fencepost-model simulate consumer/kip-320/lost-suffix --seed 7 --count 100 --depth 60
+  fencepost-model simulate consumer/kip-320/lost-suffix --seed 7 | fencepost-conformance replay -")]
+pub struct SimulateArgs {
+    /// The configuration
+    pub config: String,
+    /// The seed
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub seed: u64,
+    /// Number of behaviours
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    pub count: u64,
+    /// Maximum steps per behaviour
+    #[arg(long, value_name = "N", default_value_t = 40, value_parser = clap::value_parser!(u32).range(..=100_000))]
+    pub depth: u32,
+}
+
+pub(super) fn run(args: &SimulateArgs, registry: &Registry) -> Result<u8, CliError> {
+    let subject = registry.find(&args.config)?;
+    let mut out = std::io::BufWriter::new(std::io::stdout().lock());
+    for number in 0..args.count {
+        let document = subject.simulated(args.seed, number, args.depth as usize)?;
+        let text = reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?;
+        let separator = if number > 0 { "---\n" } else { "" };
+        let written = write!(out, "{separator}{text}");
+        if written.is_err() {
+            ignore_closed_pipe(written)?;
+            break;
+        }
+    }
+    ignore_closed_pipe(out.flush())?;
+    Ok(0)
+}
