@@ -73,7 +73,7 @@ pub struct Bounds {
     pub transactions: u8,
     /// How often the consumer hears who leads.
     pub metadata: u8,
-    /// How often it hears who led once.
+    /// How many metadata responses may be older than the metadata that the consumer has.
     pub stale: u8,
     /// How often waits run out.
     pub elapses: u8,

@@ -21,7 +21,7 @@ impl List {
         reason: &'static str,
         bounds: Bounds,
     ) {
-        let Some(rules) = rules(variant) else { return };
+        let rules = rules(variant).unwrap_or_else(|| panic!("unknown variant {variant} in the catalogue"));
         let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
         self.0.push(Configuration {
             name: format!("consumer/{variant}{plus}/{name}"),

@@ -13,6 +13,7 @@ use super::application::fault;
 use super::bounds::Setting;
 use super::cluster::current;
 use super::decisions::{FetchError, Reaction, accepts_metadata, on_fetch_error, on_validation_reply};
+use super::enabled::Budget;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, EpochEnd, Epochs, Log, Offset, Record, Seen, UNDEFINED};
 use super::message::{
@@ -333,7 +334,7 @@ impl Client {
     }
 
     fn way(&self, broker: u8) -> Way {
-        Way { broker, connection: self.connections[usize::from(broker) % MAX_BROKERS] }
+        Way { broker, connection: self.connections[usize::from(broker)] }
     }
 
     /// A poll throws: nothing more happens in this step.
@@ -377,7 +378,8 @@ impl Client {
         if to == NOBODY || self.fetching >> to & 1 == 1 || self.position.offset == UNDEFINED {
             return;
         }
-        let names_topic = setting.rules.identity != Identity::LeaderEpoch;
+        // KIP-232 does not add the partition epoch to Fetch requests.
+        let names_topic = matches!(setting.rules.identity, Identity::IdOfMetadata | Identity::Id);
         let fetch = Fetch {
             offset: self.position.offset,
             leader_epoch: if setting.fenced() { self.position.leader_epoch } else { UNDEFINED },
@@ -700,13 +702,16 @@ impl Client {
         let mut effect = Effect::default();
         match timer {
             Timer::Metadata(heard) => {
-                self.spent[0] += 1;
+                self.spend(Budget::Metadata);
+                if self.is_stale(heard) {
+                    self.spend(Budget::Stale);
+                }
                 self.hear(setting, heard, &mut effect);
             }
             Timer::Poll => effect.trail.mark(Label::Polls),
             Timer::Elapse => {
                 effect.trail.mark(Label::Elapses);
-                self.spent[2] += 1;
+                self.spend(Budget::Elapses);
                 self.waits = false;
             }
             Timer::Fail(broker) => self.fail(broker, &mut effect),
@@ -730,8 +735,8 @@ impl Client {
 
     fn fail(&mut self, broker: u8, effect: &mut Effect) {
         effect.trail.mark(Label::ConnectionLost);
-        self.spent[3] += 1;
-        self.connections[usize::from(broker) % MAX_BROKERS] += 1;
+        self.spend(Budget::Fails);
+        self.connections[usize::from(broker)] += 1;
         self.fetching &= !(1 << broker);
         if self.asking == broker {
             self.asking = NOBODY;
@@ -739,7 +744,7 @@ impl Client {
     }
 
     fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
-        self.spent[4] += 1;
+        self.spend(Budget::Seeks);
         let divergence = match self.thrown.take() {
             Some(Thrown::Truncation(_, _, at)) => at,
             _ => EpochEnd::UNDEFINED,
@@ -792,7 +797,7 @@ impl Client {
     }
 
     fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
-        self.spent[5] += 1;
+        self.spend(Budget::Commits);
         let epoch = match setting.bounds.committed {
             super::bounds::Commits::Pair => self.position.epoch,
             super::bounds::Commits::OffsetAlone => UNDEFINED,
@@ -808,7 +813,7 @@ impl Client {
     /// A new process begins; nothing that was in flight reaches it.
     fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::Restarts);
-        self.spent[6] += 1;
+        self.spend(Budget::Restarts);
         for connection in &mut self.connections {
             *connection += 1;
         }

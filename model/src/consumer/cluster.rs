@@ -106,11 +106,11 @@ impl Cluster {
     /// The broker with this number.
     #[must_use]
     pub fn broker(&self, id: u8) -> &Broker {
-        &self.all[usize::from(id) % MAX_BROKERS]
+        &self.all[usize::from(id)]
     }
 
     fn broker_mut(&mut self, id: u8) -> &mut Broker {
-        &mut self.all[usize::from(id) % MAX_BROKERS]
+        &mut self.all[usize::from(id)]
     }
 
     /// The last election: who, in which epoch.
@@ -275,7 +275,7 @@ impl Cluster {
                         trail.mark(Label::Truncates);
                     }
                     follower.follow(&leader);
-                    self.followed[usize::from(id) % MAX_BROKERS] += 1;
+                    self.followed[usize::from(id)] += 1;
                 }
             }
             Timer::Append(id) => {
@@ -284,7 +284,7 @@ impl Cluster {
                 for _ in 0..setting.bounds.batch {
                     self.broker_mut(id).append(setting, Kind::Plain);
                 }
-                self.appended[usize::from(id) % MAX_BROKERS] += 1;
+                self.appended[usize::from(id)] += 1;
             }
             Timer::AppendTransactional(id) => {
                 trail.mark(Label::Transaction);

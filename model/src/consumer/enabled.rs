@@ -4,7 +4,30 @@ use super::bounds::Setting;
 use super::client::{Client, State, Thrown};
 use super::cluster::Cluster;
 use super::log::UNDEFINED;
-use super::message::{NOBODY, Target, Timer};
+use super::message::{Heard, NOBODY, Target, Timer};
+
+/// The bounded events, in the order of [`Client::spent`].
+#[derive(Clone, Copy)]
+pub(super) enum Budget {
+    Metadata,
+    Stale,
+    Elapses,
+    Fails,
+    Seeks,
+    Commits,
+    Restarts,
+}
+
+impl Client {
+    pub(super) fn spend(&mut self, budget: Budget) {
+        self.spent[budget as usize] += 1;
+    }
+
+    /// True if the metadata is older than the client's own.
+    pub(super) fn is_stale(&self, heard: Heard) -> bool {
+        self.known.leader != NOBODY && (heard.topic, heard.epoch) < (self.known.topic, self.known.epoch)
+    }
+}
 
 /// Calls `each` for everything that may happen at the consumer now. What it can hear is the cluster's; none where
 /// metadata are messages.
@@ -16,9 +39,7 @@ pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>
     {
         let newest = cluster.elected();
         for heard in cluster.answers() {
-            let old = heard != newest
-                && client.known.leader != NOBODY
-                && (heard.topic, heard.epoch) < (client.known.topic, client.known.epoch);
+            let old = client.is_stale(heard);
             let behind = heard != newest && !old;
             if heard != client.known
                 && (!old || stale < bounds.stale)

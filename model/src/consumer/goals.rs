@@ -361,10 +361,10 @@ fn texts(all: &[&str]) -> Vec<String> {
 }
 
 /// `scenario/rules`, for the name of a trace: the slip's where there is one.
-fn place(configuration: &str) -> Option<String> {
-    let (rules, scenario) = configuration.split_once('/')?;
+fn place(configuration: &str) -> String {
+    let (rules, scenario) = configuration.split_once('/').expect("VARIANT/BOUNDS");
     let (_, slip) = rules.split_once('+').unwrap_or(("", rules));
-    Some(format!("{scenario}/{slip}"))
+    format!("{scenario}/{slip}")
 }
 
 /// A label's words as part of a name.
@@ -377,36 +377,35 @@ fn slug(label: &str) -> String {
     plain.split_whitespace().collect::<Vec<_>>().join("-")
 }
 
-fn row(configuration: &str, label: &'static str) -> Option<Goal> {
-    let (section, words) = label.split_once(' ')?;
+fn row(configuration: &str, label: &'static str) -> Goal {
+    let (section, words) = label.split_once(' ').expect("a label starts with its section");
     let mut letters = words.chars();
-    let title = letters.next().map(|first| first.to_uppercase().chain(letters).collect())?;
-    Some(Goal {
-        id: format!("consumer/{}/{}", place(configuration)?, slug(label)).parse().ok()?,
+    let title = letters.next().map(|first| first.to_uppercase().chain(letters).collect()).expect("a label has text");
+    Goal {
+        id: format!("consumer/{}/{}", place(configuration), slug(label)).parse().expect("a valid trace id"),
         title,
         configuration: format!("consumer/{configuration}"),
         aim: Aim::Label(vec![label]),
         rests_on: vec![format!("docs/consumers.md {section}")],
         twin: None,
-    })
+    }
 }
 
 /// The goals.
 pub(super) fn goals() -> Vec<Goal> {
     let broken = BROKEN.iter().flat_map(|(configuration, what, properties, rests_on, twin)| {
-        properties.iter().filter_map(move |property| {
-            let id = format!("consumer/{}/violates-{}", place(configuration)?, property.to_lowercase());
-            Some(Goal {
-                id: id.parse().ok()?,
+        properties.iter().map(move |property| {
+            let id = format!("consumer/{}/violates-{}", place(configuration), property.to_lowercase());
+            Goal {
+                id: id.parse().expect("a valid trace id"),
                 title: format!("{what}: {}", harm(property)),
                 configuration: format!("consumer/{configuration}"),
                 aim: Aim::Violation(property),
                 rests_on: texts(rests_on),
-                twin: if *twin { Some(format!("{id}-twin").parse().ok()?) } else { None },
-            })
+                twin: if *twin { Some(format!("{id}-twin").parse().expect("a valid trace id")) } else { None },
+            }
         })
     });
-    let rows =
-        ROWS.iter().flat_map(|(configuration, labels)| labels.iter().filter_map(|label| row(configuration, label)));
+    let rows = ROWS.iter().flat_map(|(configuration, labels)| labels.iter().map(|label| row(configuration, label)));
     broken.chain(rows).collect()
 }

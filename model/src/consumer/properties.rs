@@ -72,42 +72,42 @@ fn is_stuck(state: &State) -> bool {
 pub static CLAIMS: &[Claim<Consumer>] = &[
     Claim {
         id: "P5-java",
-        statement: "where a position holds, the leader has at least as many records of epochs up to its own",
+        statement: "a position passes validation only if the leader has at least that many records up to the position's epoch",
         assumption: "",
         holds: |_, state| without(state, fault::JAVA),
         applies: validates,
     },
     Claim {
         id: "P5-told",
-        statement: "no record is handed out behind one that its leader does not have, unless the application was told in between",
+        statement: "the consumer never reads past a truncated record without reporting the truncation",
         assumption: EPOCH,
         holds: |_, state| without(state, fault::TOLD),
         applies: has_read,
     },
     Claim {
         id: "P5-CL",
-        statement: "nothing that was handed out is replaced",
+        statement: "a consumed record is never replaced",
         assumption: CL,
         holds: |_, state| state.actors.cluster.unclean || nothing_replaced(state),
         applies: |_, state| !state.actors.cluster.unclean && state.actors.cluster.spent[0] > 0,
     },
     Claim {
         id: "P5-zombie",
-        statement: "a consumer that has heard of an epoch is handed nothing by a leader of an older one",
+        statement: "a consumer that has seen a leader epoch never reads from the leader of an older epoch",
         assumption: "",
         holds: |_, state| without(state, fault::ZOMBIE),
         applies: |_, state| state.actors.client.heard.1 > 0 || state.actors.client.heard.0 > 0,
     },
     Claim {
         id: "P5-calm",
-        statement: "no false alarm: a consumer whose records are all still there is never told of a truncation",
+        statement: "a truncation is reported only if a consumed record was lost",
         assumption: "",
         holds: |_, state| without(state, fault::CALM),
         applies: validates,
     },
     Claim {
         id: "P5-range",
-        statement: "no consumer that has lost nothing meets an offset out of range",
+        statement: "a consumer receives OFFSET_OUT_OF_RANGE only if a consumed record was lost",
         assumption: "",
         holds: |_, state| without(state, fault::RANGE),
         applies: |_, state| state.actors.client.position.offset > 0,
@@ -121,7 +121,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     },
     Claim {
         id: "P5-exception",
-        statement: "an application without a policy gets an exception that names the position, and where the logs part",
+        statement: "an application without a reset policy gets an exception with its position and the divergent offset",
         assumption: "",
         holds: |world, state| world.protocol.setting.bounds.reset.is_some() || without(state, fault::UNTOLD),
         applies: |world, state| {
@@ -137,7 +137,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     },
     Claim {
         id: "P5-state",
-        statement: "what can be fetched from or validated is a position",
+        statement: "the consumer fetches or validates only when it has a position",
         assumption: "",
         holds: |_, state| {
             let client = &state.actors.client;
@@ -148,21 +148,21 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     },
     Claim {
         id: "P5-once",
-        statement: "what was handed out as committed stays committed",
+        statement: "a record that was consumed as committed stays committed",
         assumption: CL,
         holds: |_, state| committed_once(state),
         applies: |_, state| state.actors.cluster.ended != 0,
     },
     Claim {
         id: "P5-blocked",
-        statement: "no transaction that has ended keeps readers of committed records waiting",
+        statement: "a completed transaction never blocks read_committed consumers",
         assumption: CL,
         holds: |_, state| !dangles(state),
         applies: |_, state| state.actors.cluster.ended != 0,
     },
     Claim {
         id: "P7d",
-        statement: "a validation ends, or throws",
+        statement: "position validation either completes or throws",
         assumption: "",
         holds: |_, state| without(state, fault::STUCK) && !is_stuck(state),
         applies: validates,

@@ -165,7 +165,10 @@ impl<'a> Rendering<'a> {
     fn consumer(&self) -> Result<ConsumerState, String> {
         let client = self.client();
         let at = client.position;
+        // The model starts at the committed offset. A real consumer fetches that offset in its first poll.
+        let before_first_poll = self.choices.is_empty() && self.world.protocol.setting.bounds.start.read == 0;
         let fetch_state = match client.state {
+            PositionState::Fetching | PositionState::AwaitValidation if before_first_poll => FetchState::Initializing,
             PositionState::Initializing => FetchState::Initializing,
             PositionState::Fetching => FetchState::Fetching,
             PositionState::AwaitReset => FetchState::AwaitReset,
@@ -590,7 +593,7 @@ fn exception(thrown: Thrown) -> Result<Exception, String> {
         }
         Thrown::OutOfRange(offset) => Exception::OffsetOutOfRange(OutOfRange { offset: i64::from(offset) }),
         Thrown::NoOffset => Exception::NoOffset(NOTHING),
-        Thrown::EpochError(_) => return Err("no exception of a consumer says so".to_owned()),
+        Thrown::EpochError(_) => return Err("the trace format has no exception for a leader epoch error".to_owned()),
     })
 }
 

@@ -1,5 +1,7 @@
 //! What each variant does: the rows in which the rules of `docs/consumers.md` differ.
 
+use fencepost_fixtures::{Protocol, variants};
+
 /// How a position is checked against a new leader (3, 7a to 7c).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detection {
@@ -97,55 +99,46 @@ pub const ORACLE: &str = "strict";
 /// The Java client.
 pub const KIP_320: &str = "kip-320";
 
-const STRICT: Rules = Rules {
-    fenced: true,
-    detection: Detection::Validation,
-    check: Check::EpochAndEnd,
-    late_fetch_checked: true,
-    undefined_is_fine: false,
-    committed_is_seen: true,
-    history: History::OnePair,
-    finds_offsets: false,
-    seeks_nearest: false,
-    listed_epoch: false,
-    identity: Identity::Id,
-    one_pair: OnePair::EndOffset,
-};
-
-const JAVA: Rules = Rules {
-    check: Check::EndAlone,
-    late_fetch_checked: false,
-    identity: Identity::IdOfMetadata,
-    committed_is_seen: false,
-    ..STRICT
-};
-
-const LEADER_DETECTS: Rules = Rules { detection: Detection::Leader, ..STRICT };
-const NOT_AFTER_SEEK: Rules = Rules { detection: Detection::LeaderNotAfterSeek, ..STRICT };
-
-/// The rules of a variant by its name.
+/// The rules of a variant, derived from the table of variants.
 #[must_use]
 pub fn rules(variant: &str) -> Option<Rules> {
-    Some(match variant {
-        "no-epoch" => Rules { fenced: false, detection: Detection::None, identity: Identity::LeaderEpoch, ..JAVA },
-        KIP_320 | "librdkafka" => JAVA,
-        ORACLE => STRICT,
-        "franz-go" => Rules { undefined_is_fine: true, late_fetch_checked: true, listed_epoch: true, ..JAVA },
-        "leader-detects" => LEADER_DETECTS,
-        "leader-detects-not-after-seek" => NOT_AFTER_SEEK,
-        "epoch-cache" => Rules { history: History::Cache, ..LEADER_DETECTS },
-        "history-kept" => Rules { history: History::Kept, ..STRICT },
-        "find-offsets" => Rules { finds_offsets: true, ..NOT_AFTER_SEEK },
-        "find-offsets-and-cache" => Rules { finds_offsets: true, history: History::Cache, ..LEADER_DETECTS },
-        "seek-to-nearest" => Rules { seeks_nearest: true, ..STRICT },
-        "list-offsets-epoch" => Rules { listed_epoch: true, ..STRICT },
-        "leader-epoch-alone" => Rules { identity: Identity::LeaderEpoch, ..STRICT },
-        "partition-epoch" => Rules { identity: Identity::PartitionEpoch, ..STRICT },
-        "pair-first-larger-epoch" => Rules { one_pair: OnePair::FirstLargerEpoch, ..STRICT },
-        "pair-timestamp" => Rules { one_pair: OnePair::Timestamp, ..STRICT },
-        "pair-earliest" => Rules { one_pair: OnePair::Earliest, ..STRICT },
-        "pair-latest" => Rules { one_pair: OnePair::Latest, ..STRICT },
-        _ => return None,
+    let variants::Rules::Consumer(table) = variants::find(Protocol::Consumer, variant)?.rules else { return None };
+    Some(Rules {
+        fenced: table.detection != variants::Detection::None,
+        detection: match table.detection {
+            variants::Detection::None => Detection::None,
+            variants::Detection::Validation => Detection::Validation,
+            variants::Detection::Leader => Detection::Leader,
+            variants::Detection::LeaderNotAfterSeek => Detection::LeaderNotAfterSeek,
+        },
+        check: match table.confirmation {
+            variants::Confirmation::EndOffset => Check::EndAlone,
+            variants::Confirmation::EndOffsetAndEpoch => Check::EpochAndEnd,
+        },
+        late_fetch_checked: table.late_fetch == variants::LateFetch::ByLeaderEpoch,
+        undefined_is_fine: table.undefined == variants::UndefinedAnswer::CannotTell,
+        committed_is_seen: table.confirmation == variants::Confirmation::EndOffsetAndEpoch,
+        history: match table.memory {
+            variants::EpochMemory::LastRecord => History::OnePair,
+            variants::EpochMemory::UntilRestart => History::Cache,
+            variants::EpochMemory::Kept => History::Kept,
+        },
+        finds_offsets: table.lookup == variants::Lookup::FindThenSeek,
+        seeks_nearest: table.lookup == variants::Lookup::SeekToNearest,
+        listed_epoch: table.reset_epoch == variants::ResetEpoch::Taken,
+        identity: match table.topic {
+            variants::TopicIdentity::LeaderEpoch => Identity::LeaderEpoch,
+            variants::TopicIdentity::PartitionEpoch => Identity::PartitionEpoch,
+            variants::TopicIdentity::TopicIdOfMetadata => Identity::IdOfMetadata,
+            variants::TopicIdentity::TopicId => Identity::Id,
+        },
+        one_pair: match table.unknown {
+            variants::UnknownDivergence::EndOffset => OnePair::EndOffset,
+            variants::UnknownDivergence::FirstLargerEpoch => OnePair::FirstLargerEpoch,
+            variants::UnknownDivergence::Timestamp => OnePair::Timestamp,
+            variants::UnknownDivergence::Earliest => OnePair::Earliest,
+            variants::UnknownDivergence::Latest => OnePair::Latest,
+        },
     })
 }
 

@@ -3,7 +3,7 @@
 //! Which variants meet a trace is found when it is made, by making the same choices under each of them: equal steps are a
 //! trace that is met.
 
-use fencepost_fixtures::consumer::{Consumer as Vocabulary, Content, Operation, State};
+use fencepost_fixtures::consumer::{Consumer as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as ProtocolName, Step, Trace, TraceId};
 use fencepost_fixtures::variants;
 use fencepost_fixtures::{Document, KafkaError};
@@ -13,7 +13,7 @@ use super::Consumer;
 use super::bounds::Setting;
 use super::mutant::Mutant;
 use super::rendering::{Choice, Rendering};
-use super::rules::{ORACLE, rules};
+use super::rules::{Detection, History, ORACLE, Rules, rules};
 use crate::protocol::{Exported, Goal, Walk};
 use crate::world::{Action, ActionOf, World, WorldState};
 
@@ -85,33 +85,20 @@ fn meets(rendered: &Rendered, theirs: Setting) -> Result<bool, String> {
     Ok(rendering.steps.len() == rendered.behaviour.steps.len())
 }
 
-/// Whether a variant differs from the oracle only by a call of the application which the trace does not have: what its
-/// application would do by itself is another behaviour, but the client does what the trace says.
-fn lacks_its_call(variant: &str, rendered: &Rendered) -> bool {
-    let mut operations = rendered.behaviour.steps.iter().map(|step| &step.operation);
-    match variant {
-        "seek-to-nearest" => !operations.any(|operation| matches!(operation, Operation::SeekToNearest(_))),
-        "history-kept" => {
-            operations.any(|operation| matches!(operation, Operation::Assign(assign) if assign.history.is_none()))
-        }
-        _ => false,
+/// Another variant's client under the application of this trace, which may not use that client's optional calls.
+fn with_application(mut client: Setting, application: Rules) -> Setting {
+    client.rules.seeks_nearest &= application.seeks_nearest;
+    if client.rules.history == History::Kept && application.history != History::Kept {
+        client.rules.history = History::Cache;
     }
-}
-
-/// Whether a broker refuses a request for another topic, which takes topic ids.
-fn refuses_a_topic(rendered: &Rendered) -> bool {
-    let mut sent = rendered.behaviour.steps.iter().flat_map(|step| step.sends.values());
-    sent.any(|message| matches!(message.content, Content::FetchReply(Err(KafkaError::UnknownTopicId))))
+    client
 }
 
 fn met_by(rendered: &Rendered, setting: &Setting) -> Result<Vec<String>, String> {
     let mut names = Vec::new();
-    let Some(right) = under(setting, ORACLE) else { return Ok(names) };
-    let right_meets = meets(rendered, right)?;
     for variant in variants::of(ProtocolName::Consumer) {
-        let Some(theirs) = under(setting, variant.name) else { continue };
-        let meets = meets(rendered, theirs)? || right_meets && lacks_its_call(variant.name, rendered);
-        if meets && !(variant.name == "partition-epoch" && refuses_a_topic(rendered)) {
+        let theirs = under(setting, variant.name).expect("every variant has rules");
+        if meets(rendered, with_application(theirs, setting.rules))? {
             names.push(variant.name.to_owned());
         }
     }
@@ -146,16 +133,23 @@ fn to_be_set(configuration: &str) -> Origin {
     Origin::Written { source: configuration.to_owned() }
 }
 
-/// Which rules the twin of a counterexample has: those of the thread's own repair where the oracle promises nothing.
+/// The variant of a counterexample's twin. The fixed variant cannot repair what needs more than one epoch and offset.
 fn right(setting: &Setting) -> &'static str {
-    match setting.variant {
-        "leader-detects-not-after-seek" => "leader-detects",
-        "find-offsets" => "find-offsets-and-cache",
-        "list-offsets-epoch" if setting.mutant != Mutant::None => "list-offsets-epoch",
-        "kip-320" if setting.mutant != Mutant::None => "kip-320",
-        "epoch-cache" => "history-kept",
-        _ => ORACLE,
-    }
+    let broken = setting.rules;
+    let repaired = match broken.detection {
+        _ if setting.mutant != Mutant::None => return setting.variant,
+        // The fetch after a seek needs an epoch. After a look-up, only a history can supply it.
+        Detection::LeaderNotAfterSeek => {
+            let history = if broken.finds_offsets { History::Cache } else { broken.history };
+            Rules { detection: Detection::Leader, history, ..broken }
+        }
+        _ if broken.history == History::Cache => {
+            Rules { detection: Detection::Validation, history: History::Kept, ..broken }
+        }
+        _ => return ORACLE,
+    };
+    let mut names = variants::of(ProtocolName::Consumer).map(|variant| variant.name);
+    names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
 }
 
 /// Repeats a path's choices under other rules. A choice that does not exist there is left out.

@@ -102,7 +102,7 @@ fn spec(spec: Spec) -> String {
 }
 
 fn heard(heard: &Heard) -> String {
-    let topic = if heard.topic == 1 { " of the new topic" } else { "" };
+    let topic = if heard.topic == 1 { " the new topic" } else { "" };
     format!("{} leads{topic} in {}", leader(heard.leader), epoch(heard.epoch))
 }
 
@@ -127,7 +127,7 @@ fn thrown(thrown: Thrown) -> String {
 
 fn replica(one: &Broker) -> String {
     let role = if one.leads { "leads" } else { "follows" };
-    let alone = if one.alone { ", alone in sync" } else { "" };
+    let alone = if one.alone { ", only ISR member" } else { "" };
     let mut words = format!("{role} in {}{alone}, {}, hw {}", epoch(one.leader_epoch), log(one.log), one.high);
     let epochs: Vec<String> = one.epochs.iter().map(|(epoch, start)| format!("e{epoch} from {start}")).collect();
     if !epochs.is_empty() {
@@ -148,12 +148,12 @@ fn client(one: &Client) -> String {
         let _ = write!(words, ", metadata: {}", heard(&one.known));
     }
     if let Some(exception) = one.thrown {
-        let _ = write!(words, ", was told {}", thrown(exception));
+        let _ = write!(words, ", threw {}", thrown(exception));
     }
     if one.committed.0 != UNDEFINED {
         let _ = write!(words, ", committed {} ({})", one.committed.0, epoch(one.committed.1));
     }
-    let _ = write!(words, ", takes the log for {}", log_with_gaps(one.view));
+    let _ = write!(words, ", has read {}", log_with_gaps(one.view));
     words
 }
 
@@ -175,7 +175,7 @@ pub fn state(state: &WorldState<Consumer>, formatter: &mut fmt::Formatter<'_>) -
     writeln!(formatter, "consumer: {}", client(&state.actors.client))?;
     for envelope in &state.network {
         let way = if envelope.dst == CONSUMER { "from" } else { "to" };
-        writeln!(formatter, "on its way {way} {}: {}", broker(place(&envelope.msg)), message(&envelope.msg))?;
+        writeln!(formatter, "in flight {way} {}: {}", broker(place(&envelope.msg)), message(&envelope.msg))?;
     }
     Ok(())
 }
@@ -202,10 +202,10 @@ pub fn message(msg: &Msg) -> String {
         },
         Msg::EpochEnd(_, purpose, sent) => {
             let why = if *purpose == Purpose::Find { "look-up: " } else { "" };
-            format!("{why}where does {} end? in {}", epoch(sent.epoch), epoch(sent.leader_epoch))
+            format!("{why}OffsetsForLeaderEpoch for {}, in {}", epoch(sent.epoch), epoch(sent.leader_epoch))
         }
         Msg::EpochEndReply(_, _, _, Ok((end, _))) => at(*end),
-        Msg::ListOffsets(_, wanted, of) => format!("{} offset? in {}", spec(*wanted), epoch(*of)),
+        Msg::ListOffsets(_, wanted, of) => format!("ListOffsets {}, in {}", spec(*wanted), epoch(*of)),
         Msg::ListOffsetsReply(_, wanted, _, Ok((offset, of))) => {
             format!("{} offset {offset} ({})", spec(*wanted), epoch(*of))
         }
@@ -222,12 +222,12 @@ fn target(target: Target) -> String {
         Target::Pair(offset, of) => format!("seeks to {offset} ({})", epoch(of)),
         Target::Beginning => "seeks to the beginning".to_owned(),
         Target::End => "seeks to the end".to_owned(),
-        Target::Divergence => "seeks to where the logs part".to_owned(),
-        Target::DivergenceOffset => "seeks to where the logs part, without the epoch".to_owned(),
-        Target::Stored => "seeks to what it stored".to_owned(),
+        Target::Divergence => "seeks to the divergent offset".to_owned(),
+        Target::DivergenceOffset => "seeks to the divergent offset, without the epoch".to_owned(),
+        Target::Stored => "seeks to its stored offset and epoch".to_owned(),
         Target::StoredOffset => "seeks to the offset that it stored".to_owned(),
         Target::Found => "seeks to the offset that it looked up".to_owned(),
-        Target::Nearest => "seeks to the place nearest to what it stored".to_owned(),
+        Target::Nearest => "seeks to the offset nearest to its stored position".to_owned(),
     }
 }
 
@@ -235,22 +235,22 @@ fn target(target: Target) -> String {
 fn timer(timer: &Timer) -> String {
     match timer {
         Timer::Elect(id) => format!("{} is elected", broker(*id)),
-        Timer::Lead(id) => format!("{} hears that it leads", broker(*id)),
+        Timer::Lead(id) => format!("{} learns that it is the leader", broker(*id)),
         Timer::Follow(id) => format!("{} follows", broker(*id)),
         Timer::Append(id) => format!("{} appends", broker(*id)),
-        Timer::AppendTransactional(id) => format!("{} appends a record of a transaction", broker(*id)),
+        Timer::AppendTransactional(id) => format!("{} appends a transactional record", broker(*id)),
         Timer::EndTransaction(id, commit) => {
             format!("{} appends the marker of {}", broker(*id), if *commit { "a commit" } else { "an abort" })
         }
         Timer::HighWatermark(id) => format!("the high watermark rises at {}", broker(*id)),
-        Timer::Recreate(id) => format!("the topic is created anew, {} leads", broker(*id)),
-        Timer::Tell(of) => format!("tells: {}", heard(of)),
-        Timer::Metadata(of) => format!("hears: {}", heard(of)),
+        Timer::Recreate(id) => format!("the topic is recreated, {} leads", broker(*id)),
+        Timer::Tell(of) => format!("sends metadata: {}", heard(of)),
+        Timer::Metadata(of) => format!("receives metadata: {}", heard(of)),
         Timer::Poll => "polls".to_owned(),
-        Timer::Elapse => "has waited".to_owned(),
+        Timer::Elapse => "finishes its back-off".to_owned(),
         Timer::Fail(id) => format!("loses its connection to {}", broker(*id)),
         Timer::Seek(to) => target(*to),
-        Timer::Find => "looks up where it would go on".to_owned(),
+        Timer::Find => "looks up the offset to resume from".to_owned(),
         Timer::Commit => "commits".to_owned(),
         Timer::Restart => "restarts".to_owned(),
     }
@@ -276,16 +276,16 @@ pub fn action(action: &ActionOf<Consumer>) -> String {
 fn told(effect: &Effect) -> Vec<String> {
     let mut lines = Vec::new();
     if !effect.records.is_empty() {
-        lines.push(format!("hands out {}", records(effect.records.iter().copied())));
+        lines.push(format!("poll returns {}", records(effect.records.iter().copied())));
     }
     if let Some(exception) = effect.exception {
         lines.push(format!("throws {}", thrown(exception)));
     }
     if let Some(offset) = effect.moved {
-        lines.push(format!("goes on at {offset}"));
+        lines.push(format!("resumes at offset {offset}"));
     }
     if let Some(offset) = effect.found {
-        lines.push(format!("is told {offset}"));
+        lines.push(format!("finds offset {offset}"));
     }
     lines
 }
@@ -318,7 +318,9 @@ pub fn step(
         let _ = write!(words, "\n  {line}");
     }
     for msg in &sends {
-        let _ = write!(words, "\n  sends, {}: {}", broker(place(msg)), message(msg));
+        let is_request = matches!(msg, Msg::Fetch(..) | Msg::EpochEnd(..) | Msg::ListOffsets(..));
+        let to = if is_request { broker(place(msg)) } else { "consumer".to_owned() };
+        let _ = write!(words, "\n  to {to}: {}", message(msg));
     }
     let rows: Vec<&str> = trail.iter().filter_map(|label| NAMES.get(usize::from(label)).copied()).collect();
     if !rows.is_empty() {

@@ -92,7 +92,7 @@ fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
             }
         }
         if !addresses.insert((*address).to_owned()) {
-            return Err(wrong(format!("{address} stands there twice")));
+            return Err(wrong(format!("{address} is listed twice")));
         }
         hosts.push(Host { address: (*address).to_owned(), bind: (*bind).to_owned() });
     }

@@ -64,7 +64,7 @@ pub enum MeetError {
         source: io::Error,
     },
     /// A name that is none.
-    #[error("the hosts file names an address that is none: {0}")]
+    #[error("the hosts file has an invalid address: {0}")]
     Address(String),
     /// A peer is about to do something else.
     #[error("{peer} {difference}")]
@@ -75,7 +75,7 @@ pub enum MeetError {
         difference: String,
     },
     /// A peer did not come.
-    #[error("process {process} ({address}) did not come within {seconds} s: {why}")]
+    #[error("process {process} ({address}) did not connect within {seconds} s: {why}")]
     Absent {
         /// The peer.
         process: usize,

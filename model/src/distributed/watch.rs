@@ -195,7 +195,7 @@ impl Watch<'_> {
             Heard::Word(Word::Bye) => link.gone = true,
             Heard::Word(Word::Cut(cut)) => return Some(Ok(cut)),
             Heard::Word(Word::Fault(why)) => return Some(Err(why)),
-            Heard::Silent => return Some(Err(format!("{name} has said nothing for {} s", SILENCE.as_secs()))),
+            Heard::Silent => return Some(Err(format!("{name} has not responded for {} s", SILENCE.as_secs()))),
             Heard::Lost(cause) if !link.gone => self.lose(process, &cause),
             Heard::Lost(_) => {}
         }

@@ -161,7 +161,7 @@ impl Setting {
     /// The rules of a broker.
     #[must_use]
     pub fn rules(&self, broker: u8) -> &Rules {
-        &self.rules[usize::from(broker) % MAX_BROKERS]
+        &self.rules[usize::from(broker)]
     }
 
     /// Whether a broker has a message format without epochs.

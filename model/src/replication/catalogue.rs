@@ -23,7 +23,7 @@ impl List {
         reason: &'static str,
         bounds: Bounds,
     ) {
-        let Some(rules) = rules(variant) else { return };
+        let rules = rules(variant).unwrap_or_else(|| panic!("unknown variant {variant} in the catalogue"));
         let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
         self.0.push(Configuration {
             name: format!("replication/{variant}{plus}/{name}"),
@@ -50,10 +50,11 @@ impl List {
         bounds: Bounds,
     ) {
         self.add(tier, variant, mutant, name, reason, bounds);
-        let (Some(rules), Some(last)) = (rules(other), self.0.last_mut()) else { return };
+        let rules = rules(other).unwrap_or_else(|| panic!("unknown variant {other} in the catalogue"));
+        let last = self.0.last_mut().expect("a configuration was just added");
         let mut setting = last.protocol.setting;
-        setting.rules[usize::from(broker) % MAX_BROKERS] = rules;
-        setting.others[usize::from(broker) % MAX_BROKERS] = Some(other);
+        setting.rules[usize::from(broker)] = rules;
+        setting.others[usize::from(broker)] = Some(other);
         last.protocol = Replication::new(setting);
     }
 }

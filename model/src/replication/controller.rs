@@ -343,7 +343,7 @@ impl Controller {
     }
 }
 
-fn keeps_elr(setting: &Setting) -> bool {
+pub(super) fn keeps_elr(setting: &Setting) -> bool {
     setting.bounds.elr && !setting.has(Mutant::NoElr)
 }
 

@@ -22,7 +22,8 @@ impl Turn<'_> {
             Entry { phase: Phase::Fetching, offset: self.broker.log.end, last: latest, epoch, delayed: false, rounds };
         if self.setting.has(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
             self.broker.entry.epoch = epoch;
-            self.send_next();
+            // A new leader epoch ends the back-off in every variant.
+            self.poll();
             return;
         }
         self.broker.entry = match self.setting.rules(self.me).truncation {

@@ -257,28 +257,28 @@ fn texts(all: &[&str]) -> Vec<String> {
 }
 
 /// `scenario/rules`, for the name of a trace: the slip's where there is one.
-fn place(configuration: &str) -> Option<String> {
-    let (rules, scenario) = configuration.split_once('/')?;
+fn place(configuration: &str) -> String {
+    let (rules, scenario) = configuration.split_once('/').expect("VARIANT/BOUNDS");
     let (_, slip) = rules.split_once('+').unwrap_or(("", rules));
-    Some(format!("{scenario}/{slip}"))
+    format!("{scenario}/{slip}")
 }
 
-fn violation(id: &str, title: String, configuration: &str, property: &'static str, rests_on: &[&str]) -> Option<Goal> {
-    Some(Goal {
-        id: format!("replication/{id}").parse().ok()?,
+fn violation(id: &str, title: String, configuration: &str, property: &'static str, rests_on: &[&str]) -> Goal {
+    Goal {
+        id: format!("replication/{id}").parse().expect("a valid trace id"),
         title,
         configuration: format!("replication/{configuration}"),
         aim: Aim::Violation(property),
         rests_on: texts(rests_on),
-        twin: Some(format!("replication/{id}-twin").parse().ok()?),
-    })
+        twin: Some(format!("replication/{id}-twin").parse().expect("a valid trace id")),
+    }
 }
 
 fn each(broken: &'static [Broken]) -> impl Iterator<Item = Goal> {
     broken.iter().flat_map(|(configuration, what, properties, rests_on)| {
-        properties.iter().filter_map(move |property| {
+        properties.iter().map(move |property| {
             let name = property.to_lowercase().replace('\'', "-exactly");
-            let id = format!("{}/violates-{name}", place(configuration)?);
+            let id = format!("{}/violates-{name}", place(configuration));
             violation(&id, format!("{what}: {}", harm(property)), configuration, property, rests_on)
         })
     })
@@ -286,7 +286,7 @@ fn each(broken: &'static [Broken]) -> impl Iterator<Item = Goal> {
 
 /// The goals.
 pub(super) fn goals() -> Vec<Goal> {
-    let findings = FINDINGS.iter().filter_map(|(id, title, configuration, property, rests_on)| {
+    let findings = FINDINGS.iter().map(|(id, title, configuration, property, rests_on)| {
         violation(id, (*title).to_owned(), configuration, property, rests_on)
     });
     let unrepaired = each(UNREPAIRED).map(|goal| Goal { twin: None, ..goal });

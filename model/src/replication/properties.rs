@@ -88,7 +88,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     Claim {
         id: "P2a",
         statement: "two replicas with the same epoch at an offset have the same log up to there",
-        assumption: "no leader goes on in its epoch after a restart",
+        assumption: "a restarted leader never keeps its leader epoch",
         holds: |_, state| pairs(state).all(|(one, other)| logs_match(&one.log, &other.log)),
         applies: |_, state| pairs(state).any(|(one, other)| one.log.end > 0 && other.log.end > 0),
     },
@@ -101,8 +101,8 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P3",
-        statement: "a fetch of the leader's epoch is answered with records only if the follower's log is a prefix of the leader's",
-        assumption: "no leader goes on in its epoch after a restart",
+        statement: "a fetch in the leader's epoch returns records only if the follower's log is a prefix of the leader's",
+        assumption: "a restarted leader never keeps its leader epoch",
         holds: |_, state| right(state, wrong::P3),
         applies: |_, state| {
             state.network.iter().any(|one| matches!(one.msg, Msg::Fetch { sent, .. } if
@@ -111,8 +111,8 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P3'",
-        statement: "a truncation by epochs leaves what the follower has in common with the leader",
-        assumption: "not where there is no epoch to compare",
+        statement: "truncation by leader epoch keeps the prefix that the follower shares with the leader",
+        assumption: "there is a leader epoch to compare",
         holds: |_, state| state.violated & bit_of::P3_EXACT == 0,
         applies: |_, state| {
             state.network.iter().any(|one| {
@@ -123,7 +123,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P4a",
-        statement: "a leader's high watermark never falls within its epoch, and every one lies in its log",
+        statement: "a leader's high watermark never decreases within its epoch, and every high watermark is within its log",
         assumption: "",
         holds: |_, state| {
             state.violated & bit_of::P4A == 0
@@ -134,7 +134,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P4b",
-        statement: "a leader's high watermark is covered by every member of its maximal in-sync set, as it really is",
+        statement: "every member of a leader's maximal ISR has the leader's log up to the high watermark",
         assumption: CL,
         holds: |_, state| !clean(state) || state.actors.brokers().iter().all(|broker| is_covered(state, broker)),
         applies: under_clean,
@@ -154,7 +154,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P4d",
-        statement: "the latest offset that clients are told never falls",
+        statement: "the latest offset reported to clients never decreases",
         assumption: CL,
         holds: |world, state| !clean(state) || latest_is_monotone(world, state),
         applies: under_clean,
@@ -184,29 +184,29 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P6c",
-        statement: "the epochs that a broker knows never fall within its life, and a leader epoch rises with its partition epoch",
+        statement: "a running broker's epochs never decrease, and a new leader epoch comes with a new partition epoch",
         assumption: "",
         holds: |_, state| state.violated & bit_of::P6C == 0,
         applies: |_, state| state.actors.controller.now.partition_epoch > 0,
     },
     Claim {
         id: "P7a",
-        statement: "where nothing moves any more, every live and unfenced replica is in sync",
-        assumption: "the leader lives",
+        statement: "in a quiescent state, every live and unfenced replica is in sync",
+        assumption: "the leader is running",
         holds: |world, state| !(is_quiescent(world, state) && is_led(state)) || everybody_is_in_sync(state),
         applies: |world, state| is_quiescent(world, state) && is_led(state),
     },
     Claim {
         id: "P7b",
-        statement: "a follower is not told more often in a row that its log diverges, or is out of range, than it has epochs, and once more",
+        statement: "a follower with N leader epochs receives at most N + 1 diverging or out-of-range responses in a row",
         assumption: "",
         holds: |_, state| right(state, wrong::P7B),
         applies: always,
     },
     Claim {
         id: "P7c",
-        statement: "where nothing moves any more, the high watermark is at the log's end",
-        assumption: "the leader lives, and so do the in-sync replicas that are not fenced; they are enough",
+        statement: "in a quiescent state, the high watermark is at the log's end",
+        assumption: "the leader and all unfenced ISR members are running, and they satisfy min.insync.replicas",
         holds: |world, state| !(is_quiescent(world, state) && may_commit(world, state)) || all_is_committed(state),
         applies: |world, state| is_quiescent(world, state) && may_commit(world, state),
     },

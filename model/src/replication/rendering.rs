@@ -107,7 +107,7 @@ impl<'a> Rendering<'a> {
         Ok(Configure {
             brokers: (0..bounds.brokers).map(name).collect::<Result<_, _>>()?,
             min_isr: u16::from(bounds.min_isr),
-            elr: bounds.elr,
+            elr: super::controller::keeps_elr(&self.world.protocol.setting),
             unclean_election: false,
             rules,
             old_message_format: set(bounds.old_formats)?,

@@ -77,10 +77,10 @@ fn entry(entry: &Entry) -> String {
     let Entry { phase, offset, .. } = *entry;
     let words = match phase {
         Phase::Idle => return "fetches nothing".to_owned(),
-        Phase::Truncating => "asks where its epochs end".to_owned(),
+        Phase::Truncating => "requests its epoch's end offset".to_owned(),
         Phase::Fetching => format!("fetches from {offset}"),
-        Phase::Latest => "asks for the latest offset".to_owned(),
-        Phase::Earliest => "asks for the earliest offset".to_owned(),
+        Phase::Latest => "requests the latest offset".to_owned(),
+        Phase::Earliest => "requests the earliest offset".to_owned(),
         Phase::Failed => return "failed".to_owned(),
     };
     format!("{words} in {}{}", epoch(entry.epoch), if entry.delayed { ", backs off" } else { "" })
@@ -91,7 +91,7 @@ fn replica(id: u8, one: &Broker, brokers: u8) -> String {
         return format!("down, {}, checkpoint {}", log(&one.log), one.checkpoint);
     }
     let mut words = match one.role {
-        Role::None => "knows of no partition".to_owned(),
+        Role::None => "has no partition metadata".to_owned(),
         Role::Leader => format!("leads in {}", epoch(one.leader_epoch)),
         Role::Follower => format!("follows {} in {}", leader(one.leader), epoch(one.leader_epoch)),
     };
@@ -112,9 +112,9 @@ fn replica(id: u8, one: &Broker, brokers: u8) -> String {
                 format!("{} {}{}", broker(other), end(remote.end), if remote.caught_up { "" } else { " (lags)" })
             })
             .collect();
-        let _ = write!(words, ", knows {}", ends.join(", "));
+        let _ = write!(words, ", follower end offsets {}", ends.join(", "));
         for parked in one.parked.iter().filter(|parked| parked.from != NOBODY) {
-            let _ = write!(words, ", a fetch of {} from {} waits", broker(parked.from), parked.sent.offset);
+            let _ = write!(words, ", delays a fetch by {} at offset {}", broker(parked.from), parked.sent.offset);
         }
     } else if one.role == Role::Follower {
         let _ = write!(words, ", {}", entry(&one.entry));
@@ -127,7 +127,7 @@ fn future(future: &Future) -> String {
         Disk::None => return String::new(),
         Disk::Here if future.truncating => "a future replica that has to truncate",
         Disk::Here => "a future replica",
-        Disk::Away => "a future replica whose disk is away",
+        Disk::Away => "a future replica whose disk is offline",
     };
     format!("; {words}, {}, hw {}", log(&future.log), future.high)
 }
@@ -162,14 +162,14 @@ pub fn state(state: &WorldState<Replication>, formatter: &mut fmt::Formatter<'_>
     for envelope in &state.network {
         writeln!(
             formatter,
-            "on its way from {} to {}: {}",
+            "in flight from {} to {}: {}",
             name(envelope.src),
             name(envelope.dst),
             message(&envelope.msg)
         )?;
     }
     if state.violated != 0 {
-        writeln!(formatter, "a step before this state was wrong")?;
+        writeln!(formatter, "an earlier step violated a property")?;
     }
     Ok(())
 }
@@ -189,16 +189,18 @@ pub fn message(msg: &Msg) -> String {
             Fetched::Diverging { at, .. } => format!("diverging: {} ends at {}", epoch(at.epoch), at.end),
             Fetched::Error(error) => refusal(*error).to_owned(),
         },
-        Msg::EpochEndRequest { sent } => format!("where does {} end? in {}", epoch(sent.last), epoch(sent.epoch)),
+        Msg::EpochEndRequest { sent } => {
+            format!("OffsetsForLeaderEpoch for {}, in {}", epoch(sent.last), epoch(sent.epoch))
+        }
         Msg::EpochEndReply { answer: Ok(at), .. } => format!("{} ends at {}", epoch(at.epoch), end(at.end)),
         Msg::ListOffsets { sent, earliest } => {
-            format!("{} offset? in {}", if *earliest { "earliest" } else { "latest" }, epoch(sent.epoch))
+            format!("ListOffsets {}, in {}", if *earliest { "earliest" } else { "latest" }, epoch(sent.epoch))
         }
         Msg::ListOffsetsReply { earliest, answer: Ok(offset), .. } => {
             format!("{} offset {offset}", if *earliest { "earliest" } else { "latest" })
         }
         Msg::AlterPartition { epoch: of, partition_epoch, isr, .. } => {
-            format!("isr {}? in {}, partition epoch {partition_epoch}", set(*isr), epoch(*of))
+            format!("AlterPartition to isr {}, in {}, partition epoch {partition_epoch}", set(*isr), epoch(*of))
         }
         Msg::AlterPartitionReply { answer: Ok(altered), .. } => {
             format!("isr {}, partition epoch {}", set(altered.isr), altered.partition_epoch)
@@ -216,26 +218,26 @@ pub fn message(msg: &Msg) -> String {
 /// What happens at an actor of its own accord.
 fn timer(timer: &Timer) -> String {
     match timer {
-        Timer::Apply(after) => format!("applies: {}", image(after)),
+        Timer::Apply(after) => format!("applies metadata: {}", image(after)),
         Timer::Produce => "appends a record".to_owned(),
         Timer::ProducePair => "appends a batch of two records".to_owned(),
         Timer::AlterLogDirs => "begins to move its replica to another disk".to_owned(),
-        Timer::Copy => "lets its future replica do a round".to_owned(),
+        Timer::Copy => "runs one fetch of its future replica".to_owned(),
         Timer::DiskOffline => "loses the disk of its future replica".to_owned(),
-        Timer::DiskOnline => "has the disk of its future replica back".to_owned(),
-        Timer::Poll => "polls".to_owned(),
-        Timer::Fail { peer } => format!("gives up its request to {}", broker(*peer)),
-        Timer::Expire { place } => format!("waiting fetch {place} expires"),
-        Timer::ShrinkIsr => "looks for members that lag".to_owned(),
-        Timer::Checkpoint => "writes its high watermark down".to_owned(),
+        Timer::DiskOnline => "regains the disk of its future replica".to_owned(),
+        Timer::Poll => "runs its replica fetcher".to_owned(),
+        Timer::Fail { peer } => format!("abandons its request to {}", broker(*peer)),
+        Timer::Expire { place } => format!("expires delayed fetch {place}"),
+        Timer::ShrinkIsr => "checks the ISR for lagging replicas".to_owned(),
+        Timer::Checkpoint => "checkpoints its high watermark".to_owned(),
         Timer::Crash => "crashes".to_owned(),
-        Timer::Start { keep } => format!("comes up, its log ends at {keep}"),
+        Timer::Start { keep } => format!("restarts with log end offset {keep}"),
         Timer::Stop => "stops".to_owned(),
-        Timer::StartDamaged(Damage::Empty) => "comes up without its epochs".to_owned(),
-        Timer::StartDamaged(Damage::WithoutNewest) => "comes up without its newest epoch".to_owned(),
-        Timer::StartDamaged(Damage::WithoutOldest) => "comes up without its oldest epoch".to_owned(),
+        Timer::StartDamaged(Damage::Empty) => "restarts with an empty leader epoch checkpoint".to_owned(),
+        Timer::StartDamaged(Damage::WithoutNewest) => "restarts without its newest epoch".to_owned(),
+        Timer::StartDamaged(Damage::WithoutOldest) => "restarts without its oldest epoch".to_owned(),
         Timer::Elect(Election::Preferred) => "elects the preferred replica".to_owned(),
-        Timer::Elect(Election::Unclean) => "elects, uncleanly if need be".to_owned(),
+        Timer::Elect(Election::Unclean) => "elects a leader, uncleanly if necessary".to_owned(),
         Timer::Elect(Election::Chosen(one)) => format!("elects {}", broker(*one)),
         Timer::Fence(one) => format!("fences {}", broker(*one)),
         Timer::Unfence(one) => format!("unfences {}", broker(*one)),

@@ -60,7 +60,7 @@ fn a_process_that_falls_silent_ends_the_others() {
     let mut running = under_way(&[Role::long(&hosts, 0), Role::long(&hosts, 1)]);
     running[1].signal("STOP");
     let ended = running.remove(0).ended_within(LIMIT);
-    assert_ended_by(&ended, &format!("process 1 (127.0.0.1:{}) has said nothing", ports[1]));
+    assert_ended_by(&ended, &format!("process 1 (127.0.0.1:{}) has not responded", ports[1]));
 }
 
 #[test]

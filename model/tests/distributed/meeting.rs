@@ -108,5 +108,5 @@ fn a_process_that_does_not_come_is_named() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
     let ended = Role { wait: 1, ..Role::new(&hosts, 0) }.start().ended_within(LIMIT);
-    assert_refused(&ended, &format!("process 1 (127.0.0.1:{}) did not come within 1 s", ports[1]));
+    assert_refused(&ended, &format!("process 1 (127.0.0.1:{}) did not connect within 1 s", ports[1]));
 }

@@ -4,6 +4,7 @@ mod compaction_findings;
 mod compaction_parity;
 mod compaction_rows;
 mod compaction_states;
+mod consumer_budgets;
 mod consumer_parity;
 mod consumer_rows;
 mod consumer_states;

@@ -54,7 +54,10 @@ pub fn on_fetch_reply(rules: Rules, fetching: Fetching<'_>, error: Option<ReadEr
     let Some(position) = fetching.position.filter(|_| fetching.state == FetchState::Fetching) else {
         return OnFetchReply::Ignore;
     };
-    let other_leader = rules.late_fetch == LateFetch::ByLeaderEpoch && position.leader != fetching.sent.leader;
+    // Leader epochs restart in a recreated topic, so an equal epoch identifies the leader only within one topic id.
+    let other_topic = fetching.sent.topic.is_some() && fetching.sent.topic != position.topic;
+    let other_leader =
+        rules.late_fetch == LateFetch::ByLeaderEpoch && (position.leader != fetching.sent.leader || other_topic);
     let late = position.offset != fetching.sent.offset || other_leader;
     match error {
         None if late && !rules.slips(Slip::LateRecordsHandedOut) => OnFetchReply::Ignore,

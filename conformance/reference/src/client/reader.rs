@@ -135,7 +135,8 @@ pub(super) enum Asked {
 pub(super) struct Partition {
     pub(super) state: FetchState,
     pub(super) position: Option<Position>,
-
+    /// The group's committed offset, until the first poll fetches it.
+    committed: Option<Place>,
     pub(super) reset: Option<ResetStrategy>,
     /// Whether nothing is asked until time has passed: the answer is awaited, or was an error.
     pub(super) waits: bool,
@@ -181,6 +182,9 @@ impl Client {
         let polls =
             matches!(input, Input::Poll | Input::Metadata { .. } | Input::Deliver(_) | Input::Fail(_) | Input::Elapse);
         let looks_up = matches!(input, Input::FindOffset(_));
+        if polls {
+            self.fetch_committed();
+        }
         let returned = self.take_in(input);
         let ends = matches!(returned, Some(Returned::Thrown(_) | Returned::Found(_)));
         let returned = match returned {
@@ -225,6 +229,7 @@ impl Client {
         self.partition = Some(Partition {
             state: FetchState::Initializing,
             position: None,
+            committed,
             reset: None,
             waits: false,
             walk: None,
@@ -233,7 +238,12 @@ impl Client {
             history: History::from_entries(history.into_iter().filter(|_| kept)),
             last_read: None,
         });
-        if let Some(place) = committed {
+    }
+
+    /// Kafka's consumer fetches the committed offset in its first poll, unless the application has sought by then.
+    fn fetch_committed(&mut self) {
+        let initializing = self.partition.as_mut().filter(|partition| partition.state == FetchState::Initializing);
+        if let Some(place) = initializing.and_then(|partition| partition.committed.take()) {
             self.go_on_at(place);
         }
     }

@@ -75,7 +75,8 @@ impl Client {
             last_epoch: position.offset_epoch.filter(|_| rules.leader_detects()),
             topic: self.metadata.topic().filter(|_| rules.has_topic_id()),
         };
-        self.ask(to, Asked::Records(position, partition.preferred.is_some()), Question::Fetch(question));
+        let sent = Position { topic: question.topic, ..position };
+        self.ask(to, Asked::Records(sent, partition.preferred.is_some()), Question::Fetch(question));
     }
 
     /// The application looks a place up (7e), if that is not under way.
@@ -147,9 +148,10 @@ impl Client {
         fetched: Result<Fetched, ReadError>,
     ) -> Option<Returned> {
         let partition = self.partition.as_mut()?;
+        let current = partition.position.map(|position| Position { topic: self.metadata.topic(), ..position });
         let fetching = Fetching {
             state: partition.state,
-            position: partition.position.as_ref(),
+            position: current.as_ref(),
             sent,
             policy: self.setup.policy,
             from_follower,
@@ -203,6 +205,10 @@ impl Client {
             nearest: partition.nearest,
             walking: partition.walk.is_some(),
         };
+        // An old broker does not support the request, so no response can confirm the position.
+        if self.setup.old_brokers {
+            return None;
+        }
         match on_validation_reply(self.setup.rules, asked, end) {
             OnValidationReply::Ignore => {}
             OnValidationReply::Retry => partition.waits = true,

@@ -35,12 +35,14 @@ pub fn on_leader(
     };
     let same =
         position.leader == now || (rules.slips(Slip::SameLeaderNotValidated) && position.leader.leader == now.leader);
-    let asks = rules.detection == Detection::Validation && position.offset_epoch.is_some() && now.epoch.is_some();
+    let ignores_version = !can_ask && (rules.slips(Slip::OldBrokersAsked) || rules.slips(Slip::OldBrokersAwait));
+    let asks = rules.detection == Detection::Validation
+        && position.offset_epoch.is_some()
+        && (now.epoch.is_some() || ignores_version);
     match () {
         () if now.leader.is_none() => OnLeader::Ignore,
-        () if !can_ask && rules.slips(Slip::OldBrokersAwait) && position.offset_epoch.is_some() => OnLeader::Validate,
         // KAFKA-8422, KAFKA-9724: nothing is asked, and nothing waited for.
-        () if !can_ask && !rules.slips(Slip::OldBrokersAsked) => OnLeader::Fetch,
+        () if !can_ask && !ignores_version => OnLeader::Fetch,
         () if same => OnLeader::Ignore,
         () if asks => OnLeader::Validate,
         () => OnLeader::Fetch,
@@ -134,7 +136,10 @@ fn walk(history: &History, position: Offset, end: EpochEnd, has_policy: bool) ->
     let epoch = history.epoch_before(part.offset);
     match (part.finished, epoch) {
         (false, Some(_)) => OnValidationReply::AskAt(part.offset, epoch),
-        _ if has_policy => OnValidationReply::MoveTo(part.offset, epoch),
+        // Where the history does not reach back that far, the position takes the response's epoch, as in Kafka.
+        _ if has_policy => {
+            OnValidationReply::MoveTo(part.offset, epoch.or((part.offset > Offset(0)).then_some(end.epoch)))
+        }
         _ => OnValidationReply::Throw(Some(EpochEnd { epoch: end.epoch, end_offset: part.offset })),
     }
 }

@@ -188,7 +188,9 @@ impl Controller {
         effects: &mut ControllerEffects,
     ) {
         let known = self.brokers.get(broker).copied();
-        if known.is_some_and(|known| !known.fenced && !known.shutting_down) {
+        if known.is_some_and(|known| !known.fenced && !known.shutting_down)
+            && self.setup.slip != Some(Slip::RegistersUnfenced)
+        {
             effects.refused = Some(ErrorCode::DuplicateBrokerRegistration);
             return;
         }

@@ -147,6 +147,8 @@ impl Process {
         if let Some(entry) = &mut self.entry {
             entry.leader = leader;
             entry.leader_epoch = self.leader_epoch;
+            // A new leader epoch ends the back-off in every variant.
+            self.poll();
         }
     }
 

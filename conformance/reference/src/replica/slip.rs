@@ -137,6 +137,8 @@ slips! {
     FutureHighWatermarkUnbounded = "future-high-watermark-unbounded",
     /// KAFKA-15608: an epoch without records is lost with the swap.
     SwapLosesEmptyEpoch = "swap-loses-empty-epoch",
+    /// 4.7: a restarted broker may register while its previous incarnation is still unfenced.
+    RegistersUnfenced = "registers-unfenced",
 }
 
 impl std::fmt::Display for Slip {

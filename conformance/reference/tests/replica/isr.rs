@@ -311,3 +311,11 @@ fn a_proposal_of_an_earlier_leadership_holds_the_next_one_back() {
     cluster.input(A, Input::ShrinkIsr);
     assert_eq!(cluster.in_flight(A, Node::Controller).len(), 1);
 }
+
+/// The controller refuses a new incarnation while the previous one has a session.
+pub(crate) fn an_unfenced_broker_cannot_register_again(rules: Rules) -> bool {
+    let broker_epoch = fencepost_reference::replica::names::BrokerEpoch(2);
+    let effects =
+        Cluster::new(3, 1, rules).control(ControllerInput::Register { broker: A, broker_epoch, unclean: true });
+    effects.refused == Some(ErrorCode::DuplicateBrokerRegistration)
+}

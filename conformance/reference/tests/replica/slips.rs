@@ -69,6 +69,7 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::FencedLastKnownElected => oracle(isr::a_fenced_last_leader_is_not_elected),
         Slip::FutureHighWatermarkUnbounded => oracle(future::its_high_watermark_is_in_its_log),
         Slip::SwapLosesEmptyEpoch => oracle(future::an_epoch_without_records_survives_the_swap),
+        Slip::RegistersUnfenced => oracle(isr::an_unfenced_broker_cannot_register_again),
         // The enum may grow.
         _ => None,
     }

@@ -13,18 +13,18 @@ fn slug(label: &str) -> String {
     plain.split_whitespace().collect::<Vec<_>>().join("-")
 }
 
-fn row(configuration: &str, label: &'static str) -> Option<Goal> {
-    let (section, words) = label.split_once(' ')?;
+fn row(configuration: &str, label: &'static str) -> Goal {
+    let (section, words) = label.split_once(' ').expect("a label starts with its section");
     let mut letters = words.chars();
-    let title = letters.next().map(|first| first.to_uppercase().chain(letters).collect())?;
-    Some(Goal {
-        id: format!("replication/{}/{}", place(configuration)?, slug(label)).parse().ok()?,
+    let title = letters.next().map(|first| first.to_uppercase().chain(letters).collect()).expect("a label has text");
+    Goal {
+        id: format!("replication/{}/{}", place(configuration), slug(label)).parse().expect("a valid trace id"),
         title,
         configuration: format!("replication/{configuration}"),
         aim: Aim::Label(vec![label]),
         rests_on: vec![format!("docs/replication.md {section}")],
         twin: None,
-    })
+    }
 }
 
 /// The rows: a configuration, and what is looked for there.
@@ -232,5 +232,5 @@ const ROWS: &[(&str, &[&str])] = &[
 
 /// The goals.
 pub(super) fn goals() -> impl Iterator<Item = Goal> {
-    ROWS.iter().flat_map(|(configuration, labels)| labels.iter().filter_map(move |label| row(configuration, label)))
+    ROWS.iter().flat_map(|(configuration, labels)| labels.iter().map(move |label| row(configuration, label)))
 }
