@@ -13,7 +13,7 @@ test:
     cargo test --workspace
 
 # Browse the shortest counterexample of the late commit in Stateright's explorer.
-explore CONFIG="fencing/kafka-4.4/two-members-two-targets" PROPERTY="S3":
+explore CONFIG="fencing/kafka-4.3/two-members-two-targets" PROPERTY="S3":
     cargo run --release -p fencepost-model -- explore {{CONFIG}} --violates {{PROPERTY}}
 
 # Regenerate the generated fixtures. Read the diff before it is committed.
@@ -30,24 +30,15 @@ ci:
 
 # Format, lints and dependency policy.
 lint:
-    cargo fmt --all --check
-    cargo clippy --workspace --all-targets --all-features -- -D warnings
-    cargo deny check bans licenses sources
+    bash .ci/run format scripts lint deny
 
-# What takes longer than CI may: every configuration, and every stored path proved again to be the shortest.
+# Run the gates that take too long for every commit.
 nightly:
-    cargo run --release -p fencepost-model -- check --all
-    cargo test --release -p fencepost-model --test protocols tla_parity -- --include-ignored
-    cargo run --release -p fencepost-model -- export --check --prove-all
+    bash .ci/run nightly
 
-# Fuzz the readers of fixtures, of record batches and of index files, a minute each (needs a nightly toolchain and cargo-fuzz).
+# Fuzz the readers of traces, record batches and index files (needs a nightly toolchain).
 fuzz SECONDS="60":
-    mkdir -p fixtures/fuzz/corpus/reader
-    cd fixtures/fuzz && cargo +nightly fuzz run reader corpus/reader ../tests/examples -- -timeout=10 -max_total_time={{SECONDS}}
-    mkdir -p fixtures/fuzz/corpus/record_batch
-    cd fixtures/fuzz && cargo +nightly fuzz run record_batch corpus/record_batch -- -timeout=10 -max_total_time={{SECONDS}}
-    mkdir -p fixtures/fuzz/corpus/index_files
-    cd fixtures/fuzz && cargo +nightly fuzz run index_files corpus/index_files -- -timeout=10 -max_total_time={{SECONDS}}
+    FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
 
 # Measure what states cost, and write the table of docs/performance.md.
 bench *CONFIGS="fencing/assignment-epoch-owned/* compaction/delete-horizon-repaired/any-map compaction/delete-horizon-repaired/reader-crash-two-producers":
@@ -65,7 +56,7 @@ bench-spread *CONFIGS:
     cargo build --release -p fencepost-model
     python3 model/benches/spread.py --table docs/performance.md {{CONFIGS}}
 
-# The class-level driver of Apache Kafka: build it, replay every fixture on it, hold it against its expected deviations.
+# The class-level driver of Apache Kafka: build it, replay every fixture on it, and compare with its expectation list.
 kafka VERSION="4.4.0":
     bash conformance/drivers/kafka/replay {{VERSION}}
     bash conformance/drivers/kafka/replay-at {{VERSION}}
@@ -101,7 +92,7 @@ demo-lost-ack:
 python:
     cargo run --release -p fencepost-conformance -- smoke --target 'python3 conformance/drivers/python/fencing_functions.py'
 
-# The driver of franz-go, in Go: check, test and build it, replay every fixture on it, hold it against its expected deviations.
+# The driver of franz-go, in Go: check, test and build it, replay every fixture on it, and compare with its expectation list.
 franz-go:
     bash conformance/drivers/franz-go/replay
 
@@ -109,6 +100,6 @@ franz-go:
 finding NAME VERSION="4.4.0":
     bash conformance/drivers/kafka/finding {{NAME}} {{VERSION}}
 
-# Write docs/matrix.md: every fixture on the reference by variant, on Kafka 4.1 to 4.4, and on franz-go.
+# Write target/tables/matrix.md: every fixture on the reference by variant, on Kafka 4.1 to 4.4, and on franz-go.
 matrix: kafka-all franz-go
     python3 docs/matrix.py

@@ -1,0 +1,65 @@
+"""Checks that the models and the reference agree: `simulate CONFIG | replay -` for every configuration with traces."""
+
+import argparse
+import fnmatch
+import os
+import re
+import secrets
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+# The configurations that cannot be replayed on the reference, each with the error that it must give.
+WITHOUT_TRACES = Path(__file__).with_name("without-traces.txt")
+
+
+def expected_error(configuration: str) -> str | None:
+    for line in WITHOUT_TRACES.read_text().splitlines():
+        pattern, _, error = line.partition(" ")
+        if fnmatch.fnmatchcase(configuration, pattern):
+            return error.strip()
+    return None
+
+
+def problem(configuration: str, args: argparse.Namespace) -> str | None:
+    """Returns what went wrong, with the command that repeats it."""
+    simulate = [f"{args.bin_dir}/fencepost-model", "simulate", configuration]
+    simulate += [f"--seed={args.seed}", f"--count={args.count}", f"--depth={args.depth}"]
+    replay = [f"{args.bin_dir}/fencepost-conformance", "replay", "-"]
+    command = " ".join([*simulate, "|", *replay])
+    simulated = subprocess.run(simulate, capture_output=True, text=True, check=False)
+    error = expected_error(configuration)
+    if simulated.returncode != 0 and (error is None or error not in simulated.stderr):
+        return f"{command}\n{simulated.stderr}"
+    # The behaviours before the first one that has no trace are still compared.
+    if simulated.returncode != 0 and not simulated.stdout:
+        return None
+    replayed = subprocess.run(replay, input=simulated.stdout, capture_output=True, text=True, check=False)
+    if replayed.returncode != 0 or not re.search(r"\b0 inconclusive", replayed.stdout):
+        return f"{command}\n{replayed.stdout[-2000:]}{replayed.stderr[-2000:]}"
+    return None
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("globs", nargs="*", help="configurations (default: all)")
+    parser.add_argument("--bin-dir", default="target/release")
+    parser.add_argument("--seed", type=int, default=secrets.randbits(32), help="default: a fresh one")
+    parser.add_argument("--count", type=int, default=40)
+    parser.add_argument("--depth", type=int, default=25)
+    args = parser.parse_args()
+    print(f"seed {args.seed}, {args.count} behaviours per configuration", flush=True)
+    listing = subprocess.check_output([f"{args.bin_dir}/fencepost-model", "check", "--list", *args.globs], text=True)
+    names = [line.split()[1] for line in listing.splitlines()]
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        problems = [found for found in pool.map(lambda name: problem(name, args), names) if found]
+    for found in problems:
+        print(f"DISAGREE {found}")
+    listed = sum(expected_error(name) is not None for name in names)
+    print(f"{len(names)} configurations, {listed} of them in {WITHOUT_TRACES.name}: {len(problems)} disagree")
+    return 1 if problems or not names else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Tests .ci/run itself: a gate without its tools fails, and an optional one is named on the last line.
+set -euo pipefail
+stubs=$(mktemp -d)
+trap 'rm -rf "$stubs"' EXIT
+for tool in go javac cargo cargo-deny; do
+  printf '#!/bin/sh\nexit 1\n' >"$stubs/$tool"
+  chmod +x "$stubs/$tool"
+done
+export PATH=$stubs:$PATH CI=true
+
+for gate in franz-go kafka broker fuzz; do
+  if output=$(bash .ci/run "$gate" 2>&1) || [[ $output != *"the gate $gate needs"* ]]; then
+    echo "the gate $gate did not report its missing tools as a failure: $output" >&2
+    exit 1
+  fi
+done
+last=$(bash .ci/run advisories | tail -n 1)
+[[ $last == *"SKIPPED advisories"* ]] || { echo "the last line does not name the skipped gate: $last" >&2; exit 1; }

@@ -1,0 +1,160 @@
+# shellcheck shell=bash
+# One function per gate. Sourced by .ci/run, after tools.sh.
+
+model=$PWD/target/release/fencepost-model
+drivers=conformance/drivers
+
+gate_format() { cargo fmt --all --check; }
+
+gate_scripts() {
+  install_linters
+  PATH=${tools:?}/python/bin:$PATH bash .ci/lint/run.sh python shell javascript
+  bash .ci/checks/skipped-gates.sh
+}
+
+gate_lint() { cargo clippy --workspace --all-targets --all-features --locked -- -D warnings; }
+
+gate_deny() {
+  install_deny
+  cargo deny check bans licenses sources
+}
+
+gate_advisories() {
+  install_deny
+  needs "the advisory database" cargo deny fetch db || return 0
+  cargo deny check advisories
+}
+
+gate_docs() { RUSTDOCFLAGS="-D warnings" cargo doc --workspace --lib --no-deps --quiet; }
+
+gate_semver() {
+  install_semver_checks
+  bash .ci/checks/semver.sh
+}
+
+# The README's test command.
+gate_test() {
+  needs "Chromium for the browser test" install_chromium || true
+  FENCEPOST_TABLES=1 cargo test --workspace
+}
+
+gate_manual() {
+  cargo test --workspace --no-run --quiet
+  python3 docs/tools/check_links.py
+  python3 docs/tools/check_commands.py
+}
+
+gate_released() { python3 .ci/released/check.py "$RELEASE"; }
+
+gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --quiet); }
+
+# The crates that other projects depend on must build from their packages alone. Cargo assumes that a package never
+# changes, so each run needs its own folder and must remove what it unpacked.
+gate_package() {
+  local target
+  target=$(mktemp -d)
+  CARGO_TARGET_DIR=$target CARGO_PROFILE_DEV_DEBUG=false cargo package --allow-dirty --quiet \
+    -p fencepost-fixtures -p fencepost-reference -p fencepost-conformance
+  rm -rf "$target" "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*
+}
+
+gate_installed() { bash .ci/checks/installed.sh git; }
+
+# The README's main command.
+gate_check() {
+  build_release
+  "$model" check
+}
+
+gate_spread() {
+  build_release
+  FENCEPOST_MODEL=$model cargo test --workspace --test distributed protocols::
+}
+
+gate_fixtures() {
+  build_release
+  "$model" export --check
+  "$FENCEPOST_CONFORMANCE" replay
+  python3 docs/matrix.py --reference-only
+}
+
+gate_agreement() {
+  build_release
+  python3 .ci/checks/agreement.py --seed 1798154055
+}
+
+gate_python() {
+  build_release
+  "$FENCEPOST_CONFORMANCE" smoke --target "python3 $drivers/python/fencing_functions.py"
+  "$FENCEPOST_CONFORMANCE" replay --target "python3 $drivers/python/fencing_functions.py"
+}
+
+gate_franz-go() {
+  needs "Go 1.26" have_go || return 0
+  build_release
+  bash "$drivers/franz-go/replay"
+}
+
+gate_kafka() {
+  needs_java || return 0
+  build_release
+  for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script" 4.4.0; done
+  "$drivers/kafka/finding" lost-ack
+  bash .ci/lint/run.sh java
+}
+
+gate_broker() {
+  needs_java || return 0
+  mvn -q -B -f "$drivers/kafka-broker" package
+  for demo in zombie-commit deleted-key lost-ack; do "$drivers/kafka-broker/demo" "$demo"; done
+}
+
+gate_oldest-rust() {
+  local version
+  version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+  needs "Rust $version" rustup toolchain install "$version" --profile minimal || return 0
+  cargo "+$version" build --workspace --locked --target-dir target/oldest-rust
+}
+
+gate_installed-package() { bash .ci/checks/installed.sh package; }
+
+gate_check-all() {
+  build_release
+  "$model" check --all
+  "$model" export --check --prove-all
+  cargo test --release --workspace --test protocols tla_parity -- --include-ignored
+}
+
+gate_agreement-fresh() {
+  build_release
+  python3 .ci/checks/agreement.py --count 1000
+}
+
+gate_older-kafka() {
+  needs_java || return 0
+  build_release
+  for version in 4.3.1 4.2.1 4.1.2; do
+    bash "$drivers/kafka/replay" "$version"
+    bash "$drivers/kafka/replay-at" "$version"
+  done
+}
+
+gate_findings() {
+  needs_java || return 0
+  build_release
+  for page in docs/findings/*-*.md; do "$drivers/kafka/finding" "$(basename "$page" .md)"; done
+  python3 docs/matrix.py
+}
+
+gate_fuzz() {
+  needs "a nightly Rust toolchain" cargo +nightly --version || return 0
+  have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz
+  for target in reader record_batch index_files; do
+    # The fuzzer saves new inputs in the first directory. The reader also starts from the examples.
+    local corpora=("corpus/$target")
+    [ "$target" != reader ] || corpora+=(../tests/examples)
+    mkdir -p "fixtures/fuzz/corpus/$target"
+    (cd fixtures/fuzz && cargo +nightly fuzz run "$target" "${corpora[@]}" -- \
+      -timeout=10 -max_total_time="${FUZZ_SECONDS:-60}" -rss_limit_mb=2048)
+  done
+}
