@@ -25,11 +25,11 @@ use crate::registry::Registry;
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
 #[command(after_help = "\
 Examples:
-  fencepost-model check                                   # the default configurations
-  fencepost-model check --all                             # the large ones too
-  fencepost-model check 'fencing/kafka-4.3*'              # one variant
-  fencepost-model check fencing/kafka-4.3 --workers 4     # four workers share each search
-  fencepost-model check --all --bless --matrix expected   # record the results as expected")]
+  fencepost-model check                                            # the default configurations
+  fencepost-model check --all                                      # the large ones too
+  fencepost-model check 'consumer/*/lost-suffix'                   # one scenario, all its variants
+  fencepost-model check consumer/kip-320/lost-suffix --workers 4   # four workers share the search
+  fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 pub struct CheckArgs {
     /// Configurations: a full name, a prefix that ends at a `/`, or a glob with `*` and `?`
     #[arg(value_name = "GLOB")]

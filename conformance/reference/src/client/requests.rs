@@ -18,7 +18,9 @@ impl Client {
         if let Some(thrown) = self.update_position() {
             return Some(thrown);
         }
-        self.look_up();
+        if !self.outstanding.values().any(|(_, asked)| matches!(asked, Asked::Lookup(_))) {
+            self.look_up();
+        }
         self.validate();
         self.ask_offset();
         self.fetch();
@@ -79,15 +81,14 @@ impl Client {
         self.ask(to, Asked::Records(sent, partition.preferred.is_some()), Question::Fetch(question));
     }
 
-    /// The application looks a place up (7e), if that is not under way.
+    /// Sends the pending look-up (7e). Each call by the application gets its own request.
     pub(super) fn look_up(&mut self) {
         let Some(place) = self.lookup else { return };
-        let in_flight = |(_, asked): &(BrokerId, Asked)| matches!(asked, Asked::Lookup(_));
         let known = self.metadata.current_leader();
         let waits = self.partition.as_ref().is_some_and(|partition| partition.waits)
             && self.fetch_state() != FetchState::AwaitValidation;
         let (Some(leader), Some(epoch)) = (known.leader, place.epoch) else { return };
-        if waits || self.outstanding.values().any(in_flight) {
+        if waits {
             return;
         }
         let question = EpochQuestion { epoch, current_leader_epoch: known.epoch };
