@@ -6,7 +6,7 @@ use std::fmt::{self, Write as _};
 
 use super::broker::Broker;
 use super::client::{Client, Effect, State, Thrown};
-use super::labels::NAMES;
+use super::labels::DESCRIPTIONS;
 use super::log::{Epoch, EpochEnd, Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{CONSUMER, Fetched, Heard, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target, Timer};
 use super::{Consumer, Done};
@@ -322,7 +322,7 @@ pub fn step(
         let to = if is_request { broker(place(msg)) } else { "consumer".to_owned() };
         let _ = write!(words, "\n  to {to}: {}", message(msg));
     }
-    let rows: Vec<&str> = trail.iter().filter_map(|label| NAMES.get(usize::from(label)).copied()).collect();
+    let rows: Vec<&str> = trail.iter().filter_map(|label| DESCRIPTIONS.get(usize::from(label)).copied()).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }

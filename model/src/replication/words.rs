@@ -8,7 +8,7 @@ use super::actors::Part;
 use super::broker::{Broker, Effect, Entry, Phase, Role};
 use super::controller::{Image, NOBODY, members};
 use super::future::{Disk, Future};
-use super::labels::NAMES;
+use super::labels::DESCRIPTIONS;
 use super::log::{Epoch, Log, Offset, UNDEFINED};
 use super::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
 use super::{Done, Replication};
@@ -300,7 +300,7 @@ pub fn step(
     for (to, msg) in &sends {
         let _ = write!(words, "\n  to {}: {}", actor(protocol, *to), message(msg));
     }
-    let rows: Vec<&str> = trail.iter().filter_map(|label| NAMES.get(usize::from(label)).copied()).collect();
+    let rows: Vec<&str> = trail.iter().filter_map(|label| DESCRIPTIONS.get(usize::from(label)).copied()).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }
