@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::{AbortedRule, HorizonRule, Worth};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use super::batch::{Kind, NONE};
+use super::batch::{Batch, Kind, NONE};
 use super::bounds::{MAX_KEYS, Setting};
 use super::choice;
 use super::labels::{Label, Trail};
@@ -163,8 +163,10 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
     }
     let first = log.segment_of(round.from);
     let segment = log.segments[first].base;
-    let reads_from = if setting.bounds.indexed { round.from } else { segment };
-    if reads_from > segment && round.from < round.bound {
+    // The offset index leads to the last batch that ends at or below F, which is an earlier batch if F is in a gap.
+    let floor = log.batches_of(first).map(Batch::last).take_while(|last| *last <= round.from).last();
+    let reads_from = floor.filter(|_| setting.bounds.indexed).unwrap_or(segment);
+    if setting.bounds.indexed && round.from > segment && round.from < round.bound {
         trail.mark(Label::MapInside);
     }
     let least = match setting.rules.aborted {
