@@ -16,6 +16,7 @@ fn the_compaction_model_gives_kafkas_results() {
     for name in [
         "abort-entry-after-a-recovery-without-snapshots",
         "empty-fetch-keeps-the-position",
+        "first-dirty-offset-in-a-gap",
         "log-end-after-a-loss-above-a-gap",
         "near-horizon-does-not-grow-a-batch",
         "read-below-the-log-start",
