@@ -319,8 +319,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/emptied-marker
-  unique: 36927
-  generated: 96447
+  unique: 40194
+  generated: 103272
   fails:
     S13: 8
     S16': 10
@@ -336,8 +336,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/repaired-n5/emptied-marker
-  unique: 36854
-  generated: 96343
+  unique: 40121
+  generated: 103168
   fails:
     S13: 8
   vacuous:
@@ -352,8 +352,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/emptied-marker
-  unique: 36756
-  generated: 96257
+  unique: 40023
+  generated: 103082
   fails: {}
   vacuous:
   - S2
@@ -534,8 +534,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/lost-end
-  unique: 22927
-  generated: 55038
+  unique: 21926
+  generated: 53575
   fails:
     S12: 4
     S13: 6
@@ -556,8 +556,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/repaired-n8/lost-end
-  unique: 19146
-  generated: 50506
+  unique: 18218
+  generated: 49006
   fails: {}
   vacuous:
   - S3
@@ -576,8 +576,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/lost-end
-  unique: 16740
-  generated: 44701
+  unique: 15930
+  generated: 43454
   fails: {}
   vacuous:
   - S2
@@ -2825,10 +2825,15 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+filtered-twice/transaction
-  unique: 127487
-  generated: 213382
+  unique: 134716
+  generated: 220415
   fails:
+    L3: 4
     S1: 6
+    S10: 7
+    S11: 9
+    S8: 10
+    S9: 7
   vacuous:
   - S3
   - S3'
@@ -2861,12 +2866,11 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+aborted-data-stamped/transaction
-  unique: 158888
-  generated: 243839
+  unique: 157168
+  generated: 242651
   fails:
     L1: 5
     L3: 4
-    S5: 7
   vacuous:
   - S2
   - S3
@@ -2895,8 +2899,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+markers-mapped/transaction
-  unique: 125417
-  generated: 211904
+  unique: 124180
+  generated: 211137
   fails:
     S11: 6
     S7: 6
@@ -2911,8 +2915,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+markers-dropped-at-once/transaction
-  unique: 123254
-  generated: 210426
+  unique: 123284
+  generated: 210436
   fails:
     S1: 8
     S11: 4
@@ -3030,7 +3034,6 @@ rows:
   vacuous:
   - S5
   - S6
-  - S7
   - S8
   - S9
   - S10

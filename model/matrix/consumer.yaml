@@ -281,8 +281,8 @@ rows:
   - P5-blocked
   - P7d
 - configuration: consumer/kip-320/clean-elections
-  unique: 65143
-  generated: 209149
+  unique: 67827
+  generated: 215153
   fails:
     P5-zombie: 8
   vacuous:
@@ -291,8 +291,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/clean-elections
-  unique: 57762
-  generated: 190367
+  unique: 60255
+  generated: 196047
   fails: {}
   vacuous:
   - P5-exception
@@ -653,8 +653,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/restart-on-old-metadata
-  unique: 5781
-  generated: 18017
+  unique: 5976
+  generated: 18480
   fails:
     P5-calm: 12
     P5-zombie: 8
@@ -664,8 +664,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/restart-on-old-metadata
-  unique: 5319
-  generated: 16794
+  unique: 5514
+  generated: 17257
   fails: {}
   vacuous:
   - P5-CL
@@ -863,8 +863,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/leader-epoch-alone/topic-created-anew
-  unique: 127659
-  generated: 401356
+  unique: 134026
+  generated: 415788
   fails:
     P5-ALO: 8
     P5-zombie: 6
@@ -874,8 +874,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/partition-epoch/topic-created-anew
-  unique: 48771
-  generated: 150029
+  unique: 60986
+  generated: 185271
   fails: {}
   vacuous:
   - P5-CL
@@ -883,8 +883,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/topic-created-anew
-  unique: 175575
-  generated: 519341
+  unique: 177286
+  generated: 523710
   fails:
     P5-ALO: 8
     P5-calm: 11
@@ -896,8 +896,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/franz-go/topic-created-anew
-  unique: 159337
-  generated: 484696
+  unique: 161008
+  generated: 489015
   fails:
     P5-ALO: 8
     P5-java: 11
@@ -909,8 +909,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/topic-created-anew
-  unique: 94657
-  generated: 285547
+  unique: 95590
+  generated: 287841
   fails: {}
   vacuous:
   - P5-CL

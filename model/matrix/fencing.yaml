@@ -781,10 +781,9 @@ rows:
   - S12
   - L6
 - configuration: fencing/assignment-epoch-owned/static-leave-and-lost-answer
-  unique: 1950
-  generated: 5928
-  fails:
-    L5: 15
+  unique: 1960
+  generated: 5979
+  fails: {}
   vacuous:
   - S1
   - S2
@@ -869,8 +868,8 @@ rows:
   - S12
   - L6
 - configuration: fencing/assignment-epoch-owned/static-restart-and-lost-answer
-  unique: 14408
-  generated: 48254
+  unique: 14418
+  generated: 48305
   fails:
     L5: 8
   vacuous:
@@ -1034,6 +1033,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S4
   - S4'
   - S5
   - S7
@@ -1101,7 +1101,6 @@ rows:
     S3: 15
     S4: 13
   vacuous:
-  - S4
   - S4'
   - S5
   - S7
@@ -1111,8 +1110,8 @@ rows:
   - S12
   - L6
 - configuration: fencing/assignment-epoch-owned+regrant-forgets-owner/three-targets-one-partition
-  unique: 15834
-  generated: 40731
+  unique: 15545
+  generated: 40068
   fails:
     S1: 14
     S2: 14
@@ -1276,13 +1275,14 @@ rows:
   - S12
   - L6
 - configuration: fencing/assignment-epoch-owned+unsubscribed-kept/smaller-subscription
-  unique: 70400
-  generated: 240665
+  unique: 64142
+  generated: 220355
   fails:
     L1: 16
   vacuous:
   - S4'
   - S5
+  - S7
   - S9
   - S10
   - S11
@@ -1371,7 +1371,6 @@ rows:
     S2: 4
   vacuous:
   - S1
-  - S2
   - S4
   - S4'
   - S5
@@ -1380,7 +1379,6 @@ rows:
   - S10
   - S11
   - S12
-  - S13
   - L6
 - configuration: fencing/assignment-epoch-owned+revoked-at-once/fetch
   unique: 3859
@@ -1390,7 +1388,6 @@ rows:
     S2: 4
   vacuous:
   - S1
-  - S2
   - S4
   - S4'
   - S5
@@ -1399,7 +1396,6 @@ rows:
   - S10
   - S11
   - S12
-  - S13
   - L6
 - configuration: fencing/assignment-epoch-owned+pending-is-free/fetch
   unique: 5892
@@ -1448,15 +1444,14 @@ rows:
   - S12
   - L6
 - configuration: fencing/assignment-epoch-owned+pending-partition-renewed/fetch
-  unique: 1582
-  generated: 4699
+  unique: 1699
+  generated: 4978
   fails:
     S5: 4
     S6: 4
   vacuous:
   - S4
   - S4'
-  - S5
   - S7
   - S10
   - S11
@@ -1624,7 +1619,6 @@ rows:
   - S4'
   - S6
   - S7
-  - S8
   - S9
   - S11
   - S12

@@ -201,7 +201,7 @@ impl Broker {
                 self.cut(setting, to, clamps, trail);
             }
             Timer::Lose { to } => {
-                self.cut(setting, self.log.recovered_end(to), setting.rules.clamp == ClampRule::Always, trail)
+                self.cut(setting, self.log.recovered_end(to), setting.rules.clamp == ClampRule::Always, trail);
             }
             Timer::SwitchPolicy => {
                 self.world.compacts = !self.world.compacts;

@@ -53,9 +53,9 @@ fn every_help_example_runs() {
                 let mut command = folder.shell(&format!("fencepost-model {example} --address 127.0.0.1:0"));
                 let mut server = command.stdout(Stdio::piped()).spawn().expect("it starts");
                 let mut lines = BufReader::new(server.stdout.take().expect("a pipe")).lines();
-                let serves = lines.any(|line| line.expect("a line").starts_with("http://"));
+                let printed_url = lines.any(|line| line.expect("a line").starts_with("http://"));
                 server.kill().and_then(|()| server.wait()).expect("it stops");
-                assert!(serves, "{example}");
+                assert!(printed_url, "{example}");
                 continue;
             }
             // A search of all configurations takes minutes, so it is started and then cut short.
