@@ -32,16 +32,22 @@ gate_semver() {
   bash .ci/checks/semver.sh
 }
 
-# The README's test command.
+# The README's test command. With the release program, the distributed test covers all default configurations.
 gate_test() {
   needs "Chromium for the browser test" install_chromium || true
-  FENCEPOST_TABLES=1 cargo test --workspace
+  build_release
+  FENCEPOST_MODEL=$model cargo test --workspace
 }
 
 gate_manual() {
   cargo test --workspace --no-run --quiet
   python3 docs/tools/check_links.py
-  python3 docs/tools/check_commands.py
+  # The guides' commands are much faster with the release programs.
+  build_release
+  mkdir -p target/manual/examples
+  ln -f "$model" "$FENCEPOST_CONFORMANCE" target/manual
+  ln -f target/debug/examples/own_protocol target/manual/examples
+  python3 docs/tools/check_commands.py --bin-dir target/manual
 }
 
 gate_released() { python3 .ci/released/check.py "$RELEASE"; }
@@ -66,6 +72,7 @@ gate_check() {
   "$model" check
 }
 
+# The part of the test gate that compares workers and processes.
 gate_spread() {
   build_release
   FENCEPOST_MODEL=$model cargo test --workspace --test distributed protocols::
@@ -143,6 +150,12 @@ gate_findings() {
   needs_java || return 0
   build_release
   for page in docs/findings/*-*.md; do "$drivers/kafka/finding" "$(basename "$page" .md)"; done
+}
+
+# Covers the drivers that earlier gates have built.
+gate_tables() {
+  build_release
+  FENCEPOST_TABLES=1 cargo test --workspace --test mutants
   python3 docs/matrix.py
 }
 
