@@ -53,9 +53,6 @@ impl Turn<'_> {
             Some(Damage::WithoutOldest) => broker.epochs.remove(broker.epochs.oldest()),
         }
         let keeps_epochs = !self.setting.is_old_format(self.me);
-        let before = broker.epochs;
-        broker.epochs.truncate_from_end(broker.log.end);
-        let trimmed = before != broker.epochs;
         if !broker.clean && keeps_epochs {
             // After a crash the segments are read again, and epochs above the latest are found (1.4).
             let Broker { log, epochs, .. } = broker;
@@ -67,6 +64,10 @@ impl Turn<'_> {
             }
         }
         let broker = &mut *self.broker;
+        // Kafka trims the cache after recovery, so an entry at the log end hides the older epochs of the records.
+        let before = broker.epochs;
+        broker.epochs.truncate_from_end(broker.log.end);
+        let trimmed = before != broker.epochs;
         broker.clean = false;
         broker.high = broker.checkpoint.clamp(broker.log.start, broker.log.end);
         let register = Msg::Register { broker_epoch: broker.broker_epoch, lost };
