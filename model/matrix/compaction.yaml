@@ -735,8 +735,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/crash-protocol-1
-  unique: 971660
-  generated: 6842070
+  unique: 994644
+  generated: 6991018
   fails: {}
   vacuous:
   - S3
@@ -747,8 +747,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/crash-protocol-1
-  unique: 752316
-  generated: 5301770
+  unique: 774052
+  generated: 5444219
   fails: {}
   vacuous:
   - S3
@@ -759,8 +759,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/crash-merged-protocol-1
-  unique: 868095
-  generated: 5865226
+  unique: 884457
+  generated: 5958763
   fails: {}
   vacuous:
   - S3
@@ -771,8 +771,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-1
-  unique: 672164
-  generated: 4545834
+  unique: 687500
+  generated: 4633880
   fails: {}
   vacuous:
   - S3
@@ -810,8 +810,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/crash-protocol-2
-  unique: 1014356
-  generated: 7126375
+  unique: 1066759
+  generated: 7492585
   fails:
     S16': 14
   vacuous:
@@ -823,8 +823,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/crash-protocol-2
-  unique: 785336
-  generated: 5542028
+  unique: 832986
+  generated: 5880287
   fails: {}
   vacuous:
   - S3
@@ -835,8 +835,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/crash-merged-protocol-2
-  unique: 874428
-  generated: 5885607
+  unique: 914848
+  generated: 6145194
   fails:
     S16': 14
   vacuous:
@@ -848,8 +848,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-2
-  unique: 673674
-  generated: 4537995
+  unique: 709958
+  generated: 4772288
   fails: {}
   vacuous:
   - S3
@@ -860,8 +860,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/abort-inside-merged-protocol-1
-  unique: 68583
-  generated: 162299
+  unique: 68553
+  generated: 162237
   fails:
     S13: 20
   vacuous:
@@ -909,8 +909,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/crash-inside-merged-protocol-1
-  unique: 69402
-  generated: 272902
+  unique: 69372
+  generated: 272830
   fails:
     S13: 19
   vacuous:

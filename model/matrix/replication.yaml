@@ -1033,8 +1033,8 @@ rows:
   vacuous:
   - P1d
 - configuration: replication/proposal-kept/epoch-checkpoint-damaged
-  unique: 1911010
-  generated: 8501087
+  unique: 1931210
+  generated: 8572355
   fails:
     P3': 12
     P4b: 11
