@@ -21,6 +21,7 @@ if [ ! -d "$target/$RELEASE" ]; then
   sources=$(mktemp -d)
   trap 'rm -rf "$sources"' EXIT
   git archive "$RELEASE" | tar -x -C "$sources"
+  cp rust-toolchain.toml "$sources"
   document "$sources" "$RELEASE"
 fi
 document . current
