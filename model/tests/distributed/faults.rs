@@ -127,7 +127,10 @@ fn a_lost_connection_ends_both_sides_whichever_of_the_two_it_is() {
         let used: Vec<_> = streams.chunks(2).filter(alive).collect();
         assert_eq!(used.len(), 2, "both connections are there");
         for stream in used[lost] {
-            stream.shutdown(Shutdown::Both).expect("shut");
+            // Once the first stream is closed, the relay thread may close the second before this loop does.
+            if let Err(error) = stream.shutdown(Shutdown::Both) {
+                assert_eq!(error.kind(), std::io::ErrorKind::NotConnected);
+            }
         }
         let start = Instant::now();
         for (process, running) in running.into_iter().enumerate() {
