@@ -5,11 +5,11 @@
 //! $ cargo run --release -p fencepost-model --example one_pair
 //! ```
 
-use fencepost_model::consumer::Consumer;
-use fencepost_model::limits::Limits;
-use fencepost_model::protocol::Catalogue;
-use fencepost_model::search::{Number, Visit, search};
-use fencepost_model::world::{World, WorldState};
+use fencepost_model::engine::limits::Limits;
+use fencepost_model::engine::protocol::Catalogue;
+use fencepost_model::engine::search::{Number, Visit, search};
+use fencepost_model::engine::world::{World, WorldState};
+use fencepost_model::protocols::consumer::Consumer;
 
 /// The most that was met, and where.
 #[derive(Default)]

@@ -14,9 +14,9 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use fencepost_model::cli::{self, Cli};
-use fencepost_model::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_model::registry::Registry;
-use fencepost_model::world::{Action, ActionOf, World, WorldState};
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 

@@ -11,7 +11,7 @@ use fencepost_fixtures::program::{check_writable, write_file};
 use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
 
-use crate::walks::Walks;
+use crate::engine::walks::Walks;
 
 /// The matrix of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,9 +12,9 @@ use fencepost_fixtures::program::{check_writable, write_file};
 use serde::{Deserialize, Serialize};
 
 use crate::check::report::grouped;
-use crate::limits::{Limits, Silent, peak_bytes};
+use crate::engine::limits::{Limits, Silent, peak_bytes};
+use crate::engine::runs::Order;
 use crate::registry::Subject;
-use crate::runs::Order;
 
 /// A row of `docs/performance.md`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

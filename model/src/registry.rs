@@ -11,25 +11,25 @@ use stateright::{Model, Property as Always};
 use strsim::normalized_damerau_levenshtein;
 use timely::worker::Worker;
 
-use crate::compaction::Compaction;
-use crate::consumer::Consumer;
-use crate::diagram;
-use crate::distributed;
-use crate::distributed::fingerprint::{Encoder, Fingerprint, Width};
-use crate::distributed::live::{Live, Stopped};
-use crate::distributed::settle::Explored;
-use crate::fencing::Fencing;
-use crate::goals::{self, AimError, MissError, Sought};
-use crate::limits::{Limits, Observer};
-use crate::path::{Indices, PathError, States, walk};
-use crate::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier};
-use crate::replication::Replication;
-use crate::replication::tla::{self, Tla, async_isr::AsyncIsr};
-use crate::runs::{self, Counted, Order, Shortest};
-use crate::search::{self, Labels, Number, Visit};
-use crate::simulate::random_path;
-use crate::walks::{self, Walks};
-use crate::world::{World, WorldState};
+use crate::engine::distributed;
+use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
+use crate::engine::distributed::live::{Live, Stopped};
+use crate::engine::distributed::settle::Explored;
+use crate::engine::goals::{self, AimError, MissError, Sought};
+use crate::engine::limits::{Limits, Observer};
+use crate::engine::path::{Indices, PathError, States, walk};
+use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use crate::engine::runs::{self, Counted, Order, Shortest};
+use crate::engine::search::{self, Labels, Number, Visit};
+use crate::engine::simulate::random_path;
+use crate::engine::walks::{self, Walks};
+use crate::engine::world::{World, WorldState};
+use crate::protocols::compaction::Compaction;
+use crate::protocols::consumer::Consumer;
+use crate::protocols::fencing::Fencing;
+use crate::protocols::replication::Replication;
+use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
+use crate::render::diagram;
 
 /// A property, for a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::json;
 
 use super::verdict::Report;
+use crate::engine::runs::Counted;
 use crate::registry::Property;
-use crate::runs::Counted;
 
 /// The properties of one configuration that no state violated.
 pub(crate) struct Unviolated {

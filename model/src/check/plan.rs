@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::limits::{Cut, Observer, Progress};
+use crate::engine::limits::{Cut, Observer, Progress};
+use crate::engine::protocol::Tier;
+use crate::engine::runs::{Counted, Order, Shortest};
+use crate::engine::search::Labels;
 use crate::matrix::Row;
-use crate::protocol::Tier;
 use crate::registry::Subject;
-use crate::runs::{Counted, Order, Shortest};
-use crate::search::Labels;
 
 use super::progress::Watcher;
 use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES};

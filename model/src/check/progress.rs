@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use crate::limits::Progress;
+use crate::engine::limits::Progress;
 
 use super::plan::Item;
 

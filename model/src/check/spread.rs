@@ -7,12 +7,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::distributed::fingerprint::{Fingerprint, Width};
-use crate::distributed::meet::Common;
-use crate::distributed::settle::Explored;
-use crate::distributed::team::{Done, Shown, Task, Team, TeamError, run};
-use crate::limits::{Cut, Progress};
-use crate::runs::{Cost, Counted, Shortest};
+use crate::engine::distributed::fingerprint::{Fingerprint, Width};
+use crate::engine::distributed::meet::Common;
+use crate::engine::distributed::settle::Explored;
+use crate::engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
+use crate::engine::limits::{Cut, Progress};
+use crate::engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
 use super::plan::{Item, Results};

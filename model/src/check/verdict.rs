@@ -5,10 +5,10 @@ use std::fmt;
 
 use serde::Serialize;
 
-use crate::limits::Cut;
+use crate::engine::limits::Cut;
+use crate::engine::walks::Walks;
 use crate::matrix::{Matrix, Row};
 use crate::registry::Entry;
-use crate::walks::Walks;
 
 use super::Options;
 use super::outcome::Unviolated;
@@ -331,7 +331,7 @@ fn labels_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, 
 }
 
 fn antecedents_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, bool)> {
-    let counts = full || item.subject.tier() == crate::protocol::Tier::Smoke;
+    let counts = full || item.subject.tier() == crate::engine::protocol::Tier::Smoke;
     let applied = results.counted.as_ref().filter(|_| counts).map_or(0, |counted| counted.applied);
     let properties = item.subject.properties();
     properties.iter().enumerate().map(|(index, property)| (property.id, applied & (1 << index) != 0)).collect()

@@ -12,12 +12,12 @@ use super::{CliError, PROGRAM, checkout, print, warn};
 use crate::check::progress::{Bars, Lines, Watcher};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options, report};
-use crate::distributed::fingerprint::Width;
-use crate::distributed::hosts;
-use crate::distributed::team::Team;
-use crate::distributed::watch::ENGINE_QUEUE;
+use crate::engine::distributed::fingerprint::Width;
+use crate::engine::distributed::hosts;
+use crate::engine::distributed::team::Team;
+use crate::engine::distributed::watch::ENGINE_QUEUE;
+use crate::engine::protocol::Tier;
 use crate::matrix::Matrix;
-use crate::protocol::Tier;
 use crate::registry::Registry;
 
 /// Arguments of `check`.

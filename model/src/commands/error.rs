@@ -3,15 +3,15 @@
 use std::path::PathBuf;
 
 use crate::check::CheckError;
-use crate::distributed::hosts::HostsError;
-use crate::distributed::meet::MeetError;
-use crate::distributed::team::TeamError;
-use crate::explore::ServeError;
+use crate::engine::distributed::hosts::HostsError;
+use crate::engine::distributed::meet::MeetError;
+use crate::engine::distributed::team::TeamError;
+use crate::engine::limits::Cut;
+use crate::explorer::address::ServeError;
 use crate::export::ExportError;
-use crate::limits::Cut;
 use crate::measure::MeasureError;
 use crate::registry::{RenderError, UnknownName};
-use crate::show::StoredError;
+use crate::render::show::StoredError;
 
 /// Why a command ended without a result.
 #[derive(Debug, thiserror::Error)]

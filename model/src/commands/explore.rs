@@ -7,10 +7,10 @@ use clap::Args;
 
 use super::CliError;
 use super::show::counterexample;
-use crate::explore;
-use crate::path::Indices;
+use crate::engine::path::Indices;
+use crate::explorer::address;
 use crate::registry::{Registry, RenderError};
-use crate::show::{self, StoredError};
+use crate::render::show::{self, StoredError};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -56,12 +56,12 @@ pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliErro
         }
         (None, None) => return Err(CliError::Usage("name a configuration, or a file with --trace")),
     };
-    let address = explore::free_address(&args.address)?;
+    let address = address::free_address(&args.address)?;
     let mut out = Vec::new();
     for claim in subject.violated(&path).map_err(RenderError::Path)? {
         writeln!(out, "{} \"{}\" is violated after {} steps.", claim.id, claim.statement, path.steps())?;
     }
-    writeln!(out, "{}", explore::page(address, &path))?;
+    writeln!(out, "{}", address::page(address, &path))?;
     writeln!(out, "Press Ctrl-C to stop.")?;
     super::print(out)?;
     subject.serve(address);

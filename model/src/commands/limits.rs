@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use fencepost_fixtures::program::interruption_flag;
 
-use crate::limits::{Limits, resident_bytes};
+use crate::engine::limits::{Limits, resident_bytes};
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]

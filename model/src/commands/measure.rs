@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::Args;
 
 use super::{CliError, print};
+use crate::engine::runs::Order;
 use crate::measure;
 use crate::registry::Registry;
-use crate::runs::Order;
 
 /// Arguments of `measure`.
 #[derive(Debug, Args)]

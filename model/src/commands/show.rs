@@ -6,11 +6,11 @@ use clap::Args;
 use fencepost_fixtures::reader;
 
 use super::{CliError, print, warn};
-use crate::limits::{Limits, Silent};
-use crate::path::Indices;
+use crate::engine::limits::{Limits, Silent};
+use crate::engine::path::Indices;
+use crate::engine::runs::Order;
 use crate::registry::{Registry, RenderError, Subject, UnknownName};
-use crate::runs::Order;
-use crate::show::{self, Format, StoredError};
+use crate::render::show::{self, Format, StoredError};
 
 /// Arguments of `show`.
 #[derive(Debug, Args)]

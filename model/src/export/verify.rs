@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use fencepost_fixtures::reader;
 
-use crate::path::Indices;
-use crate::protocol::{Aim, Goal, Tier};
+use crate::engine::path::Indices;
+use crate::engine::protocol::{Aim, Goal, Tier};
 use crate::registry::{Entry, Registry, Subject};
-use crate::show::{self, Source};
+use crate::render::show::{self, Source};
 
 use super::{
     Chosen, Contained, ExportError, Made, Options, Report, chosen, contained, file, files, folder, gaps, known,

@@ -7,10 +7,10 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
-use fencepost_model::distributed::fingerprint::Width;
-use fencepost_model::distributed::hosts;
-use fencepost_model::distributed::team::{Team, TeamError, run};
-use fencepost_model::limits::Limits;
+use fencepost_model::engine::distributed::fingerprint::Width;
+use fencepost_model::engine::distributed::hosts;
+use fencepost_model::engine::distributed::team::{Team, TeamError, run};
+use fencepost_model::engine::limits::Limits;
 
 use crate::equal::{Unseen, common, task};
 use crate::puzzle::Puzzle;
@@ -151,8 +151,10 @@ fn child() {
         pause: Duration::from_millis(told("CHILD_PAUSE").expect("a number")),
         panics_at: told("CHILD_PANICS"),
     };
-    let common =
-        fencepost_model::distributed::meet::Common { models: told("CHILD_MODELS").expect("a number"), ..common(&team) };
+    let common = fencepost_model::engine::distributed::meet::Common {
+        models: told("CHILD_MODELS").expect("a number"),
+        ..common(&team)
+    };
     println!("begins");
     let code = match run(&team, vec![task(model, Width::Short)], &common, &Limits::default(), &Unseen) {
         Ok(ran) => {

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use fencepost_model::distributed::fingerprint::Width;
-use fencepost_model::distributed::meet::Common;
-use fencepost_model::distributed::settle::Explored;
-use fencepost_model::distributed::team::{Shown, Task, Team, run};
-use fencepost_model::distributed::{self};
-use fencepost_model::limits::{Cut, Limits, Progress};
+use fencepost_model::engine::distributed::fingerprint::Width;
+use fencepost_model::engine::distributed::meet::Common;
+use fencepost_model::engine::distributed::settle::Explored;
+use fencepost_model::engine::distributed::team::{Shown, Task, Team, run};
+use fencepost_model::engine::distributed::{self};
+use fencepost_model::engine::limits::{Cut, Limits, Progress};
 use stateright::{Checker, Model};
 
 use crate::puzzle::Puzzle;

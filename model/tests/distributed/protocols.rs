@@ -7,8 +7,8 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
+use fencepost_model::engine::protocol::Tier;
 use fencepost_model::matrix::Matrix;
-use fencepost_model::protocol::Tier;
 use fencepost_model::registry::{Entry, Registry};
 use serde_json::Value;
 

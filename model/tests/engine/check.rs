@@ -5,10 +5,10 @@ use std::path::Path;
 use fencepost_model::check::progress::Nothing;
 use fencepost_model::check::verdict::{Answer, Report};
 use fencepost_model::check::{CheckError, Options, check, report};
-use fencepost_model::limits::{Cut, Limits};
+use fencepost_model::engine::limits::{Cut, Limits};
+use fencepost_model::engine::walks::Walks;
 use fencepost_model::matrix::Matrix;
 use fencepost_model::registry::Registry;
-use fencepost_model::walks::Walks;
 
 use crate::toy::Toy;
 

@@ -68,7 +68,7 @@ fn a_trace_that_no_longer_fits_is_an_error() {
     let registry = registry();
     let subject = registry.find("toy/careless/one-ask").expect("a configuration");
     let path = "0/0/0/0/0/0/0".parse().expect("a path");
-    let yaml = fencepost_model::show::yaml(subject.as_ref(), &path, "T1").expect("a trace");
+    let yaml = fencepost_model::render::show::yaml(subject.as_ref(), &path, "T1").expect("a trace");
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("trace.yaml");
     let name = file.to_str().expect("a name");

@@ -5,9 +5,9 @@ use std::path::Path;
 
 use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::{Document, reader};
+use fencepost_model::engine::limits::Limits;
 use fencepost_model::export::verify::{Prove, verify};
 use fencepost_model::export::{self, ExportError, Options, Report};
-use fencepost_model::limits::Limits;
 use fencepost_model::registry::Registry;
 
 use crate::toy::Toy;

@@ -1,7 +1,7 @@
 //! Paths of indices.
 
-use fencepost_model::path::{Indices, PathError, walk};
-use fencepost_model::world::World;
+use fencepost_model::engine::path::{Indices, PathError, walk};
+use fencepost_model::engine::world::World;
 
 use crate::toy::{Rule, Toy};
 

@@ -2,11 +2,11 @@
 
 use std::net::TcpListener;
 
+use fencepost_model::engine::limits::{Limits, Silent};
+use fencepost_model::engine::path::Indices;
 use fencepost_model::explore::{ServeError, free_address, page};
-use fencepost_model::limits::{Limits, Silent};
-use fencepost_model::path::Indices;
 use fencepost_model::registry::{Registry, Subject};
-use fencepost_model::show;
+use fencepost_model::render::show;
 
 use crate::toy::Toy;
 

@@ -11,9 +11,9 @@ use std::fmt;
 use fencepost_fixtures::fencing::{Configure, Operation, State as TraceState};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as TraceProtocol, Step, TraceId};
 use fencepost_fixtures::{Document, KafkaError, Trace};
-use fencepost_model::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
-use fencepost_model::walks::Walks;
-use fencepost_model::world::{Action, ActionOf, World, WorldState};
+use fencepost_model::engine::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
+use fencepost_model::engine::walks::Walks;
+use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 

@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 use std::sync::atomic::Ordering;
 
-use fencepost_model::limits::{Cut, Limits, Silent};
-use fencepost_model::parity::{self, compare};
-use fencepost_model::protocol::Protocol;
-use fencepost_model::runs::{Order, count, shortest};
-use fencepost_model::search::{Number, Visit, search};
-use fencepost_model::world::{World, WorldState};
+use fencepost_model::engine::limits::{Cut, Limits, Silent};
+use fencepost_model::engine::parity::{self, compare};
+use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::runs::{Order, count, shortest};
+use fencepost_model::engine::search::{Number, Visit, search};
+use fencepost_model::engine::world::{World, WorldState};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 use stateright::{Checker, Expectation, Model, Property};
 
@@ -104,7 +104,7 @@ fn the_counterexample_is_the_shortest_although_later_ones_are_in_the_same_block(
     let claim = &protocol.properties()[0];
     let found = shortest(&protocol, claim, &Limits::default(), &Silent);
     // Each client asks, each request arrives, each answer arrives.
-    assert_eq!(found.path.as_ref().map(fencepost_model::path::Indices::steps), Some(6));
+    assert_eq!(found.path.as_ref().map(fencepost_model::engine::path::Indices::steps), Some(6));
 
     // With a second property, Stateright goes on to the end of its block of states, and reports the last one it saw.
     let mut world = World::new(protocol.clone());

@@ -1,14 +1,14 @@
 //! What Kafka 4.4.0 was seen to do (its cleaner, driven class by class), step by step: first dirty offset, bound, offset
 //! cleaned to, and what is left in the log.
 
-use fencepost_model::compaction::batch::NONE;
-use fencepost_model::compaction::bounds::{Bounds, Isolation, Setting};
-use fencepost_model::compaction::broker::Broker;
-use fencepost_model::compaction::catalogue::rules;
-use fencepost_model::compaction::labels::Trail;
-use fencepost_model::compaction::message::{Msg, Timer};
-use fencepost_model::compaction::mutant::Mutant;
 use fencepost_model::compaction::words;
+use fencepost_model::protocols::compaction::batch::NONE;
+use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation, Setting};
+use fencepost_model::protocols::compaction::broker::Broker;
+use fencepost_model::protocols::compaction::configurations::rules;
+use fencepost_model::protocols::compaction::labels::Trail;
+use fencepost_model::protocols::compaction::message::{Msg, Timer};
+use fencepost_model::protocols::compaction::mutant::Mutant;
 
 struct Log {
     setting: Setting,

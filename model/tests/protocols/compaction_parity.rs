@@ -7,14 +7,14 @@
 use std::borrow::Cow;
 use std::time::Duration;
 
-use fencepost_model::compaction::Compaction;
-use fencepost_model::compaction::actors::{Actor, ActorState};
-use fencepost_model::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use fencepost_model::compaction::catalogue;
-use fencepost_model::compaction::message::{Msg, Timer};
-use fencepost_model::compaction::mutant::Mutant;
-use fencepost_model::protocol::Protocol;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::compaction::Compaction;
+use fencepost_model::protocols::compaction::actors::{Actor, ActorState};
+use fencepost_model::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
+use fencepost_model::protocols::compaction::message::{Msg, Timer};
+use fencepost_model::protocols::compaction::mutant::Mutant;
 use stateright::actor::{Actor as StaterightActor, ActorModel, ActorModelAction, Command, Id, Network, Out};
 use stateright::{Checker, Expectation, Model, Property};
 

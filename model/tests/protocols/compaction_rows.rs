@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use fencepost_model::compaction::mutant::Mutant;
 use fencepost_model::matrix::Matrix;
+use fencepost_model::protocols::compaction::mutant::Mutant;
 
 #[test]
 fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {

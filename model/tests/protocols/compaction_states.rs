@@ -2,12 +2,12 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::compaction::Compaction;
-use fencepost_model::compaction::bounds::{Bounds, Setting};
-use fencepost_model::compaction::catalogue::{ORACLE, rules};
-use fencepost_model::compaction::message::Timer;
-use fencepost_model::compaction::mutant::Mutant;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::compaction::Compaction;
+use fencepost_model::protocols::compaction::bounds::{Bounds, Setting};
+use fencepost_model::protocols::compaction::configurations::{ORACLE, rules};
+use fencepost_model::protocols::compaction::message::Timer;
+use fencepost_model::protocols::compaction::mutant::Mutant;
 use stateright::Model;
 
 #[test]

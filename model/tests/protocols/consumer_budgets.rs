@@ -1,9 +1,9 @@
 //! The bounds of the consumer model limit what they name.
 
-use fencepost_model::consumer::Consumer;
-use fencepost_model::consumer::message::{CONSUMER, Heard, Timer};
-use fencepost_model::protocol::Catalogue;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::protocol::Catalogue;
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::consumer::Consumer;
+use fencepost_model::protocols::consumer::message::{CONSUMER, Heard, Timer};
 use stateright::Model;
 
 #[test]

@@ -7,14 +7,14 @@
 use std::borrow::Cow;
 use std::time::Duration;
 
-use fencepost_model::consumer::Consumer;
-use fencepost_model::consumer::actors::{Actor, ActorState};
-use fencepost_model::consumer::bounds::{Bounds, Setting};
-use fencepost_model::consumer::message::{Msg, Target, Timer};
-use fencepost_model::consumer::mutant::Mutant;
-use fencepost_model::consumer::rules::{KIP_320, rules};
-use fencepost_model::protocol::Protocol;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::consumer::Consumer;
+use fencepost_model::protocols::consumer::actors::{Actor, ActorState};
+use fencepost_model::protocols::consumer::bounds::{Bounds, Setting};
+use fencepost_model::protocols::consumer::message::{Msg, Target, Timer};
+use fencepost_model::protocols::consumer::mutant::Mutant;
+use fencepost_model::protocols::consumer::rules::{KIP_320, rules};
 use stateright::actor::{Actor as StaterightActor, ActorModel, ActorModelAction, Command, Id, Network, Out};
 use stateright::{Checker, Expectation, Model, Property};
 

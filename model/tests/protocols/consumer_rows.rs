@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use fencepost_model::consumer::mutant::Mutant;
 use fencepost_model::matrix::Matrix;
+use fencepost_model::protocols::consumer::mutant::Mutant;
 
 fn matrix() -> Matrix {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");

@@ -2,13 +2,13 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::consumer::Consumer;
-use fencepost_model::consumer::bounds::{Bounds, Setting};
-use fencepost_model::consumer::message::Target;
-use fencepost_model::consumer::mutant::Mutant;
-use fencepost_model::consumer::rules::rules;
-use fencepost_model::protocol::Catalogue;
-use fencepost_model::world::World;
+use fencepost_model::engine::protocol::Catalogue;
+use fencepost_model::engine::world::World;
+use fencepost_model::protocols::consumer::Consumer;
+use fencepost_model::protocols::consumer::bounds::{Bounds, Setting};
+use fencepost_model::protocols::consumer::message::Target;
+use fencepost_model::protocols::consumer::mutant::Mutant;
+use fencepost_model::protocols::consumer::rules::rules;
 use stateright::Model;
 
 /// A world in which each kind of thing happens.

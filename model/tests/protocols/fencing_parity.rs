@@ -7,14 +7,14 @@
 use std::borrow::Cow;
 use std::time::Duration;
 
-use fencepost_model::fencing::Fencing;
-use fencepost_model::fencing::actors::{Actor, ActorState};
-use fencepost_model::fencing::bounds::{Bounds, Setting};
+use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::world::{Action, World};
 use fencepost_model::fencing::catalogue;
-use fencepost_model::fencing::message::{Msg, Timer};
-use fencepost_model::fencing::mutant::Mutant;
-use fencepost_model::protocol::Protocol;
-use fencepost_model::world::{Action, World};
+use fencepost_model::protocols::fencing::Fencing;
+use fencepost_model::protocols::fencing::actors::{Actor, ActorState};
+use fencepost_model::protocols::fencing::bounds::{Bounds, Setting};
+use fencepost_model::protocols::fencing::message::{Msg, Timer};
+use fencepost_model::protocols::fencing::mutant::Mutant;
 use stateright::actor::{Actor as StaterightActor, ActorModel, ActorModelAction, Command, Id, Network, Out};
 use stateright::{Checker, Expectation, Model, Property};
 

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use fencepost_fixtures::corpus;
-use fencepost_model::fencing::Fencing;
-use fencepost_model::fencing::mutant::Mutant;
-use fencepost_model::fencing::traces::ORACLE;
+use fencepost_model::engine::protocol::{Aim, Catalogue as _};
 use fencepost_model::matrix::Matrix;
-use fencepost_model::protocol::{Aim, Catalogue as _};
+use fencepost_model::protocols::fencing::Fencing;
+use fencepost_model::protocols::fencing::export::ORACLE;
+use fencepost_model::protocols::fencing::mutant::Mutant;
 
 #[test]
 fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {

@@ -2,12 +2,12 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::fencing::Fencing;
-use fencepost_model::fencing::bounds::{Bounds, Setting};
-use fencepost_model::fencing::catalogue::rules;
-use fencepost_model::fencing::message::Timer;
-use fencepost_model::fencing::mutant::Mutant;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::fencing::Fencing;
+use fencepost_model::protocols::fencing::bounds::{Bounds, Setting};
+use fencepost_model::protocols::fencing::configurations::rules;
+use fencepost_model::protocols::fencing::message::Timer;
+use fencepost_model::protocols::fencing::mutant::Mutant;
 use stateright::Model;
 
 #[test]

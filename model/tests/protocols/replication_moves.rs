@@ -1,15 +1,15 @@
 //! The future replica and cuts inside a batch, step by step (`docs/replication.md` 2.8, 2.10).
 
-use fencepost_model::replication::Replication;
-use fencepost_model::replication::bounds::{Bounds, Setting, Start};
-use fencepost_model::replication::broker::{Broker, Phase};
-use fencepost_model::replication::catalogue::ORACLE;
-use fencepost_model::replication::future::Disk;
-use fencepost_model::replication::log::{Epoch, Log, Offset, Record};
-use fencepost_model::replication::message::{Election, Timer};
-use fencepost_model::replication::mutant::Mutant;
-use fencepost_model::replication::rules::rules;
-use fencepost_model::world::{Action, World, WorldState};
+use fencepost_model::engine::world::{Action, World, WorldState};
+use fencepost_model::protocols::replication::Replication;
+use fencepost_model::protocols::replication::bounds::{Bounds, Setting, Start};
+use fencepost_model::protocols::replication::broker::{Broker, Phase};
+use fencepost_model::protocols::replication::configurations::ORACLE;
+use fencepost_model::protocols::replication::future_replica::Disk;
+use fencepost_model::protocols::replication::log::{Epoch, Log, Offset, Record};
+use fencepost_model::protocols::replication::message::{Election, Timer};
+use fencepost_model::protocols::replication::mutant::Mutant;
+use fencepost_model::protocols::replication::rules::rules;
 use stateright::Model;
 
 const B: u8 = 1;
@@ -33,7 +33,7 @@ impl Cluster {
         &self.state.actors.all[usize::from(id)]
     }
 
-    fn take(&mut self, action: Action<fencepost_model::replication::message::Msg, Timer>) {
+    fn take(&mut self, action: Action<fencepost_model::protocols::replication::message::Msg, Timer>) {
         let mut enabled = Vec::new();
         self.world.actions(&self.state, &mut enabled);
         assert!(enabled.contains(&action), "{action:?} is not among {enabled:?}");

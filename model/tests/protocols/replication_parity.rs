@@ -8,14 +8,14 @@ use std::borrow::Cow;
 use std::collections::HashSet;
 use std::time::Duration;
 
-use fencepost_model::protocol::Protocol;
-use fencepost_model::replication::Replication;
-use fencepost_model::replication::actors::{Actor, ActorState, Actors};
-use fencepost_model::replication::bounds::{Bounds, Metadata, Setting};
-use fencepost_model::replication::message::{Msg, Timer};
-use fencepost_model::replication::mutant::Mutant;
-use fencepost_model::replication::rules::{KAFKA, rules};
-use fencepost_model::world::{Action, Envelope, World};
+use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::world::{Action, Envelope, World};
+use fencepost_model::protocols::replication::Replication;
+use fencepost_model::protocols::replication::actors::{Actor, ActorState, Actors};
+use fencepost_model::protocols::replication::bounds::{Bounds, Metadata, Setting};
+use fencepost_model::protocols::replication::message::{Msg, Timer};
+use fencepost_model::protocols::replication::mutant::Mutant;
+use fencepost_model::protocols::replication::rules::{KAFKA, rules};
 use stateright::actor::{Actor as StaterightActor, ActorModel, ActorModelAction, Command, Id, Network, Out};
 use stateright::{Checker, Expectation, Model, Property};
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use fencepost_model::matrix::Matrix;
-use fencepost_model::replication::mutant::Mutant;
+use fencepost_model::protocols::replication::mutant::Mutant;
 
 #[test]
 fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {

@@ -2,14 +2,14 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::protocol::Catalogue;
-use fencepost_model::replication::Replication;
-use fencepost_model::replication::bounds::{Bounds, Setting};
-use fencepost_model::replication::catalogue::ORACLE;
-use fencepost_model::replication::message::Timer;
-use fencepost_model::replication::mutant::Mutant;
-use fencepost_model::replication::rules::rules;
-use fencepost_model::world::{Action, World};
+use fencepost_model::engine::protocol::Catalogue;
+use fencepost_model::engine::world::{Action, World};
+use fencepost_model::protocols::replication::Replication;
+use fencepost_model::protocols::replication::bounds::{Bounds, Setting};
+use fencepost_model::protocols::replication::configurations::ORACLE;
+use fencepost_model::protocols::replication::message::Timer;
+use fencepost_model::protocols::replication::mutant::Mutant;
+use fencepost_model::protocols::replication::rules::rules;
 use stateright::Model;
 
 fn world(bounds: Bounds) -> World<Replication> {

@@ -1,8 +1,8 @@
 //! The decision tables of replication against the vectors of `LeaderEpochFileCacheTest`, as `docs/replication.md` 1.3 has
 //! them.
 
-use fencepost_model::replication::epochs::{EpochEnd, Epochs};
-use fencepost_model::replication::labels::Trail;
+use fencepost_model::protocols::replication::epochs::{EpochEnd, Epochs};
+use fencepost_model::protocols::replication::labels::Trail;
 
 type Entry = (i8, i8);
 type Entries = &'static [Entry];

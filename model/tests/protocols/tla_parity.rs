@@ -8,17 +8,17 @@ use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::Path;
 
-use fencepost_model::limits::{Limits, Silent};
+use fencepost_model::engine::limits::{Limits, Silent};
+use fencepost_model::engine::protocol::Catalogue;
+use fencepost_model::engine::runs::Order;
+use fencepost_model::engine::search::{Number, Visit, search};
+use fencepost_model::engine::world::{World, WorldState};
 use fencepost_model::matrix::{Matrix, Row};
-use fencepost_model::protocol::Catalogue;
+use fencepost_model::protocols::tla::async_isr::AsyncIsr;
+use fencepost_model::protocols::tla::state::{Id, ROOM, Record, Replica, State};
+use fencepost_model::protocols::tla::variants::Replication;
+use fencepost_model::protocols::tla::{Module, Tla};
 use fencepost_model::registry::Registry;
-use fencepost_model::replication::tla::async_isr::AsyncIsr;
-use fencepost_model::replication::tla::state::{Id, ROOM, Record, Replica, State};
-use fencepost_model::replication::tla::variants::Replication;
-use fencepost_model::replication::tla::{Module, Tla};
-use fencepost_model::runs::Order;
-use fencepost_model::search::{Number, Visit, search};
-use fencepost_model::world::{World, WorldState};
 
 /// A whole state space: the variant and its constants, distinct states, generated states, depth in states.
 type Counted = (&'static str, u64, u64, u64);

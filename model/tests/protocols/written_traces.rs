@@ -2,9 +2,9 @@
 
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::compaction::{self, mutant::Mutant};
-use fencepost_model::fencing::Fencing;
-use fencepost_model::protocol::Exported as _;
+use fencepost_model::engine::protocol::Exported as _;
+use fencepost_model::protocols::compaction::{self, mutant::Mutant};
+use fencepost_model::protocols::fencing::Fencing;
 
 fn trace(id: &str) -> Document {
     corpus::find(&id.parse().expect("a valid id")).expect("a trace of the corpus").document
@@ -12,7 +12,7 @@ fn trace(id: &str) -> Document {
 
 #[test]
 fn the_compaction_model_gives_kafkas_results() {
-    let rules = compaction::catalogue::rules("kafka-4.4").expect("a variant");
+    let rules = compaction::configurations::rules("kafka-4.4").expect("a variant");
     for name in [
         "abort-entry-after-a-recovery-without-snapshots",
         "empty-fetch-keeps-the-position",
@@ -25,7 +25,7 @@ fn the_compaction_model_gives_kafkas_results() {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else {
             panic!("{name} is not a compaction behaviour");
         };
-        assert_eq!(compaction::traces::meets(&behaviour, rules, Mutant::None), Ok(true), "{name}");
+        assert_eq!(compaction::export::meets(&behaviour, rules, Mutant::None), Ok(true), "{name}");
     }
 }
 

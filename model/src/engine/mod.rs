@@ -1,0 +1,15 @@
+//! The model checker: the `Protocol` trait, the `World` that runs its actors, and the searches.
+//!
+//! Nothing here knows a particular protocol.
+
+pub mod distributed;
+pub mod goals;
+pub mod limits;
+pub mod parity;
+pub mod path;
+pub mod protocol;
+pub mod runs;
+pub mod search;
+pub mod simulate;
+pub mod walks;
+pub mod world;

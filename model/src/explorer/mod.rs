@@ -1,0 +1,3 @@
+//! Serves counterexamples in Stateright's explorer.
+
+pub mod address;

@@ -1,0 +1,17 @@
+//! The models of Kafka's protocols.
+//!
+//! Each folder has the same shape. Its top-level files are the protocol: actors, messages, bounds and properties.
+//!
+//! | subfolder | contents |
+//! |---|---|
+//! | `configurations` | the variants and bounds that `check` runs |
+//! | `export` | which paths become traces, and how |
+//! | `display` | states and steps as text and pictures |
+//!
+//! [`tla`] ports the public TLA+ modules and shares no rules with the actors.
+
+pub mod compaction;
+pub mod consumer;
+pub mod fencing;
+pub mod replication;
+pub mod tla;

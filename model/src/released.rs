@@ -1,0 +1,66 @@
+//! The module paths of release 0.1.0. Code in this crate uses the current paths.
+
+pub use crate::engine::{distributed, goals, limits, parity, path, protocol, runs, search, simulate, walks, world};
+pub use crate::explorer::address as explore;
+pub use crate::render::{diagram, show};
+
+/// [`crate::protocols::fencing`] under its released paths.
+pub mod fencing {
+    pub use crate::protocols::fencing::configurations as catalogue;
+    pub use crate::protocols::fencing::configurations::scenarios as rows;
+    pub use crate::protocols::fencing::display::text as words;
+    pub use crate::protocols::fencing::export as traces;
+    pub use crate::protocols::fencing::export::goals;
+    pub use crate::protocols::fencing::export::interpreter;
+    pub use crate::protocols::fencing::initial_state as start;
+    pub use crate::protocols::fencing::*;
+}
+
+/// [`crate::protocols::compaction`] under its released paths.
+pub mod compaction {
+    pub use crate::protocols::compaction::configurations as catalogue;
+    pub use crate::protocols::compaction::configurations::mutants as slips;
+    pub use crate::protocols::compaction::configurations::scenarios as rows;
+    pub use crate::protocols::compaction::display::text as words;
+    pub use crate::protocols::compaction::export as traces;
+    pub use crate::protocols::compaction::export::goals;
+    pub use crate::protocols::compaction::export::interpreter;
+    pub use crate::protocols::compaction::export::plan;
+    pub use crate::protocols::compaction::export::replica;
+    pub use crate::protocols::compaction::export::steps as rendering;
+    pub use crate::protocols::compaction::history as truth;
+    pub use crate::protocols::compaction::log_selection as choice;
+    pub use crate::protocols::compaction::transactions as tracker;
+    pub use crate::protocols::compaction::*;
+}
+
+/// [`crate::protocols::replication`] under its released paths.
+pub mod replication {
+    pub use crate::protocols::replication::configurations as catalogue;
+    pub use crate::protocols::replication::configurations::combined as larger;
+    pub use crate::protocols::replication::configurations::scenarios as rows;
+    pub use crate::protocols::replication::display::text as words;
+    pub use crate::protocols::replication::export as traces;
+    pub use crate::protocols::replication::export::goals;
+    pub use crate::protocols::replication::export::steps as rendering;
+    pub use crate::protocols::replication::future_replica as future;
+    pub use crate::protocols::replication::replica_state as parts;
+    pub use crate::protocols::replication::*;
+
+    /// [`crate::protocols::tla`] under its released paths.
+    pub mod tla {
+        pub use crate::protocols::tla::*;
+        pub use crate::protocols::tla::{configurations as catalogue, display as words};
+    }
+}
+
+/// [`crate::protocols::consumer`] under its released paths.
+pub mod consumer {
+    pub use crate::protocols::consumer::configurations as catalogue;
+    pub use crate::protocols::consumer::configurations::scenarios as rows;
+    pub use crate::protocols::consumer::display::text as words;
+    pub use crate::protocols::consumer::export as traces;
+    pub use crate::protocols::consumer::export::goals;
+    pub use crate::protocols::consumer::export::steps as rendering;
+    pub use crate::protocols::consumer::*;
+}

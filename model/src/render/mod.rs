@@ -1,0 +1,4 @@
+//! Presents a path of any protocol as text, as a diagram or as a trace.
+
+pub mod diagram;
+pub mod show;
