@@ -5,7 +5,7 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use fencepost_fixtures::trace::{Header, Origin};
+use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::{Document, KafkaError};
 use stateright::{Model, Property as Always};
 use strsim::normalized_damerau_levenshtein;
@@ -210,7 +210,7 @@ impl<P: Exported> Subject for Typed<P> {
         let mut document = P::trace(goal, &world, &states).map_err(RenderError::Trace)?;
         let configuration = self.0.name.clone();
         let path = path.to_string();
-        let header = header_mut(&mut document);
+        let header = document.header_mut();
         header.twin.clone_from(&goal.twin);
         header.origin = match &goal.aim {
             Aim::Violation(property) => {
@@ -219,7 +219,7 @@ impl<P: Exported> Subject for Typed<P> {
             Aim::Label(labels) => Origin::Coverage { goal: labels.join(" + "), configuration, path },
         };
         let holds_for = P::holds_for(&document);
-        header_mut(&mut document).holds_for = holds_for;
+        document.header_mut().holds_for = holds_for;
         Ok(document)
     }
 
@@ -227,7 +227,7 @@ impl<P: Exported> Subject for Typed<P> {
         let (world, states) = self.walked(path)?;
         let mut document = P::twin(goal, &world, &states).map_err(RenderError::Trace)?;
         let holds_for = P::holds_for(&document);
-        header_mut(&mut document).holds_for = holds_for;
+        document.header_mut().holds_for = holds_for;
         Ok(document)
     }
 
@@ -238,10 +238,10 @@ impl<P: Exported> Subject for Typed<P> {
         let name = self.0.name.replace('+', "-with-").to_lowercase();
         let id = format!("{name}/seed-{seed}/behaviour-{number}").parse().map_err(RenderError::Trace)?;
         let mut document = P::behaviour(id, &self.0.name, seed, number, &world, &states).map_err(RenderError::Trace)?;
-        header_mut(&mut document).origin =
+        document.header_mut().origin =
             Origin::Simulation { configuration: self.0.name.clone(), seed, behaviour: number, path: path.to_string() };
         let holds_for = P::holds_for(&document);
-        header_mut(&mut document).holds_for = holds_for;
+        document.header_mut().holds_for = holds_for;
         Ok(document)
     }
 
@@ -280,15 +280,6 @@ impl<P: Exported> Subject for Typed<P> {
         // By their ids alone: longer names would push the state and its diagram, which say it all, below the list.
         world.properties = claims.map(|claim| Always::always(claim.id, claim.holds)).collect();
         world.checker().serve(address);
-    }
-}
-
-fn header_mut(document: &mut Document) -> &mut Header {
-    match document {
-        Document::Fencing(trace) => &mut trace.header,
-        Document::Compaction(trace) => &mut trace.header,
-        Document::Replication(trace) => &mut trace.header,
-        Document::Consumer(trace) => &mut trace.header,
     }
 }
 
