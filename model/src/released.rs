@@ -32,6 +32,13 @@ pub mod compaction {
     pub use crate::protocols::compaction::log_selection as choice;
     pub use crate::protocols::compaction::transactions as tracker;
     pub use crate::protocols::compaction::*;
+
+    /// [`crate::protocols::compaction::properties`] with the items that have moved out of it.
+    pub mod properties {
+        pub use crate::protocols::compaction::log::is_listed;
+        pub use crate::protocols::compaction::monitor::{bit, finished, swapped};
+        pub use crate::protocols::compaction::properties::*;
+    }
 }
 
 /// [`crate::protocols::replication`] under its released paths.

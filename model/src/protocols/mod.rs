@@ -11,6 +11,7 @@
 //! [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
 pub mod compaction;
+pub(crate) mod configuration_list;
 pub mod consumer;
 pub mod fencing;
 pub mod replication;

@@ -12,10 +12,10 @@ use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
-use super::log::Log;
+use super::log::{Log, is_listed};
 use super::message::{Msg, Timer};
+use super::monitor::{self, bit};
 use super::mutant::Mutant;
-use super::properties::{self, bit};
 use super::recopy::{Output, Pass, swap};
 use super::recovery::{Moment, recover};
 use super::round::{self, Round};
@@ -392,7 +392,7 @@ impl Broker {
             *known = (*known).max(*ended);
         }
         self.compare(setting, before);
-        self.wrong |= properties::swapped(&self.truth, before, &self.log, output, round);
+        self.wrong |= monitor::swapped(&self.truth, before, &self.log, output, round);
         if setting.bounds.reader.is_some() {
             for key in 0..setting.bounds.keys {
                 let Some(deleted) = self.truth.deleted_at(&self.log, key) else { continue };
@@ -419,7 +419,7 @@ impl Broker {
         let Some(round) = self.round.take() else { return };
         let partial = round.cleaned_to < round.bound;
         trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
-        self.wrong |= properties::finished(&self.log, &round);
+        self.wrong |= monitor::finished(&self.log, &round);
         if round.from >= round.bound && setting.rules.worth != Worth::PassedHorizon {
             // It will be chosen again and again.
             self.wrong |= bit::L5;
@@ -511,7 +511,7 @@ impl Broker {
         if batch.base > from {
             trail.mark(Label::ReadGap);
         }
-        let aborted = isolation == Isolation::ReadCommitted && properties::is_listed(&self.log, batch);
+        let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch);
         let records: SmallVec<[Record; 2]> = if batch.is_control() || aborted {
             SmallVec::new()
         } else {

@@ -310,3 +310,13 @@ fn enter(producer: &mut Producer, epoch: u8) {
         producer.last_data = NONE;
     }
 }
+
+/// Whether a fetch at the batch lists a transaction to which it belongs.
+#[must_use]
+pub fn is_listed(log: &Log, batch: &Batch) -> bool {
+    batch.is_transactional_data()
+        && log
+            .aborted
+            .iter()
+            .any(|entry| entry.producer == batch.producer() && entry.first <= batch.last() && batch.base <= entry.last)
+}

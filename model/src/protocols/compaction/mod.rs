@@ -1,13 +1,29 @@
 //! Delete horizons in log compaction (KIP-534): how long a tombstone, and a transaction's marker, stay in a compacted log.
 //!
-//! **The protocol in ten lines.** A round of the cleaner begins at the first dirty offset, reads keys into an offset map of
-//! bounded size, and then copies every segment from the start of the log up to the last offset mapped. A record whose key
-//! the map has at a higher offset is dropped. A tombstone must stay for a while, so that a reader who saw the value sees the
-//! deletion: the first copy that retains it writes `now + delete.retention.ms` into its batch, as the delete horizon, and a
-//! copy that begins at or after the horizon drops it. Data of aborted transactions are dropped at once. A marker must stay
-//! as long as data of its transaction are there: the first copy that meets none stamps it, and one after the horizon
-//! drops it. The last batch of a producer stays, emptied if need be. Groups of segments are swapped in one by one; then the
-//! first dirty offset is written down. Rounds come only from new data.
+//! # The problem
+//!
+//! A compacted log keeps only the latest record of each key. A *tombstone* (a null value) deletes a key, and a *marker* ends a
+//! transaction. Both must be removed eventually, or the log grows without limit. If a tombstone is removed too early, a
+//! consumer that read the old value never sees the deletion. If a marker is, its transaction's outcome is unknown.
+//!
+//! # The algorithm
+//!
+//! The cleaner works in rounds, and only new data triggers a round.
+//!
+//! 1. **Map.** Starting at the *first dirty offset*, the cleaner notes each key's latest offset in an *offset map*. It skips
+//!    aborted records, which must not supersede anything. It stops at the active segment, at the last stable offset, or
+//!    when the map is full.
+//! 2. **Copy.** It rewrites the segments from the start of the log to the last mapped offset. It drops aborted records, and
+//!    records whose key has a higher offset in the map.
+//! 3. **Stamp.** The first round that keeps a tombstone writes `now + delete.retention.ms` into its batch. A round that starts
+//!    at or after this *delete horizon* drops the tombstone, so consumers have that long to reach it. A marker gets its
+//!    horizon only after its transaction's data is gone.
+//! 4. **Keep headers.** A producer's last batch stays even if it is empty, because brokers rebuild the producer's epoch and
+//!    sequence number from the log.
+//! 5. **Swap.** Each group of rewritten segments replaces its sources. The new first dirty offset is saved last, so a crash
+//!    repeats work instead of skipping it.
+//!
+//! # The model
 //!
 //! | action of the model | in Kafka |
 //! |---|---|
@@ -27,7 +43,7 @@
 //! each other, so the order in which their requests reach the log is all that matters, and a request is one step. A
 //! follower that is away is one whose fetch is not delivered.
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, slips those of [`mutant`], properties S1 to S18 and L1 to L7
+//! **Variants** are those of `fencepost_fixtures::variants`, mutants those of [`mutant`], properties S1 to S18 and L1 to L7
 //! those of [`properties`]. **Bounds** and their reasons stand in [`bounds`], [`configurations`] and [`configurations::scenarios`].
 //!
 //! **Where the map never fills** (`*-protocol-1`, `*-protocol-2` in [`configurations::scenarios`]): an abort or a crash between a swap and the
@@ -67,6 +83,7 @@ pub mod labels;
 pub mod log;
 pub mod log_selection;
 pub mod message;
+pub(crate) mod monitor;
 pub mod mutant;
 pub mod properties;
 pub mod reader;

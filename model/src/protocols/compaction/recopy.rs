@@ -10,8 +10,8 @@ use super::bounds::{MAX_KEYS, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
 use super::log::{Entry, Log, Producer};
+use super::monitor::bit;
 use super::mutant::Mutant;
-use super::properties::bit;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
 

@@ -4,98 +4,199 @@
 //! of the request is refused before), a latest offset that is not told yet, metadata without a leader, a look-up that is
 //! refused, and an answer of an epoch below all that is remembered.
 
-macro_rules! labels {
-    ($($name:ident = $text:literal $(=> $shown:literal)?,)*) => {
-        /// A row of a table of `docs/consumers.md`, or a change of state. Append, never insert.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[repr(u8)]
-        pub enum Label {
-            $(#[doc = $text] $name,)*
-        }
+use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 
-        /// The labels' names.
-        pub const NAMES: &[&str] = &[$($text,)*];
-
-        /// The labels as step descriptions show them. The names cannot be reworded, because trace ids derive from them.
-        pub(super) const DESCRIPTIONS: &[&str] = &[$([$($shown,)? $text][0],)*];
-    };
+/// A row of a decision table, or a change of state. Append new labels, and never reword one: trace ids derive from them.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumMessage, IntoStaticStr, VariantArray, VariantNames,
+)]
+#[repr(u8)]
+#[allow(missing_docs, reason = "each label's text describes it")]
+pub enum Label {
+    #[strum(serialize = "7 a clean election")]
+    ElectedClean,
+    #[strum(serialize = "7 an unclean election")]
+    ElectedUnclean,
+    #[strum(serialize = "7 a broker hears late that it leads", message = "7 a broker learns late of its election")]
+    HearsLate,
+    #[strum(serialize = "7 who led before follows", message = "7 the former leader becomes a follower")]
+    ZombieFollows,
+    #[strum(
+        serialize = "7 a follower takes over what the leader has",
+        message = "7 a follower copies the leader's log"
+    )]
+    Follows,
+    #[strum(serialize = "7 a follower truncates")]
+    Truncates,
+    #[strum(serialize = "7 who led before appends", message = "7 the former leader appends")]
+    ZombieAppends,
+    #[strum(serialize = "7 the leader appends")]
+    Appends,
+    #[strum(serialize = "9 a record of a transaction")]
+    Transaction,
+    #[strum(serialize = "9 a marker")]
+    Marker,
+    #[strum(serialize = "4 the high watermark rises")]
+    HighRises,
+    #[strum(serialize = "8 the topic is created anew", message = "8 the topic is recreated")]
+    Recreated,
+    #[strum(serialize = "4 the request's epoch is older")]
+    Fenced,
+    #[strum(serialize = "4 the request's epoch is newer")]
+    Unknown,
+    #[strum(serialize = "4 not the leader")]
+    NotLeader,
+    #[strum(serialize = "8 a fetch for another topic")]
+    OtherTopic,
+    #[strum(serialize = "7a a larger epoch starts below the offset")]
+    LeaderDetects,
+    #[strum(serialize = "4 the consumer is sent to a replica")]
+    SentToReplica,
+    #[strum(serialize = "4 a fetch above the log's end")]
+    OutOfRange,
+    #[strum(serialize = "4 a fetch with records")]
+    Records,
+    #[strum(serialize = "4 a fetch without records")]
+    NoRecords,
+    #[strum(serialize = "3 an epoch's end is undefined")]
+    EndUndefined,
+    #[strum(serialize = "3 an epoch's end", message = "3 the requested epoch's end offset is returned")]
+    EndExact,
+    #[strum(
+        serialize = "3 the end of the floor of an epoch that is not known",
+        message = "3 the epoch is unknown, so the end offset of the next lower one is returned"
+    )]
+    EndFloor,
+    #[strum(serialize = "2 the earliest offset")]
+    ListEarliest,
+    #[strum(serialize = "2 the latest offset")]
+    ListLatest,
+    #[strum(serialize = "7 the offset of a time", message = "7 an offset is found by timestamp")]
+    ListTime,
+    #[strum(serialize = "1 a position is to be validated")]
+    Validates,
+    #[strum(serialize = "1 a position without an epoch is not validated")]
+    NoEpochToValidate,
+    #[strum(serialize = "1 a position is not validated")]
+    NotValidated,
+    #[strum(serialize = "1 an offset is looked for", message = "1 the position awaits a reset")]
+    AwaitsReset,
+    #[strum(serialize = "5 nothing was committed")]
+    NothingCommitted,
+    #[strum(serialize = "5 a committed offset without an epoch")]
+    CommittedWithoutEpoch,
+    #[strum(serialize = "5 a committed offset with its epoch")]
+    CommittedWithEpoch,
+    #[strum(
+        serialize = "5 an answer that nobody waits for",
+        message = "5 a response on a closed connection is dropped"
+    )]
+    OldConnection,
+    #[strum(serialize = "8 the position's topic is no more", message = "8 the position's topic was deleted")]
+    TopicLost,
+    #[strum(serialize = "2 a new leader while there is no position")]
+    NoPositionToValidate,
+    #[strum(serialize = "2 the same leader and leader epoch")]
+    SameLeader,
+    #[strum(serialize = "2 another leader or leader epoch")]
+    NewLeader,
+    #[strum(
+        serialize = "4 an answer for another position is dropped",
+        message = "4 a response for another position is dropped"
+    )]
+    FetchDropped,
+    #[strum(serialize = "4 the consumer goes to the replica")]
+    PrefersReplica,
+    #[strum(serialize = "4 an answer without records", message = "4 a response without records")]
+    NothingNew,
+    #[strum(serialize = "4 records are handed out", message = "4 poll returns records")]
+    HandedOut,
+    #[strum(
+        serialize = "9 a marker or an aborted record is passed over",
+        message = "9 a marker or an aborted record is skipped"
+    )]
+    PassedOver,
+    #[strum(
+        serialize = "3 an answer for another position is dropped",
+        message = "3 a response for another position is dropped"
+    )]
+    ValidationDropped,
+    #[strum(serialize = "7e an offset is looked up")]
+    Found,
+    #[strum(
+        serialize = "2 an answer to another reset is dropped",
+        message = "2 a response to another reset is dropped"
+    )]
+    ResetDropped,
+    #[strum(serialize = "2 the question for an offset is refused", message = "2 ListOffsets fails")]
+    ResetRefused,
+    #[strum(serialize = "2 the position is reset")]
+    ResetDone,
+    #[strum(serialize = "4 the application polls")]
+    Polls,
+    #[strum(serialize = "3 the waits run out", message = "3 the back-off ends")]
+    Elapses,
+    #[strum(serialize = "4 a connection is lost")]
+    ConnectionLost,
+    #[strum(
+        serialize = "2 the application seeks to an edge",
+        message = "2 the application seeks to the beginning or the end"
+    )]
+    SeeksEdge,
+    #[strum(serialize = "2 the application seeks to an offset")]
+    SeeksOffset,
+    #[strum(serialize = "2 the application seeks with an epoch")]
+    SeeksPair,
+    #[strum(serialize = "7e the application looks an offset up")]
+    LooksUp,
+    #[strum(serialize = "5 the application commits")]
+    Commits,
+    #[strum(serialize = "5 the application restarts")]
+    Restarts,
+    #[strum(serialize = "3 an error: asked again", message = "3 validation fails and will be retried")]
+    ValidationRefused,
+    #[strum(serialize = "3 an undefined answer", message = "3 an undefined response")]
+    ValidationUndefined,
+    #[strum(serialize = "3 the position holds", message = "3 the position is valid")]
+    ValidationHolds,
+    #[strum(serialize = "3 the end is below the position")]
+    ValidationBelow,
+    #[strum(serialize = "3 another epoch was answered", message = "3 the response has another epoch")]
+    ValidationOtherEpoch,
+    #[strum(
+        serialize = "7 one pair does not tell where the logs part",
+        message = "7 one epoch and offset cannot locate the divergence"
+    )]
+    OnePairDoesNotTell,
+    #[strum(serialize = "7c the walk finds the epoch", message = "7c the epoch history locates the divergence")]
+    WalkFound,
+    #[strum(serialize = "7c the walk goes on", message = "7c an earlier epoch must be validated")]
+    WalkAgain,
+    #[strum(serialize = "4 an error that asks for metadata", message = "4 the error triggers a metadata refresh")]
+    FetchAsksMetadata,
+    #[strum(serialize = "4 an error that is fetched again", message = "4 the fetch is retried")]
+    FetchAgain,
+    #[strum(serialize = "4 out of range at a replica")]
+    FetchLeavesReplica,
+    #[strum(serialize = "4 out of range")]
+    FetchRange,
+    #[strum(serialize = "7a the leader tells of a truncation", message = "7a the leader reports a truncation")]
+    FetchTruncated,
+    #[strum(serialize = "2 metadata is accepted")]
+    MetadataAccepted,
+    #[strum(serialize = "8 metadata of another topic is accepted")]
+    MetadataOtherTopic,
+    #[strum(serialize = "2 metadata is passed over", message = "2 stale metadata is ignored")]
+    MetadataPassedOver,
 }
 
-labels! {
-    ElectedClean = "7 a clean election",
-    ElectedUnclean = "7 an unclean election",
-    HearsLate = "7 a broker hears late that it leads" => "7 a broker learns late of its election",
-    ZombieFollows = "7 who led before follows" => "7 the former leader becomes a follower",
-    Follows = "7 a follower takes over what the leader has" => "7 a follower copies the leader's log",
-    Truncates = "7 a follower truncates",
-    ZombieAppends = "7 who led before appends" => "7 the former leader appends",
-    Appends = "7 the leader appends",
-    Transaction = "9 a record of a transaction",
-    Marker = "9 a marker",
-    HighRises = "4 the high watermark rises",
-    Recreated = "8 the topic is created anew" => "8 the topic is recreated",
-    Fenced = "4 the request's epoch is older",
-    Unknown = "4 the request's epoch is newer",
-    NotLeader = "4 not the leader",
-    OtherTopic = "8 a fetch for another topic",
-    LeaderDetects = "7a a larger epoch starts below the offset",
-    SentToReplica = "4 the consumer is sent to a replica",
-    OutOfRange = "4 a fetch above the log's end",
-    Records = "4 a fetch with records",
-    NoRecords = "4 a fetch without records",
-    EndUndefined = "3 an epoch's end is undefined",
-    EndExact = "3 an epoch's end" => "3 the requested epoch's end offset is returned",
-    EndFloor = "3 the end of the floor of an epoch that is not known" => "3 the epoch is unknown, so the end offset of the next lower one is returned",
-    ListEarliest = "2 the earliest offset",
-    ListLatest = "2 the latest offset",
-    ListTime = "7 the offset of a time" => "7 an offset is found by timestamp",
-    Validates = "1 a position is to be validated",
-    NoEpochToValidate = "1 a position without an epoch is not validated",
-    NotValidated = "1 a position is not validated",
-    AwaitsReset = "1 an offset is looked for" => "1 the position awaits a reset",
-    NothingCommitted = "5 nothing was committed",
-    CommittedWithoutEpoch = "5 a committed offset without an epoch",
-    CommittedWithEpoch = "5 a committed offset with its epoch",
-    OldConnection = "5 an answer that nobody waits for" => "5 a response on a closed connection is dropped",
-    TopicLost = "8 the position's topic is no more" => "8 the position's topic was deleted",
-    NoPositionToValidate = "2 a new leader while there is no position",
-    SameLeader = "2 the same leader and leader epoch",
-    NewLeader = "2 another leader or leader epoch",
-    FetchDropped = "4 an answer for another position is dropped" => "4 a response for another position is dropped",
-    PrefersReplica = "4 the consumer goes to the replica",
-    NothingNew = "4 an answer without records" => "4 a response without records",
-    HandedOut = "4 records are handed out" => "4 poll returns records",
-    PassedOver = "9 a marker or an aborted record is passed over" => "9 a marker or an aborted record is skipped",
-    ValidationDropped = "3 an answer for another position is dropped" => "3 a response for another position is dropped",
-    Found = "7e an offset is looked up",
-    ResetDropped = "2 an answer to another reset is dropped" => "2 a response to another reset is dropped",
-    ResetRefused = "2 the question for an offset is refused" => "2 ListOffsets fails",
-    ResetDone = "2 the position is reset",
-    Polls = "4 the application polls",
-    Elapses = "3 the waits run out" => "3 the back-off ends",
-    ConnectionLost = "4 a connection is lost",
-    SeeksEdge = "2 the application seeks to an edge" => "2 the application seeks to the beginning or the end",
-    SeeksOffset = "2 the application seeks to an offset",
-    SeeksPair = "2 the application seeks with an epoch",
-    LooksUp = "7e the application looks an offset up",
-    Commits = "5 the application commits",
-    Restarts = "5 the application restarts",
-    ValidationRefused = "3 an error: asked again" => "3 validation fails and will be retried",
-    ValidationUndefined = "3 an undefined answer" => "3 an undefined response",
-    ValidationHolds = "3 the position holds" => "3 the position is valid",
-    ValidationBelow = "3 the end is below the position",
-    ValidationOtherEpoch = "3 another epoch was answered" => "3 the response has another epoch",
-    OnePairDoesNotTell = "7 one pair does not tell where the logs part" => "7 one epoch and offset cannot locate the divergence",
-    WalkFound = "7c the walk finds the epoch" => "7c the epoch history locates the divergence",
-    WalkAgain = "7c the walk goes on" => "7c an earlier epoch must be validated",
-    FetchAsksMetadata = "4 an error that asks for metadata" => "4 the error triggers a metadata refresh",
-    FetchAgain = "4 an error that is fetched again" => "4 the fetch is retried",
-    FetchLeavesReplica = "4 out of range at a replica",
-    FetchRange = "4 out of range",
-    FetchTruncated = "7a the leader tells of a truncation" => "7a the leader reports a truncation",
-    MetadataAccepted = "2 metadata is accepted",
-    MetadataOtherTopic = "8 metadata of another topic is accepted",
-    MetadataPassedOver = "2 metadata is passed over" => "2 stale metadata is ignored",
+/// The labels' names.
+pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
+
+/// The text that a step's description shows for the label with this index.
+pub(super) fn description(index: u16) -> &'static str {
+    let label = <Label as VariantArray>::VARIANTS[usize::from(index)];
+    label.get_message().unwrap_or(label.into())
 }
 
 /// The rows that one step went through, a bit a label.

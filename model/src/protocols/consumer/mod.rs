@@ -1,13 +1,27 @@
 //! The half of KIP-320 that a reader sees: a consumer and its application, over leaders with logs, epochs and high
 //! watermarks, some of them stale (KIP-320, KIP-232, KIP-392; `docs/consumers.md`).
 //!
-//! **The protocol in ten lines.** A consumer remembers with its position the epoch of the last record that it read, and
-//! the leader with the leader epoch that it read it from. Its requests carry that leader epoch, so that neither an old
-//! leader nor an old consumer is served. When it hears of another leader, it asks that one where the epoch of its
-//! position ends. An end below the position says that records which it read are gone: it goes to that end, or tells the
-//! application. What it commits has the epoch too, so that the next life of the application can ask. What the answer
-//! must say for the position to hold is where the clients of today are wrong ([`rules::Check`], S15), and so is what they
-//! do with records that come late ([`rules::Rules::late_fetch_checked`], S16).
+//! # The problem
+//!
+//! After an unclean election, the new leader may lack records that a consumer has read, and may write others at the same
+//! offsets. A consumer that knows only its offset continues from there and silently skips the new records.
+//!
+//! # The algorithm
+//!
+//! 1. **Remember.** The consumer's *position* holds the next offset, the leader epoch of the last record that it read, and the
+//!    current leader with its epoch.
+//! 2. **Fence.** Requests carry the current leader epoch. A broker in another epoch rejects them, so the consumer cannot miss
+//!    an election and read on from the new leader.
+//! 3. **Validate.** When metadata names a new leader, the consumer stops fetching and asks where the epoch of its last record
+//!    ends in that leader's log (`OffsetsForLeaderEpoch`).
+//! 4. **Recover.** If the epoch ends below the position, records that were read are gone. The consumer moves back to that
+//!    end, or throws `LogTruncationException` if it has no reset policy.
+//! 5. **Commit.** A committed offset includes the epoch, so that the partition's next consumer can validate it too.
+//!
+//! The Java client has two gaps. In step 3 it checks the end offset of the response but not its epoch ([`rules::Check`]). It
+//! also accepts a late fetch response from the old leader after the validation ([`rules::Rules::late_fetch_checked`]).
+//!
+//! # The model
 //!
 //! | action of the model | in Kafka |
 //! |---|---|
@@ -22,7 +36,7 @@
 //! one step here, which is a step of two brokers; requests and answers travel between a broker and the consumer as they
 //! do, unordered, and as late as they like. A diagram shows each broker in its place.
 //!
-//! **Variants** are the rows of [`rules`]; slips those of [`mutant`]; properties those of [`properties`]. **Bounds** are
+//! **Variants** are the rows of [`rules`]; mutants those of [`mutant`]; properties those of [`properties`]. **Bounds** are
 //! budgets for each kind of thing, with their reasons in [`configurations::scenarios`].
 //!
 //! **Simplified.** A record is a batch. A fetch is answered with all there is, at once. A call of the application and the

@@ -103,43 +103,49 @@ pub const KIP_320: &str = "kip-320";
 #[must_use]
 pub fn rules(variant: &str) -> Option<Rules> {
     let variants::Rules::Consumer(table) = variants::find(Protocol::Consumer, variant)?.rules else { return None };
-    Some(Rules {
-        fenced: table.detection != variants::Detection::None,
-        detection: match table.detection {
-            variants::Detection::None => Detection::None,
-            variants::Detection::Validation => Detection::Validation,
-            variants::Detection::Leader => Detection::Leader,
-            variants::Detection::LeaderNotAfterSeek => Detection::LeaderNotAfterSeek,
-        },
-        check: match table.confirmation {
-            variants::Confirmation::EndOffset => Check::EndAlone,
-            variants::Confirmation::EndOffsetAndEpoch => Check::EpochAndEnd,
-        },
-        late_fetch_checked: table.late_fetch == variants::LateFetch::ByLeaderEpoch,
-        undefined_is_fine: table.undefined == variants::UndefinedAnswer::CannotTell,
-        committed_is_seen: table.confirmation == variants::Confirmation::EndOffsetAndEpoch,
-        history: match table.memory {
-            variants::EpochMemory::LastRecord => History::OnePair,
-            variants::EpochMemory::UntilRestart => History::Cache,
-            variants::EpochMemory::Kept => History::Kept,
-        },
-        finds_offsets: table.lookup == variants::Lookup::FindThenSeek,
-        seeks_nearest: table.lookup == variants::Lookup::SeekToNearest,
-        listed_epoch: table.reset_epoch == variants::ResetEpoch::Taken,
-        identity: match table.topic {
-            variants::TopicIdentity::LeaderEpoch => Identity::LeaderEpoch,
-            variants::TopicIdentity::PartitionEpoch => Identity::PartitionEpoch,
-            variants::TopicIdentity::TopicIdOfMetadata => Identity::IdOfMetadata,
-            variants::TopicIdentity::TopicId => Identity::Id,
-        },
-        one_pair: match table.unknown {
-            variants::UnknownDivergence::EndOffset => OnePair::EndOffset,
-            variants::UnknownDivergence::FirstLargerEpoch => OnePair::FirstLargerEpoch,
-            variants::UnknownDivergence::Timestamp => OnePair::Timestamp,
-            variants::UnknownDivergence::Earliest => OnePair::Earliest,
-            variants::UnknownDivergence::Latest => OnePair::Latest,
-        },
-    })
+    Some(table.into())
+}
+
+impl From<variants::ConsumerRules> for Rules {
+    fn from(table: variants::ConsumerRules) -> Self {
+        Self {
+            fenced: table.detection != variants::Detection::None,
+            detection: match table.detection {
+                variants::Detection::None => Detection::None,
+                variants::Detection::Validation => Detection::Validation,
+                variants::Detection::Leader => Detection::Leader,
+                variants::Detection::LeaderNotAfterSeek => Detection::LeaderNotAfterSeek,
+            },
+            check: match table.confirmation {
+                variants::Confirmation::EndOffset => Check::EndAlone,
+                variants::Confirmation::EndOffsetAndEpoch => Check::EpochAndEnd,
+            },
+            late_fetch_checked: table.late_fetch == variants::LateFetch::ByLeaderEpoch,
+            undefined_is_fine: table.undefined == variants::UndefinedAnswer::CannotTell,
+            committed_is_seen: table.confirmation == variants::Confirmation::EndOffsetAndEpoch,
+            history: match table.memory {
+                variants::EpochMemory::LastRecord => History::OnePair,
+                variants::EpochMemory::UntilRestart => History::Cache,
+                variants::EpochMemory::Kept => History::Kept,
+            },
+            finds_offsets: table.lookup == variants::Lookup::FindThenSeek,
+            seeks_nearest: table.lookup == variants::Lookup::SeekToNearest,
+            listed_epoch: table.reset_epoch == variants::ResetEpoch::Taken,
+            identity: match table.topic {
+                variants::TopicIdentity::LeaderEpoch => Identity::LeaderEpoch,
+                variants::TopicIdentity::PartitionEpoch => Identity::PartitionEpoch,
+                variants::TopicIdentity::TopicIdOfMetadata => Identity::IdOfMetadata,
+                variants::TopicIdentity::TopicId => Identity::Id,
+            },
+            one_pair: match table.unknown {
+                variants::UnknownDivergence::EndOffset => OnePair::EndOffset,
+                variants::UnknownDivergence::FirstLargerEpoch => OnePair::FirstLargerEpoch,
+                variants::UnknownDivergence::Timestamp => OnePair::Timestamp,
+                variants::UnknownDivergence::Earliest => OnePair::Earliest,
+                variants::UnknownDivergence::Latest => OnePair::Latest,
+            },
+        }
+    }
 }
 
 impl Rules {

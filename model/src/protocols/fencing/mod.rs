@@ -1,12 +1,29 @@
 //! Assignment-epoch fencing: whose offset commits a group coordinator accepts while partitions move (KIP-848, KIP-1251).
 //!
-//! **The protocol in ten lines.** The coordinator has a target assignment with an epoch, and walks each member towards it,
-//! one heartbeat at a time. A member whose target shrank is UNREVOKED: it is asked to give partitions up, keeps its epoch,
-//! and is given nothing. When it no longer reports them they are free, and it reaches the target's epoch; what is still
-//! another's leaves it UNRELEASED. A partition that is given gets the target's epoch as its assignment epoch and keeps it as
-//! long as the member has it. A commit carries the member epoch that the client knew when it sent it. Equal to the
-//! coordinator's: accepted. Newer: refused. Older: held against the partition's assignment epoch (KIP-1251). So the fence
-//! rests on "no other member can own a partition at my epoch", and S3 is that sentence.
+//! # The problem
+//!
+//! The members of a consumer group share a topic's partitions, and each commits the offset that it has processed. When a
+//! partition moves from member a to member b, a commit from a may still be in flight. If the coordinator accepts it after b
+//! has committed, the offset moves backwards and records are processed twice.
+//!
+//! # The algorithm
+//!
+//! 1. **Target.** When the group changes, the coordinator computes a *target assignment* with a new epoch. Each member moves
+//!    towards it through its own heartbeats, so the group never stops as a whole.
+//! 2. **Revoke.** A member that must lose partitions is first asked to release them (state `UNREVOKED`). It keeps its
+//!    *member epoch* and gains nothing yet, so it can still commit its last offsets.
+//! 3. **Advance.** When its heartbeat no longer reports those partitions, they are free, and the member moves to the target's
+//!    epoch. The new epoch is what tells its earlier commits from its later ones.
+//! 4. **Assign.** The member receives the free partitions of its target, and waits for the rest (state `UNRELEASED`). Each
+//!    partition records the epoch at which the member received it: its *assignment epoch*.
+//! 5. **Commit.** A commit carries the member epoch that the client knew. The coordinator accepts the current epoch and
+//!    rejects a newer one. An older one may only mean that a heartbeat overtook the commit, so KIP-1251 accepts it if the
+//!    member still has the partition and the epoch is not below the assignment epoch.
+//!
+//! Step 5 does not check ownership at the current epoch. It is safe only if a member's epoch changes whenever it releases a
+//! partition. Since Kafka 4.2, a member that goes from one revocation straight into another keeps its epoch, and S3 fails.
+//!
+//! # The model
 //!
 //! | action of the model | in Kafka |
 //! |---|---|
@@ -19,7 +36,7 @@
 //! | the high watermark rises, fail-over | `CoordinatorRuntime`, loading of `__consumer_offsets` |
 //! | a client reconciles, gives up, leaves | the Java client's membership manager |
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, slips those of [`mutant`], properties S1 to S13 and L1 to L6
+//! **Variants** are those of `fencepost_fixtures::variants`, mutants those of [`mutant`], properties S1 to S13 and L1 to L6
 //! those of [`properties`], with the assumption under which each is claimed. **Bounds** and their reasons stand in
 //! [`bounds`], [`configurations`] and [`configurations::scenarios`]: one dimension at a time.
 //!

@@ -1,13 +1,28 @@
 //! Leader-epoch replication of one partition, end to end (KIP-101, KIP-279, KIP-320, KIP-497, KIP-595, KIP-903, KIP-966).
 //!
-//! **The protocol in ten lines.** The controller gives each leadership a leader epoch. The leader stamps what it appends
-//! with its epoch, and every replica remembers where each epoch starts. A replica that begins to follow must first lose
-//! what its leader does not have: it cuts at its high watermark (before KIP-101), asks where its latest epoch ends, once
-//! (KIP-101) or until the answer is an epoch that it knows (KIP-279), or sends the epoch of its last record with each fetch
-//! and is told where the logs part (KIP-595). Requests carry the leader epoch that the follower is in, and are refused
-//! where the two differ (KIP-320). A fetch offset tells the leader what the follower has; what all in-sync replicas have is
-//! committed, and acknowledged. The leader proposes whom to add to or drop from the in-sync set; the controller, which
-//! elects out of that set, decides.
+//! # The problem
+//!
+//! One replica of a partition leads and the others copy its log. A leader can fail with records that only some followers
+//! have, and the next leader writes different records at those offsets. The replicas must discard the diverging records
+//! without losing any that were acknowledged.
+//!
+//! # The algorithm
+//!
+//! 1. **Elect.** The controller picks a leader from the *in-sync replicas* (ISR) and gives it a new *leader epoch*. Each
+//!    broker learns of this in its own time.
+//! 2. **Append.** The leader stamps records with its epoch. An epoch has one leader, so an epoch and an offset identify a
+//!    record. Every replica remembers the offset at which each epoch starts.
+//! 3. **Commit.** A follower's fetch offset tells the leader what the follower has. The *high watermark* is the lowest log end
+//!    in the ISR. Records below it are acknowledged, because every possible next leader has them.
+//! 4. **Truncate.** A follower must first remove what its new leader lacks. Originally it truncated to its own high
+//!    watermark, which lags and so loses committed records. With KIP-101 it asks the leader where its latest epoch ends. With
+//!    KIP-279 it repeats that until both know the epoch. With KIP-595 the leader makes the comparison on every fetch.
+//! 5. **Fence.** Requests carry the sender's leader epoch and fail if the receiver's differs (KIP-320). Otherwise a follower
+//!    that missed an election could fetch without truncating.
+//! 6. **Change the ISR.** The leader proposes changes and the controller decides (KIP-497). Until it knows the result, the
+//!    leader waits for both the old and the proposed members, because the controller may elect from either set.
+//!
+//! # The model
 //!
 //! | action of the model | in Kafka |
 //! |---|---|
@@ -26,7 +41,7 @@
 //! that is lost is one that is not delivered before its sender gives up. The controller's records are its log: a broker
 //! reads on in it, as far as it likes in one step, which is lag and batching at once ([`bounds::Metadata`]).
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, with their rules in [`rules`]; slips those of [`mutant`];
+//! **Variants** are those of `fencepost_fixtures::variants`, with their rules in [`rules`]; mutants those of [`mutant`];
 //! properties P1 to P7 those of [`properties`], each under its assumption. **Bounds** are budgets for each kind of thing,
 //! with their reasons in [`configurations::scenarios`] and [`configurations::combined`].
 //!

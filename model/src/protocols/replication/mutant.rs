@@ -1,71 +1,87 @@
-//! The slips that the model can be given: a guard undone, a public report brought back, what a review weighed.
+//! Planted bugs that the properties must detect. Each removes a check or restores a publicly reported bug.
 
-macro_rules! mutants {
-    ($($name:ident = $text:literal, $why:literal;)*) => {
-        /// A slip of a broker or of the controller. [`Mutant::None`] is none.
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-        pub enum Mutant {
-            /// No slip.
-            #[default]
-            None,
-            $(#[doc = $why] $name,)*
-        }
+use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
-        impl Mutant {
-            /// Every slip.
-            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
-
-            /// The name, as in a configuration's.
-            #[must_use]
-            pub fn name(self) -> &'static str {
-                match self {
-                    Self::None => "none",
-                    $(Self::$name => $text,)*
-                }
-            }
-
-            /// What it undoes.
-            #[must_use]
-            pub fn summary(self) -> &'static str {
-                match self {
-                    Self::None => "",
-                    $(Self::$name => $why,)*
-                }
-            }
-        }
-    };
-}
-
-mutants! {
-    EpochNotMarked = "epoch-not-marked", "KAFKA-7415: a leader notes its epoch only when it appends.";
-    CacheNotCleaned = "cache-not-cleaned", "KAFKA-10706: a truncation that cuts nothing leaves the epochs as they are.";
-    FollowsNewLeaderOnly = "follows-new-leader-only", "KAFKA-7164: a follower whose leader stays the same does not begin anew.";
-    EpochStartIgnored = "epoch-start-ignored", "KAFKA-7128: a replica joins the in-sync set at the high watermark.";
-    DivergingCounted = "diverging-fetch-counted", "KAFKA-13141: a fetch that diverges counts as the follower's position.";
-    DivergingHighWatermark = "diverging-high-watermark", "KAFKA-14704: the high watermark of a diverging answer is taken.";
-    CommittedIsr = "committed-isr", "KIP-497: the high watermark does not wait for a replica that is being added.";
-    BrokerEpochUnchecked = "broker-epoch-unchecked", "KIP-903: broker epochs are compared nowhere.";
-    FencedMayJoin = "fenced-may-join", "KAFKA-13916: a fenced broker may join the in-sync set.";
-    PartitionEpochUnchecked = "partition-epoch-unchecked", "4.7 row 6: an old proposal is applied.";
-    HighWatermarkBelowMinIsr = "high-watermark-below-min-isr", "KAFKA-15583: the high watermark rises below min.insync.replicas.";
-    NoElr = "no-elr", "KIP-966: no eligible leader replicas, the last in-sync replica stays the only one.";
-    FutureEpochEndsAtLogEnd = "future-epoch-ends-at-log-end", "Redpanda #11864: an epoch in the future is answered with the log's end.";
-    FollowerAnswers = "follower-answers-epoch-end", "Redpanda #5435: a broker that does not lead answers where an epoch ends.";
-    RegistersUnfenced = "registers-unfenced", "4.7: a new life registers while the old one leads, and goes on in its epoch.";
-    LagUnseenAtEqualEnd = "equal-end-lags", "KAFKA-7152: a member that has everything counts as lagging.";
-    LatestAtOnce = "latest-at-once", "KIP-207: a new leader tells clients a latest offset below what they were told before.";
-    LastEpochLost = "last-epoch-lost", "KAFKA-15510: an empty answer makes the follower forget its last fetched epoch.";
-    NoEpochToHighWatermark = "no-epoch-to-high-watermark", "Review of KIP-279: an answer without an epoch means the high watermark.";
-    UnknownEpochToHighWatermark = "unknown-epoch-to-high-watermark", "Review of KIP-279: where the follower knows no epoch, the high watermark is meant.";
-    MinWithHighWatermark = "min-with-high-watermark", "Review of KIP-279: the offset is bounded by the high watermark.";
-    StepUnbounded = "step-unbounded", "Review of KIP-279: a step of the loop is not bounded by the log's end.";
-    OneRound = "one-round", "Review of KIP-279: the loop ends after its first round.";
-    AnswerOfAnyEpoch = "answer-of-any-epoch", "KAFKA-7786: an answer about epochs is used although the leader epoch has changed.";
-    FutureHighUnbounded = "future-high-watermark-unbounded", "Review of KIP-279: a future replica's high watermark is not bounded by its own log's end.";
+/// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Mutant {
+    /// No bug.
+    #[default]
+    None,
+    /// KAFKA-7415: a leader notes its epoch only when it appends.
+    EpochNotMarked,
+    /// KAFKA-10706: a truncation that cuts nothing leaves the epochs as they are.
+    CacheNotCleaned,
+    /// KAFKA-7164: a follower whose leader stays the same does not begin anew.
+    FollowsNewLeaderOnly,
+    /// KAFKA-7128: a replica joins the in-sync set at the high watermark.
+    EpochStartIgnored,
+    /// KAFKA-13141: a fetch that diverges counts as the follower's position.
+    #[strum(serialize = "diverging-fetch-counted")]
+    DivergingCounted,
+    /// KAFKA-14704: the high watermark of a diverging answer is taken.
+    DivergingHighWatermark,
+    /// KIP-497: the high watermark does not wait for a replica that is being added.
+    CommittedIsr,
+    /// KIP-903: broker epochs are compared nowhere.
+    BrokerEpochUnchecked,
+    /// KAFKA-13916: a fenced broker may join the in-sync set.
+    FencedMayJoin,
+    /// 4.7 row 6: an old proposal is applied.
+    PartitionEpochUnchecked,
+    /// KAFKA-15583: the high watermark rises below min.insync.replicas.
+    HighWatermarkBelowMinIsr,
+    /// KIP-966: no eligible leader replicas, the last in-sync replica stays the only one.
+    NoElr,
+    /// Redpanda #11864: an epoch in the future is answered with the log's end.
+    FutureEpochEndsAtLogEnd,
+    /// Redpanda #5435: a broker that does not lead answers where an epoch ends.
+    #[strum(serialize = "follower-answers-epoch-end")]
+    FollowerAnswers,
+    /// 4.7: a new life registers while the old one leads, and goes on in its epoch.
+    RegistersUnfenced,
+    /// KAFKA-7152: a member that has everything counts as lagging.
+    #[strum(serialize = "equal-end-lags")]
+    LagUnseenAtEqualEnd,
+    /// KIP-207: a new leader tells clients a latest offset below what they were told before.
+    LatestAtOnce,
+    /// KAFKA-15510: an empty answer makes the follower forget its last fetched epoch.
+    LastEpochLost,
+    /// Review of KIP-279: an answer without an epoch means the high watermark.
+    NoEpochToHighWatermark,
+    /// Review of KIP-279: where the follower knows no epoch, the high watermark is meant.
+    UnknownEpochToHighWatermark,
+    /// Review of KIP-279: the offset is bounded by the high watermark.
+    MinWithHighWatermark,
+    /// Review of KIP-279: a step of the loop is not bounded by the log's end.
+    StepUnbounded,
+    /// Review of KIP-279: the loop ends after its first round.
+    OneRound,
+    /// KAFKA-7786: an answer about epochs is used although the leader epoch has changed.
+    AnswerOfAnyEpoch,
+    /// Review of KIP-279: a future replica's high watermark is not bounded by its own log's end.
+    #[strum(serialize = "future-high-watermark-unbounded")]
+    FutureHighUnbounded,
 }
 
 impl Mutant {
-    /// Why no property tells the slip from the right rules, for those where that is so.
+    /// Every mutant except [`Mutant::None`].
+    pub const ALL: &'static [Self] = Self::VARIANTS.split_at(1).1;
+
+    /// The name that configurations use.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// The bug and its source, in one line.
+    #[must_use]
+    pub fn summary(self) -> &'static str {
+        self.get_documentation().filter(|_| self != Self::None).unwrap_or_default()
+    }
+
+    /// The reason why no property detects this mutant, if none does.
     #[must_use]
     pub fn unseen(self) -> Option<&'static str> {
         match self {
@@ -88,11 +104,5 @@ impl Mutant {
             }
             _ => None,
         }
-    }
-}
-
-impl std::fmt::Display for Mutant {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        formatter.write_str(self.name())
     }
 }

@@ -1,7 +1,8 @@
-//! The variants: which rule each generation of the protocol has (`docs/replication.md` 0.1, 2.3 to 2.6, 10.3).
+//! The rules of one broker (`docs/replication.md` 0.1, 2.3 to 2.6, 10.3).
 //!
-//! The generations before truncation on fetch have the oracle's rules for the state of remote replicas, for records that are
-//! known, and for late answers, so that each of them shows its own hole only.
+//! `fencepost_fixtures::variants` defines which rules each variant has.
+
+use fencepost_fixtures::{Protocol, variants};
 
 /// How a follower finds where its log parts from the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,44 +120,58 @@ pub const RENEWED: &str = "remote-state-renewed";
 /// The name of what Kafka 4.4 does.
 pub const KAFKA: &str = "kafka-4.4";
 
-const REPAIRED: Rules = Rules {
-    truncation: Truncation::OnFetch,
-    marks: true,
-    fence: Fence::Current,
-    asks_fenced: true,
-    asks_v0: false,
-    reply: ReplyMatch::OffsetAndEpoch,
-    remote: RemoteState::KeptIfNext,
-    cuts_newer: true,
-    known_record: KnownRecord::KeepsProposal,
-    future: FutureReplica::Asks,
-    batch_cut: BatchCut::Target,
-};
-/// The rule of S14 repaired, and the known record as shipped.
-const SHIPPED_SET: Rules = Rules { known_record: KnownRecord::DropsProposal, ..REPAIRED };
-/// 2.1 to 2.7 below inter-broker protocol 2.7.
-const KIP_320: Rules = Rules { truncation: Truncation::AsksOn, cuts_newer: false, ..REPAIRED };
-const KIP_279: Rules = Rules { fence: Fence::None, asks_fenced: false, ..KIP_320 };
-const KIP_101: Rules = Rules { truncation: Truncation::AsksOnce, marks: false, asks_v0: true, ..KIP_279 };
-
-/// The rules of a variant by name.
+/// The rules of a variant, derived from the table of variants.
 #[must_use]
 pub fn rules(variant: &str) -> Option<Rules> {
-    Some(match variant {
-        "high-watermark" => Rules { truncation: Truncation::HighWatermark, ..KIP_101 },
-        "kip-101" => KIP_101,
-        "kip-279" => KIP_279,
-        "kip-320-first-try" => Rules { fence: Fence::Expected, ..KIP_279 },
-        "kip-320" => KIP_320,
-        "kip-320-below-ibp-2.0" => Rules { asks_v0: true, fence: Fence::None, asks_fenced: false, ..KIP_320 },
-        "kafka-4.0" => Rules { reply: ReplyMatch::Offset, cuts_newer: false, remote: RemoteState::Kept, ..SHIPPED_SET },
-        KAFKA => Rules { remote: RemoteState::Kept, ..SHIPPED_SET },
-        "remote-state-forgotten" => Rules { remote: RemoteState::Forgotten, ..SHIPPED_SET },
-        "future-replica-marked" => Rules { future: FutureReplica::Marked, ..REPAIRED },
-        "future-replica-asks-once" => Rules { future: FutureReplica::AsksOnce, ..REPAIRED },
-        "batch-base-after-cut" => Rules { batch_cut: BatchCut::Base, ..REPAIRED },
-        RENEWED => SHIPPED_SET,
-        ORACLE => REPAIRED,
-        _ => return None,
-    })
+    let variants::Rules::Replication(table) = variants::find(Protocol::Replication, variant)?.rules else {
+        return None;
+    };
+    Some(table.into())
+}
+
+impl From<variants::ReplicationRules> for Rules {
+    fn from(table: variants::ReplicationRules) -> Self {
+        Self {
+            truncation: match table.truncation {
+                variants::TruncationRule::HighWatermark => Truncation::HighWatermark,
+                variants::TruncationRule::Kip101 => Truncation::AsksOnce,
+                variants::TruncationRule::Kip279 => Truncation::AsksOn,
+                variants::TruncationRule::OnFetch => Truncation::OnFetch,
+            },
+            fence: match table.request_epoch {
+                variants::RequestEpoch::None => Fence::None,
+                variants::RequestEpoch::Expected => Fence::Expected,
+                variants::RequestEpoch::Current => Fence::Current,
+            },
+            reply: match table.late_answer {
+                variants::LateAnswer::ByOffset => ReplyMatch::Offset,
+                variants::LateAnswer::ByOffsetAndEpoch => ReplyMatch::OffsetAndEpoch,
+            },
+            remote: match table.remote_state {
+                variants::RemoteState::NewLeader => RemoteState::Kept,
+                variants::RemoteState::SkippedEpoch => RemoteState::KeptIfNext,
+                variants::RemoteState::NewEpoch => RemoteState::Forgotten,
+            },
+            known_record: match table.known_record {
+                variants::KnownRecord::DropsProposal => KnownRecord::DropsProposal,
+                variants::KnownRecord::KeepsProposal => KnownRecord::KeepsProposal,
+            },
+            future: match table.future_replica {
+                variants::FutureReplica::Asks => FutureReplica::Asks,
+                variants::FutureReplica::CurrentsOffset => FutureReplica::Marked,
+                variants::FutureReplica::AsksOnce => FutureReplica::AsksOnce,
+            },
+            batch_cut: match table.batch_cut {
+                variants::BatchCut::Target => BatchCut::Target,
+                variants::BatchCut::BatchBase => BatchCut::Base,
+            },
+            marks: table.epoch_mark == variants::EpochMark::Election,
+            // KIP-320 added the current leader epoch to Fetch and OffsetsForLeaderEpoch together.
+            asks_fenced: table.request_epoch == variants::RequestEpoch::Current,
+            asks_v0: table.answered_epoch == variants::AnsweredEpoch::Untold,
+            // The table has one rule for both fixes to late fetch responses, KAFKA-18991 and KAFKA-18723.
+            cuts_newer: table.truncation == variants::TruncationRule::OnFetch
+                && table.late_answer == variants::LateAnswer::ByOffsetAndEpoch,
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! The configurations.
+//! The named configurations of the compaction protocol, in the order of the report.
 
 pub mod mutants;
 pub mod scenarios;
@@ -9,7 +9,8 @@ use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 use super::Compaction;
 use super::bounds::{Bounds, Setting};
 use super::mutant::Mutant;
-use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::configuration_list::{Configurable, ConfigurationList};
 
 /// The name of the oracle: KIP-534 with every repair.
 pub const ORACLE: &str = "delete-horizon-repaired";
@@ -23,58 +24,32 @@ pub fn rules(variant: &str) -> Option<CompactionRules> {
     }
 }
 
-/// The configurations in the making.
-pub(super) struct List(Vec<Configuration<Compaction>>);
+type List = ConfigurationList<Compaction>;
 
-impl List {
-    pub(super) fn add(
-        &mut self,
-        tier: Tier,
-        variant: &str,
-        mutant: Mutant,
-        name: &str,
-        reason: &'static str,
-        bounds: Bounds,
-    ) {
-        let rules =
-            rules(variant).unwrap_or_else(|| panic!("configuration {name} names the unknown variant {variant}"));
-        let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
-        self.0.push(Configuration {
-            name: format!("compaction/{variant}{plus}/{name}"),
-            tier,
-            reason,
-            walks: None,
-            protocol: Compaction::new(Setting { rules, mutant, bounds }),
-        });
+impl Configurable for Compaction {
+    type Mutant = Mutant;
+    type Bounds = Bounds;
+
+    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
+        Some(Self::new(Setting { rules: rules(variant)?, mutant, bounds }))
     }
 }
 
 impl Catalogue for Compaction {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = List(Vec::new());
-        self::scenarios::findings(&mut list);
-        self::scenarios::cuts(&mut list);
-        self::scenarios::questions(&mut list);
-        self::scenarios::behaviours(&mut list);
-        self::scenarios::choices(&mut list);
-        self::scenarios::designs(&mut list);
-        self::scenarios::larger(&mut list);
-        self::mutants::slips(&mut list);
+        let mut list = ConfigurationList(Vec::new());
+        scenarios::findings(&mut list);
+        scenarios::cuts(&mut list);
+        scenarios::questions(&mut list);
+        scenarios::behaviours(&mut list);
+        scenarios::choices(&mut list);
+        scenarios::designs(&mut list);
+        scenarios::larger(&mut list);
+        mutants::slips(&mut list);
         list.0
     }
 
     fn goals() -> Vec<Goal> {
         super::export::goals::goals()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    #[should_panic(expected = "unknown variant kafka-44")]
-    fn a_misspelled_variant_panics() {
-        List(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
     }
 }

@@ -14,7 +14,7 @@ use fencepost_fixtures::variants::HorizonRule;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
 use crate::protocols::compaction::bounds::{Isolation, Setting};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::properties::is_listed;
+use crate::protocols::compaction::log::is_listed;
 
 /// What the clock shows when the model's begins.
 pub const BASE_MS: i64 = 5000;

@@ -1,4 +1,4 @@
-//! The configurations.
+//! The named configurations of the consumer protocol, in the order of the report.
 
 pub mod scenarios;
 
@@ -6,43 +6,30 @@ use super::Consumer;
 use super::bounds::{Bounds, Setting};
 use super::mutant::Mutant;
 use super::rules::rules;
-use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::configuration_list::{Configurable, ConfigurationList};
 
 pub use super::rules::ORACLE;
 
-/// The configurations in the making.
-pub(super) struct List(Vec<Configuration<Consumer>>);
+type List = ConfigurationList<Consumer>;
 
-impl List {
-    pub(super) fn add(
-        &mut self,
-        tier: Tier,
-        variant: &'static str,
-        mutant: Mutant,
-        name: &str,
-        reason: &'static str,
-        bounds: Bounds,
-    ) {
-        let rules = rules(variant).unwrap_or_else(|| panic!("unknown variant {variant} in the catalogue"));
-        let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
-        self.0.push(Configuration {
-            name: format!("consumer/{variant}{plus}/{name}"),
-            tier,
-            reason,
-            walks: None,
-            protocol: Consumer::new(Setting { variant, rules, mutant, bounds }),
-        });
+impl Configurable for Consumer {
+    type Mutant = Mutant;
+    type Bounds = Bounds;
+
+    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
+        Some(Self::new(Setting { variant, rules: rules(variant)?, mutant, bounds }))
     }
 }
 
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = List(Vec::new());
-        self::scenarios::clients(&mut list);
-        self::scenarios::positions(&mut list);
-        self::scenarios::divergence(&mut list);
-        self::scenarios::others(&mut list);
-        self::scenarios::slips(&mut list);
+        let mut list = ConfigurationList(Vec::new());
+        scenarios::clients(&mut list);
+        scenarios::positions(&mut list);
+        scenarios::divergence(&mut list);
+        scenarios::others(&mut list);
+        scenarios::slips(&mut list);
         list.0
     }
 

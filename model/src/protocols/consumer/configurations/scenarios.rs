@@ -2,28 +2,27 @@
 //! and under the rules that it does not.
 
 use super::{List, ORACLE};
-use crate::engine::protocol::Tier::{self, Full, Smoke};
+use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::consumer::bounds::{Bounds, Commits, Start};
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::Target;
 use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::KIP_320;
 
-struct Rows<'a>(&'a mut List);
-
-impl Rows<'_> {
-    fn add(&mut self, tier: Tier, variants: &[&'static str], name: &str, reason: &'static str, bounds: Bounds) {
-        for variant in variants {
-            self.0.add(tier, variant, Mutant::None, name, reason, bounds);
+impl List {
+    /// Adds each mutant of `variant`, and the variant itself.
+    pub(super) fn add_mutants(
+        &mut self,
+        variant: &'static str,
+        mutants: &[Mutant],
+        name: &str,
+        reason: &'static str,
+        bounds: Bounds,
+    ) {
+        for mutant in mutants {
+            self.add(Smoke, variant, *mutant, name, reason, bounds);
         }
-    }
-
-    /// A slip of `variant`, and the variant without it.
-    fn slip(&mut self, variant: &'static str, slips: &[Mutant], name: &str, reason: &'static str, bounds: Bounds) {
-        for mutant in slips {
-            self.0.add(Smoke, variant, *mutant, name, reason, bounds);
-        }
-        self.add(Smoke, &[variant], name, reason, bounds);
+        self.add_variants(Smoke, &[variant], name, reason, bounds);
     }
 }
 
@@ -42,22 +41,21 @@ const LATE: Bounds = Bounds { appends: [1, 2, 0], metadata: 1, ..Bounds::BASE };
 
 /// What the clients of today and of yesterday do.
 pub(super) fn clients(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, "librdkafka", "franz-go", ORACLE],
         "lost-suffix",
         "S20: a leader is elected that lacks what the consumer has read, and writes; who led before goes on",
         LOST,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, "librdkafka", "franz-go", "leader-detects", "epoch-cache", "history-kept", ORACLE],
         "replaced-record",
         "S15: the leader after next has as many records of older epochs as the consumer has read",
         REPLACED,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, ORACLE],
         "late-fetch",
@@ -65,21 +63,21 @@ pub(super) fn clients(list: &mut List) {
         LATE,
     );
     let told = Bounds { reset: None, seeks: 1, targets: REACTS, ..LOST };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, ORACLE],
         "lost-suffix-no-policy",
         "S20 where the application wants to be told: it seeks to where the logs part, or goes on polling",
         told,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "replaced-record-no-policy",
         "S15 where the application wants to be told",
         Bounds { reset: None, seeks: 1, targets: REACTS, ..REPLACED },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "late-hearing",
@@ -97,7 +95,7 @@ pub(super) fn clients(list: &mut List) {
         stale: 1,
         ..Bounds::BASE
     };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, ORACLE],
         "clean-elections",
@@ -105,14 +103,14 @@ pub(super) fn clients(list: &mut List) {
         clean,
     );
     let replica = Start { epoch: 0, ends: [2, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "preferred-replica",
         "KIP-392: the leader sends the consumer to a follower, which lags; another one is elected",
         Bounds { start: replica, preferred: 1, clean: 1, unclean: 1, follows: [1, 1, 0], metadata: 2, ..Bounds::BASE },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "preferred-replica-lags",
@@ -123,9 +121,8 @@ pub(super) fn clients(list: &mut List) {
 
 /// Positions with and without an epoch.
 pub(super) fn positions(list: &mut List) {
-    let mut rows = Rows(list);
     let unread = Bounds { start: Start { committed: Some((2, 0)), ..read(2, 1, 0) }, ..LOST };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["no-epoch", KIP_320, ORACLE],
         "committed-with-epoch",
@@ -133,14 +130,14 @@ pub(super) fn positions(list: &mut List) {
         unread,
     );
     let alone = Bounds { start: Start { committed: Some((2, UNDEFINED)), ..read(2, 1, 0) }, ..unread };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "committed-without-epoch",
         "KAFKA-19902: a committed offset without its epoch is not validated",
         alone,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "old-message-format",
@@ -149,15 +146,21 @@ pub(super) fn positions(list: &mut List) {
     );
     let stored =
         Bounds { start: Start { stored: Some((2, 0)), ..read(2, 1, 0) }, seeks: 1, targets: &[Target::Stored], ..LOST };
-    rows.add(Smoke, &[KIP_320, ORACLE], "stored-with-epoch", "7f: the pair is stored outside of Kafka", stored);
-    rows.add(
+    list.add_variants(
+        Smoke,
+        &[KIP_320, ORACLE],
+        "stored-with-epoch",
+        "7f: the pair is stored outside of Kafka",
+        stored,
+    );
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "stored-without-epoch",
         "7f: the offset alone is stored outside of Kafka, and sees nothing",
         Bounds { targets: &[Target::StoredOffset], ..stored },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["seek-to-nearest", ORACLE],
         "stored-no-policy",
@@ -165,21 +168,21 @@ pub(super) fn positions(list: &mut List) {
         Bounds { reset: None, targets: &[Target::Stored, Target::Nearest], ..stored },
     );
     let end = Bounds { start: read(2, 1, 0), targets: &[Target::End], metadata: 2, ..LOST };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["list-offsets-epoch", KIP_320, ORACLE],
         "log-end",
         "7h: the application seeks to the log's end, where it has read nothing, and that is truncated",
         end,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["list-offsets-epoch", KIP_320, ORACLE],
         "log-end-no-policy",
         "7h without a policy: an offset out of range is an exception",
         Bounds { reset: None, ..end },
     );
-    rows.slip(
+    list.add_mutants(
         "list-offsets-epoch",
         &[Mutant::ListsCurrentEpoch],
         "log-start",
@@ -187,14 +190,14 @@ pub(super) fn positions(list: &mut List) {
         Bounds { start: read(2, 1, 0), unclean: 2, metadata: 2, appends: [0, 1, 0], ..Bounds::BASE },
     );
     let seek = Bounds { seeks: 1, targets: &[Target::Offset(2)], metadata: 1, stale: 0, appends: [0, 2, 0], ..LOST };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["leader-detects", "leader-detects-not-after-seek", "epoch-cache", "history-kept", ORACLE],
         "seek-to-offset",
         "7b: the application seeks to an offset, and what was before it is truncated",
         seek,
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["leader-detects-not-after-seek", KIP_320, ORACLE],
         "seek-with-epoch",
@@ -202,15 +205,15 @@ pub(super) fn positions(list: &mut List) {
         Bounds { targets: &[Target::Pair(2, 0)], ..seek },
     );
     let restart = Bounds { commits: 1, restarts: 1, metadata: 2, stale: 0, ..LOST };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "restart-on-old-metadata",
         "2: a new process has a committed epoch, and hears first of an older leader",
         Bounds { start: read(1, 1, 1), metadata: 2, stale: 1, appends: [0, 2, 0], ..restart },
     );
-    rows.add(Smoke, &[KIP_320, ORACLE], "restart", "5: the application commits, and starts anew", restart);
-    rows.add(
+    list.add_variants(Smoke, &[KIP_320, ORACLE], "restart", "5: the application commits, and starts anew", restart);
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "restart-without-epoch",
@@ -221,7 +224,6 @@ pub(super) fn positions(list: &mut List) {
 
 /// What the thread of KIP-320 weighed for a divergence that one answer does not tell.
 pub(super) fn divergence(list: &mut List) {
-    let mut rows = Rows(list);
     let race = Bounds {
         brokers: 3,
         reset: None,
@@ -234,7 +236,7 @@ pub(super) fn divergence(list: &mut List) {
         elapses: 0,
         ..Bounds::BASE
     };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["find-offsets", "find-offsets-and-cache"],
         "look-up-then-seek",
@@ -250,7 +252,7 @@ pub(super) fn divergence(list: &mut List) {
         metadata: 3,
         ..Bounds::BASE
     };
-    rows.add(
+    list.add_variants(
         Full,
         &["epoch-cache", ORACLE],
         "three-brokers",
@@ -258,7 +260,7 @@ pub(super) fn divergence(list: &mut List) {
         several,
     );
     let pair = Bounds { unclean: 3, appends: [2, 2, 0], metadata: 3, counts: true, elapses: 1, ..Bounds::BASE };
-    rows.add(
+    list.add_variants(
         Full,
         &[
             "pair-first-larger-epoch",
@@ -273,7 +275,7 @@ pub(super) fn divergence(list: &mut List) {
         "7: consecutive unclean elections, and what one pair, or the history, tells",
         pair,
     );
-    rows.add(
+    list.add_variants(
         Full,
         &["epoch-cache", "history-kept", ORACLE],
         "several-truncations-and-restart",
@@ -284,7 +286,6 @@ pub(super) fn divergence(list: &mut List) {
 
 /// Topics that are created anew, and transactions.
 pub(super) fn others(list: &mut List) {
-    let mut rows = Rows(list);
     let anew = Bounds {
         start: read(2, 2, 2),
         unclean: 1,
@@ -294,14 +295,14 @@ pub(super) fn others(list: &mut List) {
         stale: 1,
         ..Bounds::BASE
     };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["leader-epoch-alone", "partition-epoch", KIP_320, "franz-go", ORACLE],
         "topic-created-anew",
         "8: the topic is deleted and created anew, and its leader epochs start again",
         anew,
     );
-    rows.slip(
+    list.add_mutants(
         KIP_320,
         &[Mutant::UndefinedIgnored, Mutant::FutureEpochEndsAtLogEnd],
         "epoch-of-the-deleted-topic",
@@ -316,7 +317,7 @@ pub(super) fn others(list: &mut List) {
         follows: [0, 1, 0],
         ..Bounds::BASE
     };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "lost-marker",
@@ -324,7 +325,7 @@ pub(super) fn others(list: &mut List) {
         transaction,
     );
     let synced = Start { epoch: 0, ends: [1, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KIP_320, ORACLE],
         "marker-and-clean-elections",
@@ -335,8 +336,7 @@ pub(super) fn others(list: &mut List) {
 
 /// The slips.
 pub(super) fn slips(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.slip(
+    list.add_mutants(
         ORACLE,
         &[Mutant::ReplyAfterSeek],
         "answer-after-a-seek",
@@ -349,28 +349,28 @@ pub(super) fn slips(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.slip(
+    list.add_mutants(
         ORACLE,
         &[Mutant::VersionIgnored, Mutant::OldBrokersAwait],
         "old-brokers",
         "KAFKA-8422, KAFKA-9724: brokers can't be asked where an epoch ends",
         Bounds { old_brokers: true, ..LOST },
     );
-    rows.slip(
+    list.add_mutants(
         ORACLE,
         &[Mutant::DivergentAsPosition],
         "where-the-logs-part",
         "KAFKA-10113: what the exception says",
         Bounds { reset: None, seeks: 1, targets: REACTS, metadata: 1, stale: 0, ..LOST },
     );
-    rows.slip(
+    list.add_mutants(
         ORACLE,
         &[Mutant::ResetHasPosition],
         "new-leader-during-a-reset",
         "KAFKA-10123: another leader while the position waits for an offset",
         Bounds { start: read(2, 1, 0), metadata: 2, ..LOST },
     );
-    rows.slip(
+    list.add_mutants(
         ORACLE,
         &[Mutant::EpochErrorThrown, Mutant::CurrentEpochAnswered, Mutant::FollowerAnswers],
         "epochs-at-odds",

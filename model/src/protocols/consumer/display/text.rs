@@ -7,7 +7,7 @@ use std::fmt::{self, Write as _};
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::consumer::broker::Broker;
 use crate::protocols::consumer::client::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::labels::DESCRIPTIONS;
+use crate::protocols::consumer::labels::description;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Kind, Log, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{
     CONSUMER, Fetched, Heard, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target, Timer,
@@ -324,7 +324,7 @@ pub fn step(
         let to = if is_request { broker(place(msg)) } else { "consumer".to_owned() };
         let _ = write!(words, "\n  to {to}: {}", message(msg));
     }
-    let rows: Vec<&str> = trail.iter().filter_map(|label| DESCRIPTIONS.get(usize::from(label)).copied()).collect();
+    let rows: Vec<&str> = trail.iter().map(description).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }

@@ -1,4 +1,4 @@
-//! The configurations and the goals of the exporter.
+//! The named configurations of the fencing protocol, in the order of the report.
 
 pub mod scenarios;
 
@@ -9,6 +9,7 @@ use super::Fencing;
 use super::bounds::{Bounds, Setting};
 use super::mutant::Mutant;
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use crate::protocols::configuration_list::{Configurable, ConfigurationList};
 
 /// The rules of a variant by name.
 #[must_use]
@@ -19,29 +20,14 @@ pub fn rules(variant: &str) -> Option<FencingRules> {
     }
 }
 
-/// The configurations in the making.
-pub(super) struct List(Vec<Configuration<Fencing>>);
+type List = ConfigurationList<Fencing>;
 
-impl List {
-    pub(super) fn add(
-        &mut self,
-        tier: Tier,
-        variant: &str,
-        mutant: Mutant,
-        name: &str,
-        reason: &'static str,
-        bounds: Bounds,
-    ) {
-        let rules =
-            rules(variant).unwrap_or_else(|| panic!("configuration {name} names the unknown variant {variant}"));
-        let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
-        self.0.push(Configuration {
-            name: format!("fencing/{variant}{plus}/{name}"),
-            tier,
-            reason,
-            walks: None,
-            protocol: Fencing::new(Setting { rules, mutant, bounds }),
-        });
+impl Configurable for Fencing {
+    type Mutant = Mutant;
+    type Bounds = Bounds;
+
+    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
+        Some(Self::new(Setting { rules: rules(variant)?, mutant, bounds }))
     }
 }
 
@@ -58,7 +44,7 @@ const EIGHT: [&str; 8] = [
 
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = List(Vec::new());
+        let mut list = ConfigurationList(Vec::new());
         for variant in EIGHT {
             list.add(
                 Tier::Smoke,
@@ -69,8 +55,8 @@ impl Catalogue for Fencing {
                 Bounds::BASE,
             );
         }
-        self::scenarios::larger(&mut list);
-        self::scenarios::mutants(&mut list);
+        scenarios::larger(&mut list);
+        scenarios::mutants(&mut list);
         list.0
     }
 
@@ -86,6 +72,6 @@ mod tests {
     #[test]
     #[should_panic(expected = "unknown variant kafka-44")]
     fn a_misspelled_variant_panics() {
-        List(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
+        ConfigurationList::<Fencing>(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
     }
 }

@@ -1,28 +1,17 @@
 //! The larger rows: what was looked at alone, together, and one dimension at a time deep.
 
 use super::{List, ORACLE};
-use crate::engine::protocol::Tier::{self, Full, Smoke};
+use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, Start};
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::replication::rules::KAFKA;
 
 const BELOW: &str = "kip-320-below-ibp-2.0";
 
-struct Rows<'a>(&'a mut List);
-
-impl Rows<'_> {
-    fn add(&mut self, tier: Tier, variants: &[&str], name: &str, reason: &'static str, bounds: Bounds) {
-        for variant in variants {
-            self.0.add(tier, variant, Mutant::None, name, reason, bounds);
-        }
-    }
-}
-
 /// One dimension at a time.
 #[allow(clippy::too_many_lines, reason = "it is a table")]
 pub(super) fn larger(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.add(
+    list.add_variants(
         Full,
         &[KAFKA, ORACLE],
         "three-records",
@@ -36,7 +25,7 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::THREE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[KAFKA, ORACLE],
         "one-record-by-one",
@@ -52,7 +41,7 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::THREE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[ORACLE],
         "three-epochs",
@@ -65,28 +54,28 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::THREE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[ORACLE],
         "two-failures",
         "two brokers of three are taken for dead",
         Bounds { fences: 2, epochs: 3, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[KAFKA, ORACLE],
         "late-requests",
         "followers give requests up, which the leader handles later",
         Bounds { chosen: 1, epochs: 1, writes: [1, 0, 0, 0], fails: [1, 1, 0, 0], ..Bounds::THREE },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[ORACLE],
         "leaves-and-joins",
         "members lag, leave and come back, and a new leader decides on it",
         Bounds { chosen: 1, epochs: 1, shrinks: 1, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, ORACLE],
         "two-brokers-crash",
@@ -101,7 +90,7 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[ORACLE],
         "two-brokers-lossy",
@@ -116,14 +105,14 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[ORACLE],
         "unclean-elections",
         "two brokers: unclean elections, and a shutdown",
         Bounds { fences: 1, unfences: 1, shutdowns: 1, unclean: 1, epochs: 4, writes: [1, 1, 0, 0], ..Bounds::BASE },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, ORACLE],
         "controlled-shutdown",
@@ -138,7 +127,7 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[ORACLE],
         "last-known-leader",
@@ -157,7 +146,7 @@ pub(super) fn larger(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[KAFKA, ORACLE],
         "comes-to-rest",

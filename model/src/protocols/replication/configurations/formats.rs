@@ -4,30 +4,28 @@
 //! Who has an old format keeps no epochs, whatever the records are that it copies. So it truncates to its high watermark,
 //! which may lie inside a batch.
 
-use super::scenarios::Rows;
+use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, Start};
-use crate::protocols::replication::configurations::{List, ORACLE};
 
 /// The rows.
 pub(super) fn formats(list: &mut List) {
-    let mut rows = Rows(list);
     let message = Bounds { chosen: 2, fences: 1, epochs: 3, writes: [1, 0, 0, 0], ..Bounds::BASE };
-    rows.add(
+    list.add_variants(
         Smoke,
         &["kip-320", ORACLE],
         "lost-message-in-an-old-format",
         "2.12 (d): the leader's message format has no epochs, so that the high watermark is all there is (S1)",
         Bounds { old_formats: 0b01, ..message },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[ORACLE],
         "lost-message-in-old-formats",
         "2.12 (d): nobody's message format has epochs",
         Bounds { old_formats: 0b11, ..message },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["kip-320", ORACLE],
         "format-goes-back",
@@ -41,7 +39,7 @@ pub(super) fn formats(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[ORACLE, "batch-base-after-cut"],
         "middle-of-a-batch",
@@ -60,7 +58,7 @@ pub(super) fn formats(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &["kip-320", ORACLE],
         "batches-of-two",

@@ -1,4 +1,4 @@
-//! The configurations.
+//! The named configurations of the replication protocol, in the order of the report.
 
 pub mod combined;
 mod formats;
@@ -13,43 +13,27 @@ use super::mutant::Mutant;
 use super::rules::rules;
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
 use crate::engine::walks::Walks;
+use crate::protocols::configuration_list::{Configurable, ConfigurationList};
 
 pub use super::rules::ORACLE;
 
-/// The configurations in the making.
-pub(super) struct List(Vec<Configuration<Replication>>);
+type List = ConfigurationList<Replication>;
+
+impl Configurable for Replication {
+    type Mutant = Mutant;
+    type Bounds = Bounds;
+
+    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
+        Some(Self::new(Setting { rules: [rules(variant)?; MAX_BROKERS], others: [None; MAX_BROKERS], mutant, bounds }))
+    }
+}
 
 impl List {
-    pub(super) fn add(
-        &mut self,
-        tier: Tier,
-        variant: &str,
-        mutant: Mutant,
-        name: &str,
-        reason: &'static str,
-        bounds: Bounds,
-    ) {
-        let rules = rules(variant).unwrap_or_else(|| panic!("unknown variant {variant} in the catalogue"));
-        let plus = if mutant == Mutant::None { String::new() } else { format!("+{mutant}") };
-        self.0.push(Configuration {
-            name: format!("replication/{variant}{plus}/{name}"),
-            tier,
-            reason,
-            walks: None,
-            protocol: Replication::new(Setting {
-                rules: [rules; MAX_BROKERS],
-                others: [None; MAX_BROKERS],
-                mutant,
-                bounds,
-            }),
-        });
-    }
-
     /// A configuration of mixed versions: `other` runs other rules than the configuration's.
     pub(super) fn mixed(
         &mut self,
         tier: Tier,
-        (variant, mutant): (&str, Mutant),
+        (variant, mutant): (&'static str, Mutant),
         (broker, other): (u8, &'static str),
         name: &str,
         reason: &'static str,
@@ -63,11 +47,16 @@ impl List {
         setting.others[usize::from(broker)] = Some(other);
         last.protocol = Replication::new(setting);
     }
-}
 
-impl List {
     /// A configuration that is not exhausted: its walks say what they met.
-    pub(super) fn simulated(&mut self, variant: &str, walks: Walks, name: &str, reason: &'static str, bounds: Bounds) {
+    pub(super) fn simulated(
+        &mut self,
+        variant: &'static str,
+        walks: Walks,
+        name: &str,
+        reason: &'static str,
+        bounds: Bounds,
+    ) {
         self.add(Tier::Full, variant, Mutant::None, name, reason, bounds);
         if let Some(last) = self.0.last_mut() {
             last.walks = Some(walks);
@@ -77,15 +66,15 @@ impl List {
 
 impl Catalogue for Replication {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = List(Vec::new());
-        self::scenarios::truncation(&mut list);
-        self::scenarios::fencing(&mut list);
-        self::scenarios::in_sync_set(&mut list);
-        self::moves::moves(&mut list);
-        self::formats::formats(&mut list);
-        self::combined::larger(&mut list);
-        self::combined::mixed(&mut list);
-        self::simulated::simulated(&mut list);
+        let mut list = ConfigurationList(Vec::new());
+        scenarios::truncation(&mut list);
+        scenarios::fencing(&mut list);
+        scenarios::in_sync_set(&mut list);
+        moves::moves(&mut list);
+        formats::formats(&mut list);
+        combined::larger(&mut list);
+        combined::mixed(&mut list);
+        simulated::simulated(&mut list);
         list.0
     }
 

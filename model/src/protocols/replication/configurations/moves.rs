@@ -1,9 +1,8 @@
 //! Moves of a replica to another disk of its broker: the future replica's rules that the review of KIP-279 weighed (2.10).
 
-use super::scenarios::Rows;
+use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, Start};
-use crate::protocols::replication::configurations::{List, ORACLE};
 use crate::protocols::replication::mutant::Mutant;
 
 const MARKED: &str = "future-replica-marked";
@@ -11,8 +10,7 @@ const ASKS_ONCE: &str = "future-replica-asks-once";
 
 /// The rows.
 pub(super) fn moves(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.add(
+    list.add_variants(
         Smoke,
         &[MARKED, ORACLE],
         "disk-away",
@@ -28,14 +26,14 @@ pub(super) fn moves(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[ASKS_ONCE, ORACLE],
         "epoch-that-the-current-replica-lost",
         "2.10: the future replica's epoch is not the current one's any more, and one question is not enough",
         Bounds { chosen: 2, epochs: 2, writes: [2, 2, 0, 0], offsets: 2, moves: 0b10, ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::FutureHighUnbounded],
@@ -43,7 +41,7 @@ pub(super) fn moves(list: &mut List) {
         "2.10: a move of the leader's replica, to its end",
         Bounds { start: Start { records: 2, ..Bounds::BASE.start }, moves: 0b01, ..Bounds::BASE },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[MARKED, ASKS_ONCE, ORACLE],
         "both-move",

@@ -1,12 +1,5 @@
 //! The rows of the matrix: the scenarios of section 6, each with just the budget that it needs, under the variant or the
 //! slip that it breaks, and under the rules that it does not.
-//!
-//! | module | subject |
-//! |---|---|
-//! | this one | sections 2.3 to 2.6, 3 and 4 |
-//! | `moves` | future replicas (2.10) |
-//! | `formats` | batches of two records, and the formats before 0.11 (2.8, 2.12) |
-//! | `simulated` | three brokers and all faults, by random walks |
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{self, Full, Smoke};
@@ -14,23 +7,23 @@ use crate::protocols::replication::bounds::{Bounds, Start};
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::replication::rules::{KAFKA, RENEWED};
 
-pub(super) struct Rows<'a>(pub(super) &'a mut List);
-
-impl Rows<'_> {
-    pub(super) fn add(&mut self, tier: Tier, variants: &[&str], name: &str, reason: &'static str, bounds: Bounds) {
-        for variant in variants {
-            self.0.add(tier, variant, Mutant::None, name, reason, bounds);
+impl List {
+    /// Adds each mutant of `variant`, the variant itself, and the fixed variant.
+    pub(super) fn add_mutants(
+        &mut self,
+        tier: Tier,
+        variant: &'static str,
+        mutants: &[Mutant],
+        name: &str,
+        reason: &'static str,
+        bounds: Bounds,
+    ) {
+        for mutant in mutants {
+            self.add(tier, variant, *mutant, name, reason, bounds);
         }
-    }
-
-    /// A slip of `variant`, the variant without it, and the oracle.
-    pub(super) fn slip(&mut self, tier: Tier, variant: &str, slips: &[Mutant], name: &str, reason: &'static str, bounds: Bounds) {
-        for mutant in slips {
-            self.0.add(tier, variant, *mutant, name, reason, bounds);
-        }
-        self.add(tier, &[variant], name, reason, bounds);
+        self.add_variants(tier, &[variant], name, reason, bounds);
         if variant != ORACLE {
-            self.add(tier, &[ORACLE], name, reason, bounds);
+            self.add_variants(tier, &[ORACLE], name, reason, bounds);
         }
     }
 }
@@ -41,8 +34,7 @@ const fn led_by(leader: u8, records: u8, isr: u8) -> Start {
 
 /// The scenarios of how a follower truncates: S1 to S7.
 pub(super) fn truncation(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.add(
+    list.add_variants(
         Smoke,
         &["high-watermark", "kip-101", ORACLE],
         "lost-message",
@@ -50,7 +42,7 @@ pub(super) fn truncation(list: &mut List) {
         Bounds { chosen: 2, fences: 1, epochs: 3, writes: [1, 0, 0, 0], ..Bounds::BASE },
     );
     for mutant in [Mutant::NoEpochToHighWatermark, Mutant::MinWithHighWatermark, Mutant::None] {
-        rows.0.add(
+        list.add(
             Smoke,
             "kip-320-below-ibp-2.0",
             mutant,
@@ -59,7 +51,7 @@ pub(super) fn truncation(list: &mut List) {
             Bounds { chosen: 2, fences: 1, epochs: 3, writes: [1, 0, 0, 0], ..Bounds::BASE },
         );
     }
-    rows.add(
+    list.add_variants(
         Full,
         &["high-watermark", "kip-101", ORACLE],
         "power-failure-of-both",
@@ -77,14 +69,14 @@ pub(super) fn truncation(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &["kip-101", "kip-320-below-ibp-2.0", "kip-279", "kip-320", ORACLE],
         "fast-fail-over",
         "S3 (KAFKA-6361): the leader does not know the follower's epoch",
         Bounds { chosen: 2, epochs: 2, writes: [2, 1, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Full,
         "kip-320",
         &[Mutant::OneRound],
@@ -92,7 +84,7 @@ pub(super) fn truncation(list: &mut List) {
         "S4: one exchange is not enough",
         Bounds { chosen: 4, epochs: 4, writes: [2, 2, 0, 0], offsets: 3, ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         "kip-320",
         &[Mutant::EpochNotMarked],
@@ -100,7 +92,7 @@ pub(super) fn truncation(list: &mut List) {
         "S5 (KAFKA-7415): a leader has not written in its epoch",
         Bounds { chosen: 2, epochs: 2, writes: [1, 1, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::EpochNotMarked],
@@ -108,7 +100,7 @@ pub(super) fn truncation(list: &mut List) {
         "S5 where fetches carry the last epoch: the same refusal again and again",
         Bounds { chosen: 2, epochs: 2, writes: [1, 1, 0, 0], expires: true, ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::CacheNotCleaned],
@@ -116,7 +108,7 @@ pub(super) fn truncation(list: &mut List) {
         "S6 (KAFKA-10706): both have an empty epoch that the other has not",
         Bounds { chosen: 2, epochs: 2, writes: [0; 4], start: led_by(0, 1, 0b11), ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Full,
         "kip-320",
         &[Mutant::FollowsNewLeaderOnly],
@@ -128,22 +120,21 @@ pub(super) fn truncation(list: &mut List) {
 
 /// The scenarios of fencing, S8 to S13.
 pub(super) fn fencing(list: &mut List) {
-    let mut rows = Rows(list);
-    rows.add(
+    list.add_variants(
         Smoke,
         &[ORACLE],
         "request-given-up",
         "3.6: a follower gives a request up, and its leader handles it later",
         Bounds { fails: [0, 1, 0, 0], ..Bounds::BASE },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &["kip-279", "kip-320", ORACLE],
         "zombie-follower",
         "S8 (KAFKA-6880): a follower that misses an epoch fetches from who led before and leads again",
         Bounds { chosen: 1, preferred: 1, epochs: 2, writes: [1, 0, 2, 0], offsets: 2, ..Bounds::THREE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::EpochStartIgnored],
@@ -151,14 +142,14 @@ pub(super) fn fencing(list: &mut List) {
         "S9 (KAFKA-7128): a new leader's high watermark lags",
         Bounds { start: led_by(0, 0, 0b011), chosen: 1, epochs: 1, ..Bounds::THREE },
     );
-    rows.add(
+    list.add_variants(
         Full,
         &["kip-320-first-try", "kip-320", ORACLE],
         "expected-epoch",
         "S10: the epoch of the last record does not say which epoch the follower is in",
         Bounds { min_isr: 1, chosen: 1, fences: 1, fenced: 0b010, epochs: 2, writes: [1, 1, 0, 0], ..Bounds::THREE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::DivergingCounted],
@@ -166,7 +157,7 @@ pub(super) fn fencing(list: &mut List) {
         "S11 (KAFKA-13141): where a log that diverges ends",
         Bounds { chosen: 1, epochs: 1, writes: [1, 1, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::DivergingHighWatermark],
@@ -183,14 +174,14 @@ pub(super) fn fencing(list: &mut List) {
         offsets: 1,
         ..Bounds::THREE
     };
-    rows.add(
+    list.add_variants(
         Full,
         &["kafka-4.0", KAFKA, ORACLE],
         "late-diverging-answer",
         "S13 (KAFKA-18991): a diverging answer comes late, when its leader leads again",
         late,
     );
-    rows.slip(
+    list.add_mutants(
         Full,
         "kip-320",
         &[Mutant::AnswerOfAnyEpoch],
@@ -203,7 +194,6 @@ pub(super) fn fencing(list: &mut List) {
 /// The scenarios of the in-sync set, S14 and S17 to S19.
 #[allow(clippy::too_many_lines, reason = "it is a table")]
 pub(super) fn in_sync_set(list: &mut List) {
-    let mut rows = Rows(list);
     let skipped = Bounds {
         preferred: 1,
         fences: 1,
@@ -213,35 +203,35 @@ pub(super) fn in_sync_set(list: &mut List) {
         start: led_by(1, 0, 0b111),
         ..Bounds::THREE
     };
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, "remote-state-forgotten", RENEWED, ORACLE],
         "skipped-epoch",
         "S14: a leader is elected again past an epoch that it never saw",
         skipped,
     );
-    rows.add(
+    list.add_variants(
         Full,
         &[KAFKA, "remote-state-forgotten", RENEWED, ORACLE],
         "skipped-epoch-then-failure",
         "S14 to its end: that leader fails before the follower has fetched",
         Bounds { fences: 2, fenced: 0b0011, epochs: 3, ..skipped },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, RENEWED, ORACLE],
         "known-record",
         "4.2: a record that the leader knows from an answer comes while another proposal is unanswered",
         Bounds { shrinks: 1, fences: 1, fenced: 0b10, unfences: 1, epochs: 0, writes: [2, 0, 0, 0], ..Bounds::BASE },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, RENEWED, ORACLE],
         "known-record-then-failure",
         "the same to its end: that leader fails, and the replica that it left out leads",
         Bounds { shrinks: 1, fences: 2, unfences: 1, epochs: 1, writes: [2, 0, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::CommittedIsr],
@@ -249,7 +239,7 @@ pub(super) fn in_sync_set(list: &mut List) {
         "S17 (KIP-497): the controller has added a replica, and the leader does not know yet",
         Bounds { start: led_by(0, 0, 0b01), shrinks: 1, writes: [1, 0, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::BrokerEpochUnchecked],
@@ -265,7 +255,7 @@ pub(super) fn in_sync_set(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::NoElr, Mutant::HighWatermarkBelowMinIsr],
@@ -285,7 +275,7 @@ pub(super) fn in_sync_set(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::LatestAtOnce],
@@ -293,7 +283,7 @@ pub(super) fn in_sync_set(list: &mut List) {
         "KIP-207: a new leader's high watermark lags, and a client asks for the latest offset",
         Bounds { chosen: 1, epochs: 1, writes: [1, 0, 0, 0], ..Bounds::BASE },
     );
-    rows.slip(
+    list.add_mutants(
         Smoke,
         ORACLE,
         &[Mutant::RegistersUnfenced],
@@ -309,7 +299,7 @@ pub(super) fn in_sync_set(list: &mut List) {
             ..Bounds::BASE
         },
     );
-    rows.slip(
+    list.add_mutants(
         Full,
         ORACLE,
         &[Mutant::PartitionEpochUnchecked],
@@ -317,7 +307,7 @@ pub(super) fn in_sync_set(list: &mut List) {
         "4.7 row 6: a proposal arrives after the set has changed",
         Bounds { fences: 1, fenced: 0b010, unfences: 1, epochs: 0, writes: [2, 0, 0, 0], shrinks: 1, ..Bounds::THREE },
     );
-    rows.add(
+    list.add_variants(
         Smoke,
         &[KAFKA, ORACLE],
         "proposal-taken-back",

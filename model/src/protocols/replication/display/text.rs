@@ -9,7 +9,7 @@ use crate::protocols::replication::actors::Part;
 use crate::protocols::replication::broker::{Broker, Effect, Entry, Phase, Role};
 use crate::protocols::replication::controller::{Image, NOBODY, members};
 use crate::protocols::replication::future_replica::{Disk, Future};
-use crate::protocols::replication::labels::DESCRIPTIONS;
+use crate::protocols::replication::labels::description;
 use crate::protocols::replication::log::{Epoch, Log, Offset, UNDEFINED};
 use crate::protocols::replication::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
 use crate::protocols::replication::{Done, Replication};
@@ -300,7 +300,7 @@ pub fn step(
     for (to, msg) in &sends {
         let _ = write!(words, "\n  to {}: {}", actor(protocol, *to), message(msg));
     }
-    let rows: Vec<&str> = trail.iter().filter_map(|label| DESCRIPTIONS.get(usize::from(label)).copied()).collect();
+    let rows: Vec<&str> = trail.iter().map(description).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }

@@ -1,0 +1,111 @@
+//! Fetch requests and their responses (`docs/consumers.md` 4; `FetchCollector`).
+
+use super::{Client, Effect, State, Thrown};
+use crate::protocols::consumer::application::fault;
+use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::decisions::{FetchError, on_fetch_error};
+use crate::protocols::consumer::labels::Label;
+use crate::protocols::consumer::log::{Epoch, Kind, Log, Offset, UNDEFINED};
+use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal};
+use crate::protocols::consumer::mutant::Mutant;
+use crate::protocols::consumer::rules::Identity;
+
+impl Client {
+    pub(super) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {
+        let to = if self.preferred == NOBODY { self.position.leader } else { self.preferred };
+        if to == NOBODY || self.fetching >> to & 1 == 1 || self.position.offset == UNDEFINED {
+            return;
+        }
+        // KIP-232 does not add the partition epoch to Fetch requests.
+        let names_topic = matches!(setting.rules.identity, Identity::IdOfMetadata | Identity::Id);
+        let fetch = Fetch {
+            offset: self.position.offset,
+            leader_epoch: if setting.fenced() { self.position.leader_epoch } else { UNDEFINED },
+            last_epoch: if setting.rules.leader_detects() { self.position.epoch } else { UNDEFINED },
+            topic: if names_topic { self.known.topic } else { NOBODY },
+        };
+        self.fetching |= 1 << to;
+        effect.sends.push(Msg::Fetch(self.way(to), fetch));
+    }
+
+    /// An answer to a fetch (4).
+    pub(super) fn fetched(
+        &mut self,
+        setting: &Setting,
+        from: u8,
+        fetch: &Fetch,
+        fetched: Fetched,
+        effect: &mut Effect,
+    ) {
+        let same_epoch = !setting.rules.late_fetch_checked || fetch.leader_epoch == self.position.leader_epoch;
+        let same_topic = !setting.rules.late_fetch_checked || [NOBODY, self.known.topic].contains(&fetch.topic);
+        let to_leader = from == self.position.leader || from == setting.bounds.preferred;
+        let same_epoch = same_epoch && same_topic && (to_leader || !setting.rules.late_fetch_checked);
+        let current = self.state == State::Fetching && self.position.offset == fetch.offset && same_epoch;
+        match fetched {
+            Fetched::Records { .. } | Fetched::Preferred(_) if !current => effect.trail.mark(Label::FetchDropped),
+            Fetched::Preferred(replica) => {
+                effect.trail.mark(Label::PrefersReplica);
+                self.preferred = replica;
+            }
+            Fetched::Records { log, to, ghost, .. } => self.take(setting, log, to, ghost, effect),
+            Fetched::Error(error) => {
+                let slip = setting.has(Mutant::EpochErrorThrown)
+                    && matches!(error, Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch);
+                if slip {
+                    self.faults |= fault::ERROR;
+                    self.idle = true;
+                    self.throw(Thrown::EpochError(error), effect);
+                    return;
+                }
+                let from_replica = from == self.preferred;
+                match on_fetch_error(setting, current, from_replica, error, &mut effect.trail) {
+                    FetchError::AsksForMetadata | FetchError::LeavesReplica => self.preferred = NOBODY,
+                    FetchError::FetchesAgain | FetchError::Drops => {}
+                    FetchError::Resets(strategy) => {
+                        self.out_of_range();
+                        self.told(None);
+                        self.reset(strategy, &mut effect.trail);
+                    }
+                    FetchError::Throws => {
+                        self.out_of_range();
+                        self.told(None);
+                        self.idle = true;
+                        self.throw(Thrown::OutOfRange(self.position.offset), effect);
+                    }
+                    // A position that was sought since, without an epoch, has nothing to ask for.
+                    FetchError::Asks if self.position.epoch == UNDEFINED => {}
+                    FetchError::Asks => {
+                        self.state = State::AwaitValidation;
+                        (self.waits, self.asking) = (false, NOBODY);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Records are handed out.
+    fn take(&mut self, setting: &Setting, log: Log, to: Offset, ghost: (u8, Epoch), effect: &mut Effect) {
+        let from = self.position.offset;
+        if from >= to {
+            effect.trail.mark(Label::NothingNew);
+            return;
+        }
+        effect.trail.mark(Label::HandedOut);
+        for (offset, record) in log.iter().filter(|(offset, _)| (from..to).contains(offset)) {
+            let aborted = record.kind() == Kind::Transactional
+                && setting.bounds.read_committed
+                && log.outcome(offset) == Some(Kind::Abort);
+            if record.is_marker() || aborted {
+                effect.trail.mark(Label::PassedOver);
+                self.pass(offset, record);
+            } else {
+                effect.records.push((offset, record));
+                self.hand_out(setting, log, ghost, offset, record);
+            }
+            self.note_epoch(setting, record.epoch(), offset);
+            self.position.epoch = Self::epoch(setting, record.epoch());
+        }
+        self.position.offset = to;
+    }
+}

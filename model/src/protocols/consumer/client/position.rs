@@ -1,0 +1,182 @@
+//! How a position is validated and reset (`docs/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
+
+use super::{Client, Effect, NO_POSITION, State, Thrown};
+use crate::protocols::consumer::application::fault;
+use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::decisions::{Reaction, on_validation_reply};
+use crate::protocols::consumer::labels::{Label, Trail};
+use crate::protocols::consumer::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
+use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec};
+use crate::protocols::consumer::mutant::Mutant;
+use crate::protocols::consumer::rules::{Detection, History};
+
+impl Client {
+    /// Validates a position, or fetches from it (1).
+    pub(super) fn validate(&mut self, setting: &Setting, mut position: Position, trail: &mut Trail) {
+        if self.state == State::Initializing
+            || self.state == State::AwaitReset
+            || self.position.offset != position.offset
+        {
+            self.closest = false;
+        }
+        (position.leader, position.leader_epoch) = self.current_leader(setting);
+        let slip = setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait);
+        let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || slip);
+        let awaits = setting.rules.detection == Detection::Validation && known;
+        let usable = !setting.bounds.old_brokers || slip;
+        self.state = if awaits && usable { State::AwaitValidation } else { State::Fetching };
+        trail.mark(match (self.state, position.epoch == UNDEFINED) {
+            (State::AwaitValidation, _) => Label::Validates,
+            (_, true) => Label::NoEpochToValidate,
+            _ => Label::NotValidated,
+        });
+        self.position = position;
+        (self.waits, self.asking) = (false, NOBODY);
+    }
+
+    pub(super) fn reset(&mut self, strategy: Spec, trail: &mut Trail) {
+        trail.mark(Label::AwaitsReset);
+        self.state = State::AwaitReset;
+        self.strategy = strategy;
+        self.position = NO_POSITION;
+        (self.waits, self.asking) = (false, NOBODY);
+        // Where the client goes by itself the application has chosen nothing.
+        self.base = self.base.max(0);
+    }
+
+    /// The answer to a validation (3).
+    pub(super) fn validated(
+        &mut self,
+        setting: &Setting,
+        sent: &Position,
+        answer: Result<(EpochEnd, Logs), Refusal>,
+        effect: &mut Effect,
+    ) {
+        // KAFKA-8429: the whole position is compared.
+        let same = if setting.has(Mutant::ReplyAfterSeek) {
+            self.position.leader_epoch == sent.leader_epoch
+        } else {
+            self.position == *sent
+        };
+        if self.state != State::AwaitValidation && !setting.has(Mutant::ReplyAfterSeek) || !same {
+            effect.trail.mark(Label::ValidationDropped);
+            return;
+        }
+        self.asking = NOBODY;
+        if setting.has(Mutant::EpochErrorThrown)
+            && let Err(error @ (Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch)) = answer
+        {
+            self.faults |= fault::ERROR;
+            self.throw(Thrown::EpochError(error), effect);
+            return;
+        }
+        let reply = answer.map(|(at, _)| at);
+        let logs = answer.map_or(None, |(_, logs)| Some(logs));
+        // A leader of an epoch older than what was read can't know: what counts is what the last leader has.
+        let too_old = self.position.epoch > self.position.leader_epoch;
+        let log = logs.map(|logs| if too_old { logs.last } else { logs.own });
+        // The version that the broker does not have: it can't answer, however often it is asked.
+        let reply = if setting.bounds.old_brokers && setting.has(Mutant::VersionIgnored) {
+            self.faults |= fault::STUCK;
+            Err(Refusal::NotLeaderOrFollower)
+        } else {
+            reply
+        };
+        match on_validation_reply(setting, &self.position, &self.history, self.closest, reply, &mut effect.trail) {
+            Reaction::Retries => {}
+            Reaction::Fetches => {
+                self.accept(logs.map(|logs| logs.own));
+                self.state = State::Fetching;
+                self.closest = false;
+                self.waits = false;
+            }
+            Reaction::MovesTo { offset, epoch, again } => {
+                // A place that stays the same tells nobody.
+                if offset < self.position.offset {
+                    self.told(log);
+                }
+                if setting.bounds.reset.is_none() {
+                    self.faults |= fault::UNTOLD;
+                }
+                effect.moved = Some(offset);
+                self.position.offset = offset;
+                self.position.epoch = epoch;
+                self.history.truncate_from_end(offset);
+                self.waits = false;
+                self.closest &= again;
+                self.state = if again && offset > 0 { State::AwaitValidation } else { State::Fetching };
+                if self.state == State::Fetching && offset == 0 && setting.rules.history != History::OnePair {
+                    self.position.epoch = UNDEFINED;
+                }
+            }
+            Reaction::Resets(strategy) => {
+                self.told(log);
+                self.history = Epochs::default();
+                self.reset(strategy, &mut effect.trail);
+            }
+            Reaction::Throws(parts) => {
+                let Position { mut offset, epoch, .. } = self.position;
+                if setting.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
+                    offset = parts.end;
+                }
+                if offset != self.position.offset {
+                    self.faults |= fault::UNTOLD;
+                }
+                self.told(log);
+                // Asked again when the time of the request is over.
+                self.throw(Thrown::Truncation(offset, epoch, parts), effect);
+            }
+        }
+    }
+
+    pub(super) fn looked_up(
+        &mut self,
+        sent: &Position,
+        answer: Result<(EpochEnd, Logs), Refusal>,
+        effect: &mut Effect,
+    ) {
+        self.asking = NOBODY;
+        self.idle = true;
+        let Ok((at, _)) = answer else {
+            return;
+        };
+        effect.trail.mark(Label::Found);
+        let found = if at.end == UNDEFINED { 0 } else { at.end.min(sent.offset) };
+        self.found = found;
+        self.told_place(found);
+        effect.found = Some(found);
+    }
+
+    /// The answer for an offset (2).
+    pub(super) fn listed(
+        &mut self,
+        setting: &Setting,
+        spec: Spec,
+        answer: Result<(Offset, Epoch), Refusal>,
+        effect: &mut Effect,
+    ) {
+        if self.state != State::AwaitReset || self.strategy != spec {
+            effect.trail.mark(Label::ResetDropped);
+            return;
+        }
+        self.asking = NOBODY;
+        let Ok((offset, epoch)) = answer else {
+            effect.trail.mark(Label::ResetRefused);
+            return;
+        };
+        effect.trail.mark(Label::ResetDone);
+        self.waits = false;
+        // The position takes the leader that is known before the epoch of the answer counts as seen.
+        let (leader, leader_epoch) = self.current_leader(setting);
+        if setting.fenced() {
+            self.saw(setting, epoch);
+        }
+        let epoch = if setting.rules.listed_epoch { epoch } else { UNDEFINED };
+        self.state = State::Fetching;
+        self.topic = self.known.topic;
+        if self.base == UNDEFINED {
+            self.base = offset;
+        }
+        self.position = Position { offset, epoch, leader, leader_epoch };
+    }
+}
