@@ -18,6 +18,7 @@ mod embedded;
 pub mod engine;
 mod explorer;
 pub mod export;
+pub mod findings;
 pub mod matrix;
 pub mod measure;
 pub mod protocols;

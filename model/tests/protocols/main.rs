@@ -11,6 +11,7 @@ mod consumer_states;
 mod fencing_parity;
 mod fencing_rows;
 mod fencing_states;
+mod findings;
 mod matrix;
 mod replication_moves;
 mod replication_parity;

@@ -1,0 +1,33 @@
+//! The table of findings agrees with the model, the matrix and the manual.
+
+use std::path::Path;
+
+use fencepost_model::engine::path::Indices;
+use fencepost_model::findings::FINDINGS;
+use fencepost_model::matrix::Matrix;
+use fencepost_model::registry::Registry;
+
+#[test]
+fn each_stored_path_is_a_shortest_counterexample() {
+    let registry = Registry::shipped();
+    for finding in FINDINGS {
+        let path: Indices = finding.path.parse().expect("a path");
+        let violated = registry.find(finding.configuration).expect("a configuration").violated(&path).expect("it fits");
+        assert!(violated.iter().any(|property| property.id == finding.properties[0]), "{}", finding.name);
+
+        let (protocol, _) = finding.configuration.split_once('/').expect("a protocol");
+        let matrix = Matrix::read(Path::new("matrix"), protocol).expect("the matrix");
+        let row = matrix.rows.iter().find(|row| row.configuration == finding.configuration).expect("a row");
+        assert!(finding.properties.iter().all(|id| row.fails.contains_key(*id)), "{}", finding.name);
+        assert_eq!(row.fails[finding.properties[0]], path.steps() as u64, "{}", finding.name);
+    }
+}
+
+#[test]
+fn the_manual_lists_the_findings_in_the_same_order() {
+    let index = std::fs::read_to_string("../docs/findings/README.md").expect("the index");
+    let places = FINDINGS
+        .iter()
+        .map(|finding| index.find(&format!("| [{}]({}.md)", finding.title, finding.name)).expect(finding.name));
+    assert!(places.is_sorted());
+}
