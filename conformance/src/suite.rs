@@ -17,11 +17,12 @@ use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::{Document, Protocol, corpus};
 use libtest_mimic::{Arguments, Completion, Conclusion, Failed, Trial};
 
-use crate::fingerprint::oracle;
-use crate::implementation::{FencingOnly, replay_document};
-use crate::replayer::Verdict;
+use crate::replay::document::replay_document;
+use crate::replay::fingerprint::oracle;
+use crate::replay::replayer::Verdict;
 use crate::report::terminal;
-use crate::target::{Settings, Target};
+use crate::targets::implementation::FencingOnly;
+use crate::targets::{Settings, Target};
 
 /// Runs the embedded traces of fencing as tests, each on a new target. Fails if every trace is inconclusive.
 pub fn fencing<T, F>(new: F) -> Conclusion

@@ -4,8 +4,8 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::{Assessment, Summary};
-use crate::replayer::Verdict;
-use crate::runner::TraceResult;
+use crate::replay::replayer::Verdict;
+use crate::replay::runner::TraceResult;
 
 /// Renders an assessment, as one JSON object that ends in a line break.
 #[must_use]

@@ -5,8 +5,8 @@ use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 
 use super::{Assessment, Summary, printable_lines};
-use crate::replayer::Verdict;
-use crate::runner::TraceResult;
+use crate::replay::replayer::Verdict;
+use crate::replay::runner::TraceResult;
 
 /// Renders an assessment.
 #[must_use]

@@ -7,7 +7,7 @@ use fencepost_fixtures::program::printable;
 use super::json::verdict;
 use super::{Assessment, Summary, some_ids};
 use crate::exit::Exit;
-use crate::replayer::Verdict;
+use crate::replay::replayer::Verdict;
 
 /// The most bytes in each of the four sections. GitHub drops a summary of more than 1 MiB.
 const SECTION_LIMIT: usize = 128 << 10;

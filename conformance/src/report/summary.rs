@@ -7,8 +7,8 @@ use fencepost_fixtures::TraceId;
 
 use super::Assessment;
 use crate::exit::Exit;
-use crate::replayer::Verdict;
-use crate::runner::TraceResult;
+use crate::replay::replayer::Verdict;
+use crate::replay::runner::TraceResult;
 
 /// An assessment, with what only the command knows about the run.
 pub(crate) struct Summary<'a> {

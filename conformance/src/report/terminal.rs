@@ -7,8 +7,8 @@ use fencepost_fixtures::program::printable;
 
 use super::{Assessment, Summary, printable_lines};
 use crate::exit::Exit;
-use crate::replayer::{Breakdown, Failure, Verdict};
-use crate::runner::TraceResult;
+use crate::replay::replayer::{Breakdown, Failure, Verdict};
+use crate::replay::runner::TraceResult;
 
 /// How many steps before the wrong one are shown.
 const STEPS_BEFORE: usize = 4;

@@ -1,0 +1,23 @@
+//! `completions`: prints a shell completion script.
+
+use clap::Args;
+
+use super::output::finish;
+use crate::exit::Exit;
+
+/// Print a shell completion script
+///
+/// Example:
+///   fencepost-conformance completions bash > fencepost-conformance.bash
+#[derive(Debug, Args)]
+#[command(verbatim_doc_comment)]
+pub struct CompletionsArgs {
+    /// The shell
+    shell: clap_complete::Shell,
+}
+
+pub(super) fn run(arguments: &CompletionsArgs, mut command: clap::Command) -> Exit {
+    let mut script = Vec::new();
+    clap_complete::generate(arguments.shell, &mut command, "fencepost-conformance", &mut script);
+    finish(&String::from_utf8_lossy(&script), Exit::AsExpected)
+}

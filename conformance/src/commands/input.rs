@@ -1,0 +1,110 @@
+//! The traces of `replay`. Files are validated before the run starts; standard input is read during the run.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::task::Poll;
+use std::thread::{self, JoinHandle};
+
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::reader::{Fixture, Reader};
+use fencepost_fixtures::trace::{Body, Vocabulary};
+use fencepost_fixtures::{Document, ReadError, Trace, TraceId};
+
+use crate::replay::selection::{STANDARD_INPUT, select_with};
+use crate::targets::driver::process::CANCEL_INTERVAL;
+
+/// How many parsed traces may wait for the target.
+const READ_AHEAD: usize = 8;
+/// How many invalid documents end a stream.
+const ERROR_LIMIT: usize = 100;
+
+#[derive(Default)]
+pub(super) struct Input {
+    only: Option<BrokerName>,
+    stream: Option<Receiver<Result<Fixture, ReadError>>>,
+    /// Reads on its own thread, so that a stalled producer cannot block Ctrl-C.
+    reading: Option<JoinHandle<Reader>>,
+    /// The invalid documents of the stream.
+    pub(super) errors: Vec<String>,
+    /// The traces that have no step at the broker named by `--at`.
+    pub(super) left_out: Vec<TraceId>,
+    /// The traces whose input has no final newline.
+    pub(super) unterminated: Vec<TraceId>,
+}
+
+impl Input {
+    /// Returns the stream, and all traces that do not come from it.
+    pub(super) fn open(
+        arguments: &[String],
+        only: Option<&BrokerName>,
+    ) -> Result<(Self, Vec<Document>), Vec<ReadError>> {
+        let stored: Vec<String> = arguments.iter().filter(|argument| *argument != STANDARD_INPUT).cloned().collect();
+        let streams = stored.len() < arguments.len();
+        let mut reader = Reader::new();
+        let fixtures = if streams && stored.is_empty() { Vec::new() } else { select_with(&mut reader, &stored)? };
+        let mut input = Self { only: only.cloned(), unterminated: reader.unterminated().to_vec(), ..Self::default() };
+        if streams {
+            let (sender, receiver) = mpsc::sync_channel(READ_AHEAD);
+            input.stream = Some(receiver);
+            input.reading = Some(thread::spawn(move || {
+                for item in reader.stream("standard input", std::io::stdin().lock()) {
+                    if sender.send(item).is_err() {
+                        break;
+                    }
+                }
+                reader
+            }));
+        }
+        let documents = fixtures.into_iter().filter_map(|fixture| input.accept(fixture)).collect();
+        Ok((input, documents))
+    }
+
+    /// Waits briefly for the next trace of the stream. `Ready(None)` is its end.
+    pub(super) fn poll(&mut self, cancelled: &AtomicBool) -> Poll<Option<Document>> {
+        let Some(stream) = &self.stream else { return Poll::Ready(None) };
+        match stream.recv_timeout(CANCEL_INTERVAL) {
+            Ok(Ok(fixture)) => return self.accept(fixture).map_or(Poll::Pending, |trace| Poll::Ready(Some(trace))),
+            // Ctrl-C also stops the producer, usually in the middle of a trace.
+            Ok(Err(_)) if cancelled.load(Ordering::Relaxed) => {}
+            Ok(Err(error)) => {
+                self.errors.push(error.to_string());
+                if self.errors.len() == ERROR_LIMIT {
+                    self.errors.push(format!("stopped reading standard input after {ERROR_LIMIT} invalid documents"));
+                    self.stream = None;
+                }
+            }
+            Err(RecvTimeoutError::Timeout) => {}
+            Err(RecvTimeoutError::Disconnected) => {
+                if let Some(reading) = self.reading.take() {
+                    self.unterminated = reading.join().expect("the reader does not panic").unterminated().to_vec();
+                }
+                self.stream = None;
+            }
+        }
+        Poll::Pending
+    }
+
+    fn accept(&mut self, fixture: Fixture) -> Option<Document> {
+        if self.only.as_ref().is_some_and(|broker| !has_a_step_at(&fixture.document, broker)) {
+            self.left_out.push(fixture.id().clone());
+            return None;
+        }
+        Some(fixture.document)
+    }
+}
+
+/// Whether a step of the trace goes to `broker`.
+fn has_a_step_at(document: &Document, broker: &BrokerName) -> bool {
+    fn any<V: Vocabulary>(trace: &Trace<V>, broker: &BrokerName) -> bool {
+        match &trace.body {
+            Body::Behaviour(behaviour) => behaviour.steps.iter().any(|step| step.at.as_ref() == Some(broker)),
+            Body::Function(_) => false,
+        }
+    }
+    match document {
+        Document::Fencing(trace) => any(trace, broker),
+        Document::Compaction(trace) => any(trace, broker),
+        Document::Replication(trace) => any(trace, broker),
+        Document::Consumer(trace) => any(trace, broker),
+    }
+}

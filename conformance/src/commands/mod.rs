@@ -1,0 +1,68 @@
+//! The command line. Each command has one file with its arguments and its implementation.
+
+// The doc comments are help texts, which a terminal shows without Markdown.
+#![allow(clippy::doc_markdown)]
+
+pub(crate) mod completions;
+mod input;
+pub(crate) mod list;
+mod output;
+pub(crate) mod replay;
+pub(crate) mod show;
+pub(crate) mod smoke;
+mod target;
+pub(crate) mod verify_log;
+
+use clap::{CommandFactory, Parser, Subcommand};
+use fencepost_fixtures::program::ignore_closed_pipe;
+
+use crate::exit::Exit;
+use output::fail;
+
+/// Replay traces of Kafka's protocols on an implementation and report where it differs
+///
+/// A trace lists the inputs that an implementation receives and the responses that it must give.
+/// The project's traces are built into this program.
+///
+/// Examples:
+///   fencepost-conformance replay                                # test the reference implementation
+///   fencepost-conformance replay --target 'python3 driver.py'   # test yours through a driver
+#[derive(Debug, Parser)]
+#[command(name = "fencepost-conformance", version, max_term_width = 120, verbatim_doc_comment)]
+pub struct Cli {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    Replay(replay::ReplayArgs),
+    Smoke(smoke::SmokeArgs),
+    List(list::ListArgs),
+    Show(show::ShowArgs),
+    VerifyLog(verify_log::VerifyLogArgs),
+    Completions(completions::CompletionsArgs),
+}
+
+/// Runs the command line of this process.
+#[must_use]
+pub fn main() -> Exit {
+    let cli = match Cli::try_parse() {
+        Ok(cli) => cli,
+        Err(error) => {
+            // Help and version are errors to clap; a closed pipe is no reason to fail.
+            if let Err(error) = ignore_closed_pipe(error.print()) {
+                return fail(error);
+            }
+            return if error.use_stderr() { Exit::Broken } else { Exit::AsExpected };
+        }
+    };
+    match cli.command {
+        Command::Replay(arguments) => replay::replay(&arguments),
+        Command::Smoke(arguments) => smoke::run(&arguments),
+        Command::List(arguments) => list::run(&arguments),
+        Command::Show(arguments) => show::run(&arguments),
+        Command::VerifyLog(arguments) => verify_log::run(&arguments),
+        Command::Completions(arguments) => completions::run(&arguments, Cli::command()),
+    }
+}

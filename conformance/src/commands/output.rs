@@ -1,0 +1,42 @@
+//! Output and error messages of the commands.
+
+use std::io::{self, Write as _};
+use std::path::Path;
+
+use fencepost_fixtures::program::{check_writable, ignore_closed_pipe};
+
+use crate::exit::Exit;
+use crate::report::printable_lines;
+
+/// Prints an error of usage, of a file or of a driver.
+pub(super) fn fail(message: impl std::fmt::Display) -> Exit {
+    // `eprintln!` would panic on a closed pipe and change the exit code.
+    let _ = writeln!(io::stderr(), "error: {}", printable_lines(&message.to_string()));
+    Exit::Broken
+}
+
+/// Whether what is printed may be coloured: at a terminal, unless `NO_COLOR` is set to something.
+pub(super) fn color() -> bool {
+    use std::io::IsTerminal;
+    std::io::stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
+}
+
+/// Prints to standard output. A closed pipe is not an error.
+pub(super) fn print(text: &str) -> Result<(), String> {
+    let mut out = io::stdout().lock();
+    ignore_closed_pipe(out.write_all(text.as_bytes()).and_then(|()| out.flush()))
+        .map_err(|error| format!("cannot write to standard output: {error}"))
+}
+
+/// Prints a command's output and returns `exit`, unless the write fails.
+pub(super) fn finish(text: &str, exit: Exit) -> Exit {
+    print(text).map_or_else(fail, |()| exit)
+}
+
+pub(super) fn check_output(path: &Path) -> Result<(), String> {
+    check_writable(path).map_err(|error| cannot_write(path, &error))
+}
+
+pub(super) fn cannot_write(path: &Path, error: &io::Error) -> String {
+    format!("cannot write {}: {error}", path.display())
+}

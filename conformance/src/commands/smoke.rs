@@ -1,0 +1,76 @@
+//! `smoke`: the twelve checks of a new driver.
+
+use std::fmt::Write as _;
+
+use clap::Args;
+use fencepost_fixtures::program::interruption_flag;
+
+use super::output::{color, fail, finish};
+use super::target::{TargetArgs, launcher};
+use crate::exit::Exit;
+use crate::replay::smoke::{Check, Checked, smoke};
+use crate::report::printable_lines;
+use crate::report::terminal::Style;
+
+/// Run twelve basic checks on a new driver
+///
+/// The checks go from `hello` to an offset commit, and the first failure comes with advice.
+/// See docs/writing-a-driver.md.
+///
+/// Example:
+///   fencepost-conformance smoke --target 'python3 driver.py'
+#[derive(Debug, Args)]
+#[command(verbatim_doc_comment)]
+pub struct SmokeArgs {
+    #[command(flatten)]
+    target: TargetArgs,
+}
+
+pub(super) fn run(arguments: &SmokeArgs) -> Exit {
+    let cancelled = interruption_flag();
+    let launcher = match launcher(&arguments.target, &cancelled) {
+        Ok(launcher) => launcher,
+        Err(message) => return fail(message),
+    };
+    let checks = smoke(launcher.as_ref());
+    let exit = if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
+        Exit::CutShort
+    } else if checks.iter().all(|check| matches!(check.result, Checked::Right | Checked::LeftOut(_))) {
+        Exit::AsExpected
+    } else {
+        Exit::NotAsExpected
+    };
+    finish(&render(&checks, Style { color: color(), verbose: false }), exit)
+}
+
+/// The checks with what to do about the first that is wrong; those after it may be wrong for the same reason.
+#[must_use]
+fn render(checks: &[Check], style: Style) -> String {
+    let mut text = String::new();
+    let mut advice = true;
+    // Writing to a string does not fail.
+    for (check, number) in checks.iter().zip(1..) {
+        let Check { claim, to_do, result } = check;
+        let _ = match result {
+            Checked::Right => writeln!(text, "{number:>2}  {}  {claim}", style.good("pass    ")),
+            Checked::LeftOut(reason) => writeln!(text, "{number:>2}  {}  {claim}: {reason}", style.weak("skipped ")),
+            Checked::NotReached => writeln!(text, "{number:>2}  {}  {claim}", style.weak("not run ")),
+            Checked::Wrong(reason) => {
+                let reason = printable_lines(reason).replace('\n', "\n              ");
+                let _ = writeln!(text, "{number:>2}  {}  {claim}\n              {reason}", style.bad("FAIL    "));
+                if advice {
+                    let _ = writeln!(text, "              To fix: {to_do}.");
+                }
+                advice = false;
+                Ok(())
+            }
+        };
+    }
+    let right = checks.iter().filter(|check| check.result == Checked::Right).count();
+    let left_out = checks.iter().filter(|check| matches!(check.result, Checked::LeftOut(_))).count();
+    let _ = writeln!(text, "{right} of {} passed, {left_out} skipped.", checks.len());
+    if right + left_out == checks.len() {
+        let _ = writeln!(text, "Next: fencepost-conformance replay --target '...'");
+    }
+    text
+}

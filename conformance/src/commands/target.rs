@@ -1,0 +1,49 @@
+//! The flags that choose a target.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+
+use clap::Args;
+
+use crate::protocols::reference::ReferenceLauncher;
+use crate::targets::driver::DriverCommand;
+use crate::targets::implementation::Launcher;
+
+/// The name of the target that is in this process.
+pub(super) const REFERENCE: &str = "reference";
+
+#[derive(Debug, Args)]
+pub(super) struct TargetArgs {
+    /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
+    #[arg(long, value_name = "COMMAND", default_value = "reference")]
+    pub(super) target: String,
+    /// Time limit for a driver's response to one step
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
+    step_timeout: std::time::Duration,
+    /// Time limit for a driver to start and respond to `hello`
+    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds)]
+    start_timeout: std::time::Duration,
+}
+
+pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
+    let seconds: f64 = text.parse().map_err(|_| "expected a number of seconds, such as 2.5".to_owned())?;
+    if seconds > 0.0 && seconds <= 86_400.0 {
+        Ok(std::time::Duration::from_secs_f64(seconds))
+    } else {
+        Err("expected more than 0 and at most 86400 seconds".to_owned())
+    }
+}
+
+/// How the target is started that the arguments name.
+pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
+    if arguments.target == REFERENCE {
+        return Ok(Box::new(ReferenceLauncher));
+    }
+    let command = DriverCommand::parse(
+        &arguments.target,
+        arguments.start_timeout,
+        arguments.step_timeout,
+        Arc::clone(cancelled),
+    )?;
+    Ok(Box::new(command))
+}

@@ -1,0 +1,305 @@
+//! The list of a target's expected deviations, made so that it cannot rot.
+//!
+//! An entry names a trace (or a pattern, which may match [`WILDCARD_LIMIT`] traces), the step at which it fails and the
+//! message with which it does, a reason and a link. An entry whose trace passes, fails otherwise, does not exist or was
+//! not compared is stale, and so is one without a reason: the run then ends with 3 and the line of the entry.
+//!
+//! A list can also pin the traces that the target compares. It is then stale if one of them becomes inconclusive.
+
+mod file;
+mod pins;
+
+use std::collections::BTreeSet;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::program::write_file;
+use serde::{Deserialize, Serialize};
+
+use crate::replay::pattern;
+use crate::replay::replayer::Verdict;
+use crate::replay::runner::TraceResult;
+use crate::targets::Place;
+use file::{Block, Item};
+use pins::Pins;
+
+/// The largest list, in bytes.
+const SIZE_LIMIT: u64 = 16 << 20;
+
+/// How many traces an entry with a wildcard may match.
+pub const WILDCARD_LIMIT: usize = 20;
+
+/// The reason that an updated list gives where nobody has written one yet.
+const UNEXPLAINED: &str = "not explained yet";
+
+/// One expected deviation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Entry {
+    /// The trace's id, or a pattern.
+    pub trace: String,
+    /// The step, as in `7`, or `7.2` for its second refusal.
+    pub step: String,
+    /// What differs there: the failure's message.
+    pub message: String,
+    /// Why the target deviates.
+    pub reason: String,
+    /// Where more is said of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<String>,
+}
+
+impl Entry {
+    /// The entries that replace this one. A wildcard that no longer fits all its traces becomes one entry per trace.
+    fn updated(&self, results: &[&TraceResult]) -> Vec<Self> {
+        let (mut entries, mut changed) = (Vec::new(), false);
+        for result in results.iter().filter(|result| pattern::matches(&self.trace, result.id.as_str())) {
+            let mut entry = Self { trace: result.id.to_string(), ..self.clone() };
+            if let Some(Verdict::Failed(failure)) = &result.verdict {
+                (entry.step, entry.message) = (step_of(failure.at), failure.message());
+            }
+            let passed = result.verdict == Some(Verdict::Passed);
+            changed |= passed || entry.step != self.step || entry.message != self.message;
+            if !passed && !entries.contains(&entry) {
+                entries.push(entry);
+            }
+        }
+        if changed { entries } else { vec![self.clone()] }
+    }
+}
+
+/// A list of expected deviations.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Expectations {
+    path: PathBuf,
+    blocks: Vec<Block>,
+}
+
+/// How a run compares with the list.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Checked {
+    /// The traces that failed as the list says.
+    pub listed: BTreeSet<TraceId>,
+    /// What is wrong with the list, with file and line.
+    pub stale: Vec<String>,
+}
+
+/// Why a list could not be read or written.
+#[derive(Debug, thiserror::Error)]
+pub enum ExpectationsError {
+    /// The file could not be read or written.
+    #[error("{path}: {error}")]
+    File {
+        /// The file.
+        path: PathBuf,
+        /// What went wrong.
+        error: std::io::Error,
+    },
+    /// The file is no list of deviations.
+    #[error("{path}: {message}\n  Each entry needs `trace`, `step`, `message` and `reason`. `link` is optional.")]
+    Form {
+        /// The file.
+        path: PathBuf,
+        /// What is wrong with it.
+        message: String,
+    },
+}
+
+/// A place as a list writes it.
+fn step_of(at: Place) -> String {
+    at.within.map_or_else(|| at.step.to_string(), |within| format!("{}.{within}", at.step))
+}
+
+impl Expectations {
+    /// Reads a list.
+    pub fn read(path: &Path) -> Result<Self, ExpectationsError> {
+        let failed = |error| ExpectationsError::File { path: path.to_owned(), error };
+        let mut input = std::fs::File::open(path).map_err(failed)?.take(SIZE_LIMIT + 1);
+        let text = std::io::read_to_string(&mut input);
+        if input.limit() == 0 {
+            return Err(failed(std::io::Error::other(format!("the list is larger than {} MiB", SIZE_LIMIT >> 20))));
+        }
+        Self::parse(path, &text.map_err(failed)?)
+    }
+
+    /// Reads a list from the text of the file `path`. An empty text is an empty list.
+    pub fn parse(path: &Path, text: &str) -> Result<Self, ExpectationsError> {
+        let invalid = |message| ExpectationsError::Form { path: path.to_owned(), message };
+        let blocks = file::parse(text).map_err(|error| match error.place {
+            Some(place) => invalid(format!("line {}: {error}", place.line)),
+            None => invalid(error.message),
+        })?;
+        let list = Self { path: path.to_owned(), blocks };
+        if list.pins().count() > 1 {
+            return Err(invalid("the list has more than one `pinned` item".to_owned()));
+        }
+        Ok(list)
+    }
+
+    /// An empty list, to be updated.
+    #[must_use]
+    pub fn empty(path: &Path) -> Self {
+        Self { path: path.to_owned(), blocks: Vec::new() }
+    }
+
+    fn entries(&self) -> impl Iterator<Item = (&Entry, Option<usize>)> {
+        self.blocks.iter().filter_map(|block| match &block.item {
+            Some(Item::Entry(entry)) => Some((entry, block.line)),
+            _ => None,
+        })
+    }
+
+    fn pins(&self) -> impl Iterator<Item = (&Pins, Option<usize>)> {
+        self.blocks.iter().filter_map(|block| match &block.item {
+            Some(Item::Pins { pinned }) => Some((pinned, block.line)),
+            _ => None,
+        })
+    }
+
+    fn place(&self, line: Option<usize>) -> String {
+        let path = self.path.display();
+        line.map_or_else(|| path.to_string(), |line| format!("{path}:{line}"))
+    }
+
+    /// True if `id` is a built-in trace that was added after the list was pinned, and has no entry.
+    pub(crate) fn is_new(&self, id: &TraceId) -> bool {
+        self.pins().any(|(pins, _)| pins.is_new(id.as_str())) && self.entry(id).is_none()
+    }
+
+    /// Compares the results with the list. Where only some traces were `filtered` out of all, an entry that names none of
+    /// them says nothing.
+    #[must_use]
+    pub fn check(&self, results: &[&TraceResult], filtered: bool) -> Checked {
+        let mut checked = Checked::default();
+        for (entry, line) in self.entries() {
+            let matching: Vec<&&TraceResult> =
+                results.iter().filter(|result| pattern::matches(&entry.trace, result.id.as_str())).collect();
+            let mut stale = |what: String| {
+                checked.stale.push(format!("{}: {}: {what}", self.place(line), entry.trace));
+            };
+            if entry.reason.trim().is_empty() || entry.reason == UNEXPLAINED {
+                stale("no reason is given".to_owned());
+            }
+            if matching.is_empty() && !filtered {
+                stale("there is no such trace".to_owned());
+            }
+            if pattern::has_wildcard(&entry.trace) && matching.len() > WILDCARD_LIMIT {
+                stale(format!("matches {} traces, and a wildcard may match {WILDCARD_LIMIT}", matching.len()));
+            }
+            for result in matching {
+                match &result.verdict {
+                    Some(Verdict::Failed(failure)) => {
+                        let (step, message) = (step_of(failure.at), failure.message());
+                        if step != entry.step {
+                            stale(format!("{} fails at step {step}, not at {}: {message}", result.id, entry.step));
+                        } else if message == entry.message {
+                            checked.listed.insert(result.id.clone());
+                        } else {
+                            stale(format!("{} fails differently: {message}", result.id));
+                        }
+                    }
+                    Some(Verdict::Passed) => stale(format!("{} passes", result.id)),
+                    Some(Verdict::Inconclusive(reason)) => {
+                        stale(format!("{} could not be compared: {reason}", result.id));
+                    }
+                    Some(Verdict::Broken(_)) => {
+                        stale(format!("{} caused a driver error, which cannot be listed", result.id));
+                    }
+                    None => {}
+                }
+            }
+        }
+        for (pins, line) in self.pins() {
+            for result in results {
+                if let Some(Verdict::Inconclusive(reason)) = &result.verdict
+                    && pins.requires(result.id.as_str())
+                    && self.entry(&result.id).is_none()
+                {
+                    let place = self.place(line);
+                    checked.stale.push(format!("{place}: {} is pinned but was not compared: {reason}", result.id));
+                }
+            }
+        }
+        checked
+    }
+
+    /// Updates the entries to match `results`. Keeps reasons, comments, and the entries of traces that were not compared.
+    #[must_use]
+    pub fn updated(&self, results: &[&TraceResult]) -> Self {
+        self.with_entries_for(results, false)
+    }
+
+    /// As [`Self::updated`]. After a `filtered` run a wildcard entry is kept, since it may match other traces too.
+    pub(crate) fn with_entries_for(&self, results: &[&TraceResult], filtered: bool) -> Self {
+        let mut blocks = Vec::new();
+        for block in &self.blocks {
+            blocks.extend(block.replaced_by(match &block.item {
+                Some(Item::Entry(entry)) if !(filtered && pattern::has_wildcard(&entry.trace)) => {
+                    entry.updated(results).into_iter().map(Item::Entry).collect()
+                }
+                other => other.iter().cloned().collect(),
+            }));
+        }
+        let mut list = Self { path: self.path.clone(), blocks };
+        for result in results {
+            if let Some(Verdict::Failed(failure)) = &result.verdict
+                && list.entry(&result.id).is_none()
+            {
+                let (trace, reason) = (result.id.to_string(), UNEXPLAINED.to_owned());
+                let entry = Entry { trace, step: step_of(failure.at), message: failure.message(), reason, link: None };
+                list.blocks.insert(list.pins_index().unwrap_or(list.blocks.len()), Block::new(Item::Entry(entry)));
+            }
+        }
+        list
+    }
+
+    /// Pins the traces that were compared in `results`.
+    pub(crate) fn with_pins_for(mut self, results: &[&TraceResult]) -> Self {
+        let old = self.pins().next().map(|(pins, _)| pins.clone()).unwrap_or_default();
+        let new = old.updated(results).map(|pinned| Item::Pins { pinned });
+        if let Some(index) = self.pins_index() {
+            let blocks = self.blocks[index].replaced_by(new.into_iter().collect());
+            self.blocks.splice(index..=index, blocks);
+        } else {
+            self.blocks.extend(new.map(Block::new));
+        }
+        self
+    }
+
+    fn pins_index(&self) -> Option<usize> {
+        self.blocks.iter().position(|block| matches!(block.item, Some(Item::Pins { .. })))
+    }
+
+    /// Replaces the list's file atomically.
+    pub fn write(&self) -> Result<(), ExpectationsError> {
+        let path = &self.path;
+        let text = file::render(&self.blocks)
+            .map_err(|error| ExpectationsError::Form { path: path.clone(), message: error.message })?;
+        write_file(path, text).map_err(|error| ExpectationsError::File { path: path.clone(), error })
+    }
+
+    /// How many entries there are.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.entries().count()
+    }
+
+    /// Whether there are none.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// The entry of a trace, if it is listed.
+    #[must_use]
+    pub fn entry(&self, id: &TraceId) -> Option<&Entry> {
+        self.entries().map(|(entry, _)| entry).find(|entry| pattern::matches(&entry.trace, id.as_str()))
+    }
+
+    /// The file.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+}

@@ -1,0 +1,115 @@
+//! Records which built-in traces a target compares, and which traces existed at that time.
+//!
+//! Patterns keep the record short and readable. They would also match the traces of a later release, so the record
+//! holds a hash of each id that existed. A hash collision makes a new trace count as known, which is the strict side.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::corpus;
+use serde::{Deserialize, Serialize};
+
+use crate::replay::pattern;
+use crate::replay::runner::TraceResult;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Pins {
+    /// Ids or patterns of the traces that must be compared.
+    compared: Vec<String>,
+    /// Exceptions to `compared`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    except: Vec<String>,
+    /// The ids that existed, for the protocols in `compared`. Without it, no trace counts as new.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    known: Option<Hashes>,
+}
+
+impl Pins {
+    /// True if the trace must be compared.
+    pub(super) fn requires(&self, id: &str) -> bool {
+        let any = |patterns: &[String]| patterns.iter().any(|pattern| pattern::matches(pattern, id));
+        any(&self.compared) && !any(&self.except) && self.knows(id)
+    }
+
+    /// True if a release added the trace after the pins were written.
+    pub(super) fn is_new(&self, id: &str) -> bool {
+        !self.knows(id)
+            && self.compared.iter().any(|pattern| protocol(pattern) == protocol(id))
+            && corpus::ids().any(|built_in| built_in == id)
+    }
+
+    fn knows(&self, id: &str) -> bool {
+        self.known.as_ref().is_none_or(|known| known.0.contains(&hash(id)))
+    }
+
+    /// Pins the built-in traces that were compared. A trace that was not run keeps its status.
+    pub(super) fn updated(&self, results: &[&TraceResult]) -> Option<Self> {
+        let run = results.iter().filter(|result| result.verdict.is_some());
+        let run: BTreeMap<&str, bool> = run.map(|result| (result.id.as_str(), result.was_compared())).collect();
+        let mut protocols: BTreeMap<&str, (BTreeSet<&str>, BTreeSet<&str>)> = BTreeMap::new();
+        for id in corpus::ids().filter(|id| run.contains_key(id) || !self.is_new(id)) {
+            let (compared, others) = protocols.entry(protocol(id)).or_default();
+            let is_compared = run.get(id).copied().unwrap_or_else(|| self.requires(id));
+            if is_compared { compared } else { others }.insert(id);
+        }
+        let mut pins = Self::default();
+        for (protocol, (compared, others)) in protocols.iter().filter(|(_, (compared, _))| !compared.is_empty()) {
+            let (included, excluded) = (patterns(compared, others), patterns(others, compared));
+            if included.len() <= excluded.len() {
+                pins.compared.extend(included);
+            } else {
+                pins.compared.push(format!("{protocol}/*"));
+                pins.except.extend(excluded);
+            }
+            pins.known.get_or_insert_default().0.extend(compared.iter().chain(others).map(|id| hash(id)));
+        }
+        (!pins.compared.is_empty()).then_some(pins)
+    }
+}
+
+fn protocol(id: &str) -> &str {
+    id.split_once('/').map_or(id, |(protocol, _)| protocol)
+}
+
+/// The fewest ids and `DIRECTORY/*` patterns that match all of `ids` and none of `others`.
+fn patterns(ids: &BTreeSet<&str>, others: &BTreeSet<&str>) -> BTreeSet<String> {
+    let widest = |id: &&str| {
+        id.match_indices('/')
+            .map(|(slash, _)| &id[..=slash])
+            .find(|directory| !others.iter().any(|other| other.starts_with(directory)))
+            .map_or_else(|| (*id).to_owned(), |directory| format!("{directory}*"))
+    };
+    ids.iter().map(widest).collect()
+}
+
+/// CRC-32C. Stored lists depend on this choice.
+fn hash(id: &str) -> u32 {
+    crc32c::crc32c(id.as_bytes())
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+struct Hashes(BTreeSet<u32>);
+
+impl TryFrom<String> for Hashes {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        let parse = |word: &str| {
+            let hash = u32::from_str_radix(word, 16).ok().filter(|_| word.len() == 8);
+            hash.ok_or_else(|| format!("`{word}` in `known` is not a hash of 8 hexadecimal digits"))
+        };
+        text.split_whitespace().map(parse).collect::<Result<_, _>>().map(Self)
+    }
+}
+
+impl From<Hashes> for String {
+    /// The top six bits choose the line, so that a new trace changes only one line.
+    fn from(hashes: Hashes) -> Self {
+        let mut lines: BTreeMap<u32, Vec<Self>> = BTreeMap::new();
+        for hash in hashes.0 {
+            lines.entry(hash >> 26).or_default().push(format!("{hash:08x}"));
+        }
+        lines.values().map(|line| line.join(" ") + "\n").collect()
+    }
+}

@@ -1,0 +1,326 @@
+//! Replays many traces, on several implementations side by side, so that what one does wrong costs its own trace alone.
+//!
+//! Results come in the order of the traces, whoever ran them. After a fault the implementation is thrown away and
+//! another is started for the next trace.
+
+use std::borrow::Cow;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+use std::task::Poll;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::{Document, Protocol, TraceId};
+
+use crate::replay::document::replay_document;
+use crate::replay::replayer::{Counts, Replay, Verdict};
+use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::{Fault, FaultKind, Hello, Settings};
+
+/// How many starts in a row may fail before the rest is not run.
+const FAILED_STARTS_LIMIT: usize = 3;
+/// How many timeouts, with no compared trace between them, stop the run.
+const TIMEOUTS_LIMIT: usize = 5;
+/// How many failures of streamed traces keep their preceding steps and state, which take far more memory than the rest.
+const DETAILED_FAILURES_LIMIT: usize = 1000;
+
+/// What a run may be told.
+#[derive(Debug)]
+pub struct Options<'a> {
+    /// What the target is set to; without it, for each trace the variant that it was recorded under.
+    pub variant: Option<&'a str>,
+    /// The only broker that is driven, in protocols that have several.
+    pub only: Option<&'a BrokerName>,
+    /// How many implementations run side by side; at least one.
+    pub jobs: usize,
+    /// Set to end the run early.
+    pub cancelled: &'a AtomicBool,
+}
+
+/// What became of one trace.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TraceResult {
+    /// The trace.
+    pub id: TraceId,
+    /// Its title.
+    pub title: String,
+    /// Its protocol.
+    pub protocol: Protocol,
+    /// The variants that meet it.
+    pub holds_for: Vec<String>,
+    /// How it ended; `None` if it was not run.
+    pub verdict: Option<Verdict>,
+    /// What was compared.
+    pub compared: Counts,
+    /// What the trace expects and was not compared.
+    pub not_compared: Counts,
+    /// How many operations were done.
+    pub operations: usize,
+    /// How long it took.
+    pub elapsed: Duration,
+}
+
+impl TraceResult {
+    fn not_run(trace: &Document) -> Self {
+        let header = trace.header();
+        Self {
+            id: header.id.clone(),
+            title: header.title.clone(),
+            protocol: header.protocol,
+            holds_for: header.holds_for.clone(),
+            verdict: None,
+            compared: Counts::default(),
+            not_compared: Counts::default(),
+            operations: 0,
+            elapsed: Duration::ZERO,
+        }
+    }
+
+    /// True if the trace passed or failed.
+    pub(crate) fn was_compared(&self) -> bool {
+        matches!(self.verdict, Some(Verdict::Passed | Verdict::Failed(_)))
+    }
+
+    pub(crate) fn is_broken(&self) -> bool {
+        matches!(self.verdict, Some(Verdict::Broken(_)))
+    }
+}
+
+/// What became of all traces.
+#[derive(Clone, Debug)]
+pub struct Run {
+    /// The target.
+    pub hello: Hello,
+    /// The results, in the order of the traces.
+    pub results: Vec<TraceResult>,
+    /// How long it took.
+    pub elapsed: Duration,
+    /// Whether it was ended early.
+    pub interrupted: bool,
+    /// Why the rest was not run: the driver repeatedly timed out or failed to start.
+    pub gave_up: Option<Fault>,
+}
+
+/// How many traces ended how. The four add up to the planned ones.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+pub struct Totals {
+    /// All.
+    pub planned: usize,
+    /// All agrees.
+    pub passed: usize,
+    /// Something differs, or the target broke.
+    pub failed: usize,
+    /// Of those that failed: the target broke.
+    pub broken: usize,
+    /// What is decisive could not be compared.
+    pub inconclusive: usize,
+    /// Not run.
+    pub not_run: usize,
+}
+
+impl Totals {
+    /// Counts results.
+    pub fn of<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -> Self {
+        let mut totals = Self::default();
+        for result in results {
+            totals.planned += 1;
+            match &result.verdict {
+                Some(Verdict::Passed) => totals.passed += 1,
+                Some(Verdict::Failed(_)) => totals.failed += 1,
+                Some(Verdict::Broken(_)) => {
+                    totals.failed += 1;
+                    totals.broken += 1;
+                }
+                Some(Verdict::Inconclusive(_)) => totals.inconclusive += 1,
+                None => totals.not_run += 1,
+            }
+        }
+        totals
+    }
+}
+
+impl Run {
+    /// What was compared, over all traces.
+    #[must_use]
+    pub fn compared(&self) -> Counts {
+        self.results.iter().fold(Counts::default(), |mut sum, result| {
+            sum += result.compared;
+            sum
+        })
+    }
+
+    /// What was not, over all traces that were run.
+    #[must_use]
+    pub fn not_compared(&self) -> Counts {
+        self.results.iter().fold(Counts::default(), |mut sum, result| {
+            sum += result.not_compared;
+            sum
+        })
+    }
+}
+
+/// Replays `traces`. An error is that the first implementation could not be started at all.
+pub fn run(traces: &[&Document], launcher: &dyn Launcher, options: &Options<'_>) -> Result<Run, Fault> {
+    run_with_stream(traces, &mut || Poll::Ready(None), launcher, options)
+}
+
+/// Yields further traces. It returns `Pending` after a short wait, so that the runner can check for cancellation.
+type Stream<'a> = &'a mut (dyn FnMut() -> Poll<Option<Document>> + Send);
+
+/// Replays `traces` and then those of `stream`. Of a streamed trace only the result is kept.
+pub(crate) fn run_with_stream(
+    traces: &[&Document],
+    stream: Stream<'_>,
+    launcher: &dyn Launcher,
+    options: &Options<'_>,
+) -> Result<Run, Fault> {
+    let begin = Instant::now();
+    let mut first = launcher.launch()?;
+    let hello = first.hello()?;
+    let shared = Shared {
+        traces,
+        stream: Mutex::new(stream),
+        launcher,
+        options,
+        next: AtomicUsize::new(0),
+        failed_starts: AtomicUsize::new(0),
+        timeouts: AtomicUsize::new(0),
+        streamed_failures: AtomicUsize::new(0),
+        gave_up: OnceLock::new(),
+        results: Mutex::new(traces.iter().map(|trace| TraceResult::not_run(trace)).collect()),
+    };
+    let first = Mutex::new(Some((first, hello.clone())));
+    thread::scope(|scope| {
+        for _ in 0..options.jobs.max(1) {
+            scope.spawn(|| shared.work(&first));
+        }
+    });
+    if let Some((mut unused, _)) = lock(&first).take() {
+        let _ = unused.bye();
+    }
+    Ok(Run {
+        hello,
+        results: shared.results.into_inner().unwrap_or_else(PoisonError::into_inner),
+        elapsed: begin.elapsed(),
+        interrupted: options.cancelled.load(Ordering::Relaxed),
+        gave_up: shared.gave_up.into_inner(),
+    })
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+type Started = (Box<dyn Implementation>, Hello);
+
+struct Shared<'a> {
+    traces: &'a [&'a Document],
+    stream: Mutex<Stream<'a>>,
+    launcher: &'a dyn Launcher,
+    options: &'a Options<'a>,
+    next: AtomicUsize,
+    failed_starts: AtomicUsize,
+    timeouts: AtomicUsize,
+    streamed_failures: AtomicUsize,
+    gave_up: OnceLock<Fault>,
+    results: Mutex<Vec<TraceResult>>,
+}
+
+impl Shared<'_> {
+    fn is_running(&self) -> bool {
+        !self.options.cancelled.load(Ordering::Relaxed) && self.gave_up.get().is_none()
+    }
+
+    /// The next trace, and the index of its result.
+    fn next(&self) -> Option<(usize, Cow<'_, Document>)> {
+        let index = self.next.fetch_add(1, Ordering::Relaxed);
+        if let Some(&trace) = self.traces.get(index) {
+            return self.is_running().then_some((index, Cow::Borrowed(trace)));
+        }
+        let mut stream = lock(&self.stream);
+        while self.is_running() {
+            if let Poll::Ready(trace) = stream() {
+                let trace = trace?;
+                let mut results = lock(&self.results);
+                results.push(TraceResult::not_run(&trace));
+                return Some((results.len() - 1, Cow::Owned(trace)));
+            }
+        }
+        None
+    }
+
+    /// Replays traces until none is left. The first worker that gets a trace takes the implementation in `first`.
+    fn work(&self, first: &Mutex<Option<Started>>) {
+        let mut started = None;
+        while let Some((index, trace)) = self.next() {
+            let begin = Instant::now();
+            let replay = match started.take().or_else(|| lock(first).take()).map_or_else(|| self.start(), Ok) {
+                Ok((mut implementation, hello)) => {
+                    let settings = Settings { variant: self.options.variant, slip: None, only: self.options.only };
+                    let replay = replay_document(&trace, &hello, implementation.as_mut(), settings);
+                    if !matches!(replay.verdict, Verdict::Broken(_)) {
+                        started = Some((implementation, hello));
+                    }
+                    replay
+                }
+                Err(fault) => crate::replay::replayer::not_started(fault),
+            };
+            if matches!(&replay.verdict, Verdict::Broken(breakdown) if breakdown.fault.kind == FaultKind::Interrupted) {
+                break;
+            }
+            self.count_timeouts(&replay.verdict);
+            self.record(index, replay, begin.elapsed());
+        }
+        if let Some((mut implementation, _)) = started {
+            // All was answered by now; how it ends is the smoke test's business.
+            let _ = implementation.bye();
+        }
+    }
+
+    fn count_timeouts(&self, verdict: &Verdict) {
+        match verdict {
+            Verdict::Broken(breakdown) if breakdown.fault.kind == FaultKind::TimedOut => {
+                if self.timeouts.fetch_add(1, Ordering::Relaxed) + 1 >= TIMEOUTS_LIMIT {
+                    self.gave_up.get_or_init(|| breakdown.fault.clone());
+                }
+            }
+            Verdict::Passed | Verdict::Failed(_) => self.timeouts.store(0, Ordering::Relaxed),
+            // An inconclusive trace may never have reached the driver.
+            Verdict::Broken(_) | Verdict::Inconclusive(_) => {}
+        }
+    }
+
+    fn record(&self, index: usize, mut replay: Replay, elapsed: Duration) {
+        if let Verdict::Failed(failure) = &mut replay.verdict
+            && index >= self.traces.len()
+            && self.streamed_failures.fetch_add(1, Ordering::Relaxed) >= DETAILED_FAILURES_LIMIT
+        {
+            (failure.before, failure.state_before, failure.state_at) = (Vec::new(), Vec::new(), None);
+        }
+        let result = &mut lock(&self.results)[index];
+        result.verdict = Some(replay.verdict);
+        result.compared = replay.compared;
+        result.not_compared = replay.not_compared;
+        result.operations = replay.operations;
+        result.elapsed = elapsed;
+    }
+
+    fn start(&self) -> Result<Started, Fault> {
+        let started = self.launcher.launch().and_then(|mut implementation| {
+            let hello = implementation.hello()?;
+            Ok((implementation, hello))
+        });
+        match &started {
+            Ok(_) => self.failed_starts.store(0, Ordering::Relaxed),
+            Err(fault) if fault.kind == FaultKind::Interrupted => {}
+            Err(fault) => {
+                let failed = self.failed_starts.fetch_add(1, Ordering::Relaxed) + 1;
+                if failed >= FAILED_STARTS_LIMIT {
+                    self.gave_up.get_or_init(|| fault.clone());
+                }
+            }
+        }
+        started
+    }
+}

@@ -1,0 +1,49 @@
+//! Selects the traces of a command: built-in traces, files, directories, patterns, or standard input.
+
+use std::path::Path;
+
+use fencepost_fixtures::corpus;
+use fencepost_fixtures::error::ReadError;
+use fencepost_fixtures::reader::{Fixture, Reader};
+
+use crate::replay::pattern;
+
+/// The argument that stands for standard input.
+pub(crate) const STANDARD_INPUT: &str = "-";
+
+/// Reads the traces that `arguments` name, or all built-in traces if there are no arguments.
+///
+/// An argument is `-`, a path, a path pattern, or an id or id pattern of built-in traces. Returns every error.
+pub fn select(arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
+    select_with(&mut Reader::new(), arguments)
+}
+
+pub(crate) fn select_with(reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
+    let mut fixtures = Vec::new();
+    let mut errors = Vec::new();
+    let mut take = |item| match item {
+        Ok(fixture) => fixtures.push(fixture),
+        Err(error) => errors.push(error),
+    };
+    if arguments.is_empty() {
+        corpus::read().for_each(&mut take);
+    }
+    for argument in arguments {
+        if argument == STANDARD_INPUT {
+            reader.stream("standard input", std::io::stdin().lock()).for_each(&mut take);
+        } else if names_built_in_traces(argument) {
+            for (_, (path, text)) in corpus::ids().zip(corpus::FILES).filter(|(id, _)| pattern::matches(argument, id)) {
+                // A separate reader, because patterns may overlap.
+                Reader::new().stream(path, text.as_bytes()).for_each(&mut take);
+            }
+        } else {
+            reader.argument(argument).for_each(&mut take);
+        }
+    }
+    if errors.is_empty() { Ok(fixtures) } else { Err(errors) }
+}
+
+/// True if `argument` matches a built-in id. An existing path takes precedence.
+pub(crate) fn names_built_in_traces(argument: &str) -> bool {
+    !Path::new(argument).exists() && corpus::ids().any(|id| pattern::matches(argument, id))
+}

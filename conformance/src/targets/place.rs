@@ -1,0 +1,78 @@
+//! A position in a trace.
+
+use std::fmt;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// Where in a trace something is: a setup operation, a step, or a refusal of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Place {
+    /// The step, from 1; 0 is the setup, and `start` after it.
+    pub step: usize,
+    /// Within the setup the operation, within a step the refusal, from 1.
+    pub within: Option<usize>,
+}
+
+impl Place {
+    /// The state after the setup.
+    pub const START: Self = Self { step: 0, within: None };
+
+    /// Step `step`.
+    #[must_use]
+    pub fn step(step: usize) -> Self {
+        Self { step, within: None }
+    }
+
+    /// The setup operation, or the refusal, number `within` (from 1) of `step`.
+    #[must_use]
+    pub fn within(step: usize, within: usize) -> Self {
+        Self { step, within: Some(within) }
+    }
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self.step, self.within) {
+            (0, None) => formatter.write_str("start"),
+            (0, Some(operation)) => write!(formatter, "operation {operation} of the setup"),
+            (step, None) => write!(formatter, "step {step}"),
+            (step, Some(refusal)) => write!(formatter, "step {step}, refusal {refusal}"),
+        }
+    }
+}
+
+impl Serialize for Place {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self.within {
+            None => [self.step].serialize(serializer),
+            Some(within) => [self.step, within].serialize(serializer),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Place {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        match Vec::<usize>::deserialize(deserializer)?.as_slice() {
+            [step] => Ok(Self::step(*step)),
+            [step, within] => Ok(Self::within(*step, *within)),
+            _ => Err(serde::de::Error::custom("a place is [step] or [step, refusal]")),
+        }
+    }
+}
+
+impl JsonSchema for Place {
+    fn schema_name() -> std::borrow::Cow<'static, str> {
+        "Place".into()
+    }
+
+    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        schemars::json_schema!({
+            "description": "[n] is step n (0: after the setup), [0, k] the k-th setup operation, [n, r] the r-th refusal of step n.",
+            "type": "array",
+            "items": { "type": "integer", "minimum": 0 },
+            "minItems": 1,
+            "maxItems": 2
+        })
+    }
+}
