@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::coordinator::commit_check::Protocol;
+pub use crate::coordinator::group::GroupState;
 use crate::coordinator::machine::Coordinator;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::{Epoch, GroupId, InstanceId, MemberId, ProducerId, TopicPartition};
@@ -10,19 +11,6 @@ use crate::coordinator::offsets::StoredOffset;
 use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::RecordFormat;
 use crate::coordinator::request::NamedPartition;
-
-/// The state of a group (docs/fencing.md 1.1).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum GroupState {
-    /// No members. A static member that left for a while still counts as one.
-    Empty,
-    /// The target is older than the group epoch.
-    Assigning,
-    /// Some member is not stable at the target.
-    Reconciling,
-    /// All members are.
-    Stable,
-}
 
 /// A group, complete.
 #[derive(Debug, Clone, PartialEq, Eq)]

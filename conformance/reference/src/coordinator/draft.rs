@@ -6,9 +6,9 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use crate::coordinator::config::{Config, ScriptedTarget};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::{ConsumerGroup, Member};
-use crate::coordinator::machine::{Config, ScriptedTarget};
 use crate::coordinator::names::{Epoch, GroupId, MemberId, TopicPartition};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::records::{

@@ -3,17 +3,16 @@
 //! A write is applied at once and answered when the high watermark passes it. An error is answered at once, so it can tell of
 //! something that is then lost.
 
+use crate::coordinator::config::{Config, Replication};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::heartbeat::session_timeout_ms;
 use crate::coordinator::log::{Entry, Log};
-use crate::coordinator::machine::{
-    Activity, Config, Coordinator, Output, Replication, Reply, Survives, Ticket, Waiting,
-};
+use crate::coordinator::machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, Waiting};
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::{Record, RecordError, RecordFormat};
-use crate::coordinator::replay::ReplayError;
+use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::request::{Answer, Response};
 use crate::coordinator::rules::Rules;
 use crate::coordinator::state::State;

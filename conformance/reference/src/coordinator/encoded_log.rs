@@ -6,12 +6,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::coordinator::config::Config;
 use crate::coordinator::durability::LoadError;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::log::{Entry, Log};
-use crate::coordinator::machine::{Config, Coordinator};
+use crate::coordinator::machine::Coordinator;
 use crate::coordinator::records::{ClassicGroupRecord, ClassicGroupState, EncodedRecord, Record};
-use crate::coordinator::replay::ReplayError;
+use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::{ReplayChecks, Rules};
 use crate::coordinator::state::State;
 

@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::coordinator::commit_check::Protocol;
-use crate::coordinator::describe::GroupState;
 use crate::coordinator::names::{Epoch, GroupId, InstanceId, MemberId, TopicName, TopicPartition};
 use crate::coordinator::partition_epochs::PartitionEpochs;
 use crate::coordinator::reconciliation::CurrentAssignment;
@@ -13,6 +12,19 @@ use crate::coordinator::records::{
     ConsumerGroupMemberMetadataValue, ConsumerGroupMetadataValue, ConsumerGroupTargetAssignmentMetadataValue, Uuid,
 };
 use crate::coordinator::topics::Topics;
+
+/// The state of a group (docs/fencing.md 1.1).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum GroupState {
+    /// No members. A static member that left for a while still counts as one.
+    Empty,
+    /// The target is older than the group epoch.
+    Assigning,
+    /// Some member is not stable at the target.
+    Reconciling,
+    /// All members are.
+    Stable,
+}
 
 /// A member: what it said of itself and what it has.
 ///

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::coordinator::assignor::Assignor;
 use crate::coordinator::draft::{Context, Draft, TimerAction};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
@@ -14,7 +13,7 @@ use crate::coordinator::reconciliation::{CurrentAssignment, Inputs, MemberState,
 use crate::coordinator::records::{ConsumerGroupMemberMetadataValue, RecordFormat};
 use crate::coordinator::request::{HeartbeatRequest, HeartbeatResponse};
 use crate::coordinator::rules::PreferredAssignor;
-use crate::coordinator::target;
+use crate::coordinator::target::{self, preferred_assignor};
 use crate::coordinator::timers::TimerKind;
 
 /// A heartbeat with an epoch of 0 or more. The request is valid and the group exists, or is being made by it.
@@ -172,11 +171,6 @@ fn update_member(
 /// The expression that a member subscribes by; an empty one is none.
 fn subscribed_regex(metadata: Option<&ConsumerGroupMemberMetadataValue>) -> Option<String> {
     metadata.and_then(|metadata| metadata.subscribed_topic_regex.clone()).filter(|regex| !regex.is_empty())
-}
-
-pub(crate) fn preferred_assignor(group: &ConsumerGroup) -> Assignor {
-    let metadata = group.members.values().filter_map(|member| member.metadata.as_ref());
-    Assignor::preferred(metadata.filter_map(|metadata| metadata.server_assignor.as_deref()))
 }
 
 /// Row 5: what the member has after one step towards its target.

@@ -34,6 +34,7 @@
 pub mod assignor;
 mod classic;
 pub mod commit_check;
+mod config;
 pub mod describe;
 mod draft;
 mod durability;
@@ -56,6 +57,7 @@ mod partition_epochs;
 pub mod reconciliation;
 pub mod records;
 mod replay;
+mod replay_error;
 pub mod request;
 mod rules;
 mod state;
@@ -66,14 +68,13 @@ mod topics;
 mod upgrade;
 mod validation;
 
+pub use config::{Config, Replication, ScriptedTarget};
 pub use durability::LoadError;
 pub use error::ErrorCode;
-pub use machine::{
-    Activity, Config, Coordinator, Output, Replication, Reply, ScriptedTarget, Survives, Ticket, UnknownTopic,
-};
+pub use machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, UnknownTopic};
 pub use mutation::Mutation;
 pub use names::{Epoch, GroupId, InstanceId, MemberId, ProducerEpoch, ProducerId, TopicName, TopicPartition};
-pub use replay::ReplayError;
+pub use replay_error::ReplayError;
 pub use request::{Answer, Request, Response};
 pub use rules::{
     CommitCheck, EmptyGroup, EpochZero, FullGroup, InstanceMapping, OwnPending, PreferredAssignor, ReplayChecks, Rules,

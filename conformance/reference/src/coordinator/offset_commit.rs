@@ -2,8 +2,8 @@
 //! `OffsetMetadataManager#commitOffset` and `#commitTransactionalOffset`).
 
 use crate::coordinator::commit_check::{CommitCall, CommitMember, CommitValidator, commit_check};
+use crate::coordinator::config::Config;
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::machine::Config;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::{Epoch, GroupId, InstanceId, MemberId, TopicName, TopicPartition};
 use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue, Record};

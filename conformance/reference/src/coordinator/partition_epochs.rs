@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::{Epoch, MemberId, TopicPartition};
 use crate::coordinator::reconciliation::CurrentAssignment;
-use crate::coordinator::replay::ReplayError;
+use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::{ReplayChecks, Rules};
 
 /// The member that has a partition, assigned or pending, and its member epoch.

@@ -7,7 +7,7 @@ use crate::coordinator::log::Entry;
 use crate::coordinator::names::GroupId;
 use crate::coordinator::offsets::Offsets;
 use crate::coordinator::records::Record;
-use crate::coordinator::replay::ReplayError;
+use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::Rules;
 
 /// The durable state.

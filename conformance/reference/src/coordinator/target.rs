@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::coordinator::assignor::{Assignment, Subscriber};
+use crate::coordinator::assignor::{Assignment, Assignor, Subscriber};
+use crate::coordinator::config::ScriptedTarget;
 use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
-use crate::coordinator::heartbeat::preferred_assignor;
-use crate::coordinator::machine::ScriptedTarget;
 use crate::coordinator::mutation::Mutation;
 
 /// Whether the assignment interval holds a new target back (KIP-1263). A group that never had one does not wait.
@@ -116,4 +115,9 @@ const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 /// FNV-1a: small, and the same everywhere.
 fn fnv(hash: u64, bytes: &[u8]) -> u64 {
     bytes.iter().fold(hash, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3))
+}
+
+pub(crate) fn preferred_assignor(group: &ConsumerGroup) -> Assignor {
+    let metadata = group.members.values().filter_map(|member| member.metadata.as_ref());
+    Assignor::preferred(metadata.filter_map(|metadata| metadata.server_assignor.as_deref()))
 }

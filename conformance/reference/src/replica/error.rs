@@ -1,90 +1,101 @@
 //! Kafka's error codes, as far as a broker or the controller answers them in replication (docs/replication.md 3, 4).
 
-use std::fmt;
+#![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
-macro_rules! error_codes {
-    ($($(#[$doc:meta])* $name:ident = $code:literal $text:literal,)*) => {
-        /// An error of Kafka's protocol. `Display` gives Kafka's name, `FENCED_LEADER_EPOCH`.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error)]
-        #[non_exhaustive]
-        pub enum ErrorCode {
-            $($(#[$doc])* $name,)*
-        }
+use strum::{Display, IntoStaticStr, VariantArray};
 
-        impl ErrorCode {
-            /// All of them, in the order of their numbers.
-            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
-
-            /// The number on the wire.
-            #[must_use]
-            pub const fn code(self) -> i16 {
-                match self {
-                    $(Self::$name => $code,)*
-                }
-            }
-
-            /// Kafka's name.
-            #[must_use]
-            pub const fn name(self) -> &'static str {
-                match self {
-                    $(Self::$name => $text,)*
-                }
-            }
-        }
-    };
-}
-
-error_codes! {
+/// An error of Kafka's protocol. `Display` gives Kafka's name, `FENCED_LEADER_EPOCH`.
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr, VariantArray,
+)]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE", const_into_str)]
+#[non_exhaustive]
+pub enum ErrorCode {
     /// The broker failed: its own fault.
-    UnknownServerError = -1 "UNKNOWN_SERVER_ERROR",
+    UnknownServerError,
     /// The log does not have that offset (yet, or any more), or not with that epoch before it.
-    OffsetOutOfRange = 1 "OFFSET_OUT_OF_RANGE",
+    OffsetOutOfRange,
     /// The broker does not know of the partition.
-    UnknownTopicOrPartition = 3 "UNKNOWN_TOPIC_OR_PARTITION",
+    UnknownTopicOrPartition,
     /// The broker does not lead the partition, or not for this requester.
-    NotLeaderOrFollower = 6 "NOT_LEADER_OR_FOLLOWER",
+    NotLeaderOrFollower,
     /// A produce request waited too long for its replicas.
-    RequestTimedOut = 7 "REQUEST_TIMED_OUT",
+    RequestTimedOut,
     /// Fewer replicas in sync than `min.insync.replicas`; nothing was appended.
-    NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS",
+    NotEnoughReplicas,
     /// The same, found out after the append.
-    NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+    NotEnoughReplicasAfterAppend,
     /// The broker does not take requests of this version.
-    UnsupportedVersion = 35 "UNSUPPORTED_VERSION",
+    UnsupportedVersion,
     /// Another controller is active, or this one is behind the requester.
-    NotController = 41 "NOT_CONTROLLER",
+    NotController,
     /// The request contradicts itself or the record.
-    InvalidRequest = 42 "INVALID_REQUEST",
+    InvalidRequest,
     /// The controller has not tried it.
-    OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",
+    OperationNotAttempted,
     /// The disk of the partition is offline.
-    KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
+    KafkaStorageError,
     /// The requester is in an older leader epoch.
-    FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH",
+    FencedLeaderEpoch,
     /// The requester is in a later leader epoch.
-    UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
+    UnknownLeaderEpoch,
     /// A request of an earlier incarnation of the broker.
-    StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",
+    StaleBrokerEpoch,
     /// The end of the log cannot be told until the high watermark is in the current epoch (KIP-207).
-    OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE",
+    OffsetNotAvailable,
     /// The election found the preferred leader leading already.
-    ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",
+    ElectionNotNeeded,
     /// The record has been changed since.
-    InvalidUpdateVersion = 95 "INVALID_UPDATE_VERSION",
+    InvalidUpdateVersion,
     /// The topic's id is not known.
-    UnknownTopicId = 100 "UNKNOWN_TOPIC_ID",
+    UnknownTopicId,
     /// An earlier incarnation of the broker is still registered and alive.
-    DuplicateBrokerRegistration = 101 "DUPLICATE_BROKER_REGISTRATION",
+    DuplicateBrokerRegistration,
     /// The topic's id is not that of its name.
-    InconsistentTopicId = 103 "INCONSISTENT_TOPIC_ID",
+    InconsistentTopicId,
     /// A replica may not be in the ISR.
-    IneligibleReplica = 107 "INELIGIBLE_REPLICA",
+    IneligibleReplica,
     /// The change was applied, and moved the leader.
-    NewLeaderElected = 108 "NEW_LEADER_ELECTED",
+    NewLeaderElected,
 }
 
-impl fmt::Display for ErrorCode {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
+impl ErrorCode {
+    /// Every value, in declaration order.
+    pub const ALL: &'static [Self] = Self::VARIANTS;
+
+    /// The name in traces and reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.into_str()
+    }
+
+    /// The number on the wire.
+    #[must_use]
+    pub const fn code(self) -> i16 {
+        match self {
+            Self::UnknownServerError => -1,
+            Self::OffsetOutOfRange => 1,
+            Self::UnknownTopicOrPartition => 3,
+            Self::NotLeaderOrFollower => 6,
+            Self::RequestTimedOut => 7,
+            Self::NotEnoughReplicas => 19,
+            Self::NotEnoughReplicasAfterAppend => 20,
+            Self::UnsupportedVersion => 35,
+            Self::NotController => 41,
+            Self::InvalidRequest => 42,
+            Self::OperationNotAttempted => 55,
+            Self::KafkaStorageError => 56,
+            Self::FencedLeaderEpoch => 74,
+            Self::UnknownLeaderEpoch => 75,
+            Self::StaleBrokerEpoch => 77,
+            Self::OffsetNotAvailable => 78,
+            Self::ElectionNotNeeded => 84,
+            Self::InvalidUpdateVersion => 95,
+            Self::UnknownTopicId => 100,
+            Self::DuplicateBrokerRegistration => 101,
+            Self::InconsistentTopicId => 103,
+            Self::IneligibleReplica => 107,
+            Self::NewLeaderElected => 108,
+        }
     }
 }

@@ -3,23 +3,8 @@
 
 use std::fmt;
 
+use crate::storage::names::numbers;
 pub use crate::storage::names::{LeaderEpoch, Offset};
-
-macro_rules! numbers {
-    ($($(#[$doc:meta])* $name:ident($inner:ty);)*) => {
-        $(
-            $(#[$doc])*
-            #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
-            pub struct $name(pub $inner);
-
-            impl fmt::Display for $name {
-                fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                    self.0.fmt(f)
-                }
-            }
-        )*
-    };
-}
 
 numbers! {
     /// A broker.

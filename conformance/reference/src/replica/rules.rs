@@ -1,6 +1,10 @@
 //! What differs between generations of Kafka's replication, and what a repair changes (docs/replication.md 0.1, 2.3 to
 //! 2.6, 10.3). A broker has its own rules, so that a cluster may be in the middle of an upgrade.
 
+#![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
+
+use strum::{IntoStaticStr, VariantArray};
+
 use super::message::EpochRequestVersion;
 use super::slip::Slip;
 
@@ -124,68 +128,64 @@ pub struct Rules {
     pub slip: Option<Slip>,
 }
 
-macro_rules! generations {
-    ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// A set of rules with a name.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        pub enum ReplicationRules {
-            $($(#[$doc])* $name,)*
-        }
-
-        impl ReplicationRules {
-            /// All of them, the oldest first.
-            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
-
-            /// The name that traces use.
-            #[must_use]
-            pub const fn name(self) -> &'static str {
-                match self {
-                    $(Self::$name => $text,)*
-                }
-            }
-
-            /// The rules of that name.
-            #[must_use]
-            pub fn by_name(name: &str) -> Option<Self> {
-                Self::ALL.iter().copied().find(|rules| rules.name() == name)
-            }
-        }
-    };
-}
-
-generations! {
+/// A set of rules with a name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum ReplicationRules {
     /// Before KIP-101.
-    HighWatermark = "high-watermark",
+    HighWatermark,
     /// KIP-101: Kafka 0.11.
-    Kip101 = "kip-101",
+    #[strum(serialize = "kip-101")]
+    Kip101,
     /// KIP-279 with KAFKA-7415.
-    Kip279 = "kip-279",
+    #[strum(serialize = "kip-279")]
+    Kip279,
     /// A draft of KIP-320.
-    Kip320FirstTry = "kip-320-first-try",
+    #[strum(serialize = "kip-320-first-try")]
+    Kip320FirstTry,
     /// KIP-320's code while the inter-broker protocol is below 2.0.
-    Kip320BelowIbp20 = "kip-320-below-ibp-2.0",
+    #[strum(serialize = "kip-320-below-ibp-2.0")]
+    Kip320BelowIbp20,
     /// KIP-320: Kafka 2.1.
-    Kip320 = "kip-320",
+    #[strum(serialize = "kip-320")]
+    Kip320,
     /// Truncation on fetch as Kafka 2.8 to 4.0 have it: a late reply is used if the offset is the same.
-    Kafka40 = "kafka-4.0",
+    #[strum(serialize = "kafka-4.0")]
+    Kafka40,
     /// Kafka 4.4.0.
-    Kafka44 = "kafka-4.4",
+    #[strum(serialize = "kafka-4.4")]
+    Kafka44,
     /// The same, where a leader forgets what it knows if it may have missed another's epoch.
-    RemoteStateRenewed = "remote-state-renewed",
+    RemoteStateRenewed,
     /// The same, where a leader forgets with every epoch.
-    RemoteStateForgotten = "remote-state-forgotten",
+    RemoteStateForgotten,
     /// The same as `remote-state-renewed`, where a record that a leader knows already does not make it forget what it has
     /// proposed since.
-    ProposalKept = "proposal-kept",
+    ProposalKept,
     /// The same, where a follower goes on from where its log really ends.
-    BatchBaseAfterCut = "batch-base-after-cut",
+    BatchBaseAfterCut,
     /// The same, where a future replica asks nothing.
-    FutureReplicaMarked = "future-replica-marked",
+    FutureReplicaMarked,
     /// The same, where a future replica asks once.
-    FutureReplicaAsksOnce = "future-replica-asks-once",
+    FutureReplicaAsksOnce,
 }
 
 impl ReplicationRules {
+    /// Every value, in declaration order.
+    pub const ALL: &'static [Self] = Self::VARIANTS;
+
+    /// The name in traces and reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.into_str()
+    }
+
+    /// The variant with this name.
+    #[must_use]
+    pub fn by_name(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|rules| rules.name() == name)
+    }
+
     /// What they are. Those before Kafka 4.0 have the repaired rules of a leader, so that each shows its own fault alone.
     #[must_use]
     pub const fn rules(self) -> Rules {
@@ -217,7 +217,6 @@ impl ReplicationRules {
             epoch_mark: EpochMark::AtFirstAppend,
             understands: V0,
             sends: V0,
-            future: FutureReplica::LeaderOffset,
             ..kip_279
         };
         let renewed = Rules { pending_proposal: PendingProposal::Forgotten, ..oracle };
@@ -229,7 +228,12 @@ impl ReplicationRules {
             Self::Kip320BelowIbp20 => Rules { fencing: Fencing::None, sends: V0, ..kip_320 },
             Self::Kip320 => kip_320,
             // KAFKA-18723 came with KAFKA-18991.
-            Self::Kafka40 => Rules { reply_match: ReplyMatch::Offset, appended: Appended::All, ..renewed },
+            Self::Kafka40 => Rules {
+                reply_match: ReplyMatch::Offset,
+                appended: Appended::All,
+                remote_state: RemoteState::Kept,
+                ..renewed
+            },
             Self::Kafka44 => Rules { remote_state: RemoteState::Kept, ..renewed },
             Self::RemoteStateRenewed => renewed,
             Self::RemoteStateForgotten => Rules { remote_state: RemoteState::Forgotten, ..renewed },

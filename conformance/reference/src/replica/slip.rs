@@ -4,145 +4,134 @@
 //! A slip is used at one place in the code. Where a fix is also a rule of some generation, the older value of that rule in
 //! [`Rules`](super::rules::Rules) is the slip.
 
-macro_rules! slips {
-    ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// One slip of a broker or of the controller.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        #[non_exhaustive]
-        pub enum Slip {
-            $($(#[$doc])* $name,)*
-        }
+#![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
-        impl Slip {
-            /// All of them.
-            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
+use strum::{Display, IntoStaticStr, VariantArray};
 
-            /// The name that fixtures and reports use.
-            #[must_use]
-            pub const fn name(self) -> &'static str {
-                match self {
-                    $(Self::$name => $text,)*
-                }
-            }
-        }
-    };
-}
-
-slips! {
+/// A mutant (a planted bug) of a broker or of the controller.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+#[non_exhaustive]
+pub enum Slip {
     // 1.3, 1.4: the epoch cache
     /// KAFKA-7415: a leader does not mark its epoch before it writes.
-    EpochNotMarked = "epoch-not-marked",
+    EpochNotMarked,
     /// KAFKA-10706: a truncation that cuts nothing leaves an empty epoch at the end.
-    EmptyEpochKept = "empty-epoch-kept",
+    EmptyEpochKept,
     /// Redpanda #11864: an epoch that nobody had yet ends at the log's end.
-    FutureEpochEndsAtLogEnd = "future-epoch-ends-at-log-end",
+    FutureEpochEndsAtLogEnd,
     /// Redpanda #12063: an answer has the current epoch instead of the one that ends.
-    AnswerHasCurrentEpoch = "answer-has-current-epoch",
+    AnswerHasCurrentEpoch,
     // 2.2, 2.5 to 2.7: the follower
     /// KAFKA-7164: only another leader makes a follower begin anew, not a later epoch of the same.
-    FollowsOnlyNewLeader = "follows-only-new-leader",
+    FollowsOnlyNewLeader,
     /// 2.11: the follower cuts at the leader's offset, whatever its own epochs say.
-    OwnEpochsIgnored = "own-epochs-ignored",
+    OwnEpochsIgnored,
     /// PR #4882: an answer without an epoch sends the follower to its high watermark.
-    NoEpochMeansHighWatermark = "no-epoch-means-high-watermark",
+    NoEpochMeansHighWatermark,
     /// PR #4882: the same if the follower knows no epoch.
-    NoOwnEpochMeansHighWatermark = "no-own-epoch-means-high-watermark",
+    NoOwnEpochMeansHighWatermark,
     /// PR #4882: the offset of an answer without an epoch is bounded by the high watermark.
-    NoEpochBoundedByHighWatermark = "no-epoch-bounded-by-high-watermark",
+    NoEpochBoundedByHighWatermark,
     /// PR #4882: a truncation that is not the last one is not bounded by the log's end.
-    IntermediateUnbounded = "intermediate-unbounded",
+    IntermediateUnbounded,
     /// PR #4882: the exchange ends after its first round.
-    OneRound = "one-round",
+    OneRound,
     /// PR #4882: a broker asks in the new version before the protocol is raised.
-    AlwaysAsksInNewVersion = "always-asks-in-new-version",
+    AlwaysAsksInNewVersion,
     /// KAFKA-7786: the answer to a question of an earlier epoch is used.
-    LateEpochAnswerUsed = "late-epoch-answer-used",
+    LateEpochAnswerUsed,
     /// KAFKA-18991: a late fetch reply is used if the offset is the same.
-    LateFetchReplyUsed = "late-fetch-reply-used",
+    LateFetchReplyUsed,
     /// KAFKA-14704: the high watermark of a diverging reply is used.
-    DivergingHighWatermarkUsed = "diverging-high-watermark-used",
+    DivergingHighWatermarkUsed,
     /// KAFKA-15510: an empty reply makes the follower forget its last epoch.
-    EmptyReplyForgetsEpoch = "empty-reply-forgets-epoch",
+    EmptyReplyForgetsEpoch,
     /// KAFKA-18723: batches of a later epoch than the follower's own are appended.
-    LaterEpochAppended = "later-epoch-appended",
+    LaterEpochAppended,
     /// KAFKA-9491: the high watermark stays where it was when the whole log goes.
-    FullTruncationKeepsHighWatermark = "full-truncation-keeps-high-watermark",
+    FullTruncationKeepsHighWatermark,
     /// 2.7: a follower ahead of its leader's end does not cut.
-    EndBeyondLeaderKept = "end-beyond-leader-kept",
+    EndBeyondLeaderKept,
     /// 3.6: a fenced follower asks again and again.
-    FencedRetries = "fenced-retries",
+    FencedRetries,
     // 3: requests
     /// KAFKA-6880: the leader epoch of a request is not compared.
-    RequestsNotFenced = "requests-not-fenced",
+    RequestsNotFenced,
     /// 3.1 row 2: a leader serves a requester that is in a later epoch.
-    ZombieLeaderServes = "zombie-leader-serves",
+    ZombieLeaderServes,
     /// Redpanda #5435: a broker that does not lead answers where an epoch ends.
-    NonLeaderAnswersEpochEnd = "non-leader-answers-epoch-end",
+    NonLeaderAnswersEpochEnd,
     /// KAFKA-12996: divergence is told before the offset is compared with the log's start.
-    DivergenceBelowLogStart = "divergence-below-log-start",
+    DivergenceBelowLogStart,
     /// 3.3 row 3: the offset alone is compared, not the epoch.
-    DivergenceByOffsetAlone = "divergence-by-offset-alone",
+    DivergenceByOffsetAlone,
     /// 3.2: the reply has the high watermark after the request was counted.
-    ReplyHasRaisedHighWatermark = "reply-has-raised-high-watermark",
+    ReplyHasRaisedHighWatermark,
     /// KIP-207: the end is told before the high watermark is in the current epoch.
-    LatestBeforeEpochStart = "latest-before-epoch-start",
+    LatestBeforeEpochStart,
     /// Redpanda #30101: the start of the log is told with the current epoch.
-    EarliestHasCurrentEpoch = "earliest-has-current-epoch",
+    EarliestHasCurrentEpoch,
     // 4.3 to 4.6: the leader
     /// KAFKA-13141: a fetch that diverges counts as progress.
-    DivergingFetchCounted = "diverging-fetch-counted",
+    DivergingFetchCounted,
     /// KAFKA-8400: a fetch that fails counts as progress.
-    FailedFetchCounted = "failed-fetch-counted",
+    FailedFetchCounted,
     /// KAFKA-15583: the high watermark rises with too few replicas in sync.
-    RisesUnderMinIsr = "rises-under-min-isr",
+    RisesUnderMinIsr,
     /// KIP-497: the high watermark does not wait for a replica that is about to join.
-    CommittedIsrOnly = "committed-isr-only",
+    CommittedIsrOnly,
     /// KIP-497: the high watermark does not wait for a replica that is about to be removed.
-    ShrinkNotAwaited = "shrink-not-awaited",
+    ShrinkNotAwaited,
     /// 4.3: the high watermark does not wait for a replica that has caught up.
-    CaughtUpNotAwaited = "caught-up-not-awaited",
+    CaughtUpNotAwaited,
     /// KAFKA-7128: a replica joins at the high watermark, below the start of the epoch.
-    JoinsBelowEpochStart = "joins-below-epoch-start",
+    JoinsBelowEpochStart,
     /// KAFKA-7152: a replica at the leader's end lags if it has not fetched for long.
-    EqualEndLags = "equal-end-lags",
+    EqualEndLags,
     /// KIP-903: the incarnation of a replica is compared nowhere.
-    BrokerEpochIgnored = "broker-epoch-ignored",
+    BrokerEpochIgnored,
     /// KAFKA-13916: a fenced replica joins.
-    FencedReplicaJoins = "fenced-replica-joins",
+    FencedReplicaJoins,
     /// KAFKA-13091: an answer to `AlterPartition` does not raise the high watermark.
-    IsrReplyRaisesNothing = "isr-reply-raises-nothing",
+    IsrReplyRaisesNothing,
     /// KAFKA-14010: what may be tried again is not.
-    IsrChangeNotRetried = "isr-change-not-retried",
+    IsrChangeNotRetried,
     /// KAFKA-12686: an answer is applied though the state it answers is gone.
-    LateIsrReplyUsed = "late-isr-reply-used",
+    LateIsrReplyUsed,
     /// 4.5: a proposal goes out while an earlier one, which a record has settled, is not answered.
-    ProposalNotAwaited = "proposal-not-awaited",
+    ProposalNotAwaited,
     /// KAFKA-13790: the state of remote replicas is reset though the epoch is the same.
-    SameEpochResetsRemotes = "same-epoch-resets-remotes",
+    SameEpochResetsRemotes,
     /// 4.6: acks=all is not refused under `min.insync.replicas`.
-    MinIsrNotChecked = "min-isr-not-checked",
+    MinIsrNotChecked,
     /// 4.6: a pending produce request survives the loss of leadership.
-    PendingSurvivesDemotion = "pending-survives-demotion",
+    PendingSurvivesDemotion,
     // 4.7: the controller
     /// KAFKA-14154: a controller that is behind fences a leader that is ahead.
-    StaleControllerFences = "stale-controller-fences",
+    StaleControllerFences,
     /// 4.7 row 6: the partition epoch of a proposal is not compared.
-    PartitionEpochIgnored = "partition-epoch-ignored",
+    PartitionEpochIgnored,
     /// 4.7 rule 2: a current leader that is valid is replaced.
-    ValidLeaderReplaced = "valid-leader-replaced",
+    ValidLeaderReplaced,
     /// KAFKA-19522: a last known leader is elected while it is fenced.
-    FencedLastKnownElected = "fenced-last-known-elected",
+    FencedLastKnownElected,
     // 2.10: the future replica
     /// PR #4882: the high watermark of a future replica is not bounded by its end.
-    FutureHighWatermarkUnbounded = "future-high-watermark-unbounded",
+    FutureHighWatermarkUnbounded,
     /// KAFKA-15608: an epoch without records is lost with the swap.
-    SwapLosesEmptyEpoch = "swap-loses-empty-epoch",
+    SwapLosesEmptyEpoch,
     /// 4.7: a restarted broker may register while its previous incarnation is still unfenced.
-    RegistersUnfenced = "registers-unfenced",
+    RegistersUnfenced,
 }
 
-impl std::fmt::Display for Slip {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(self.name())
+impl Slip {
+    /// Every value, in declaration order.
+    pub const ALL: &'static [Self] = Self::VARIANTS;
+
+    /// The name in traces and reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.into_str()
     }
 }

@@ -17,6 +17,7 @@ macro_rules! numbers {
         )*
     };
 }
+pub(crate) use numbers;
 
 numbers! {
     /// The place of a record in its partition.
