@@ -35,20 +35,20 @@ pub mod target {
 
 /// The reference as a target for fencing traces.
 pub mod reference_target {
-    pub use crate::protocols::fencing::adapter::ReferenceTarget;
+    pub use crate::protocols::reference::ReferenceTarget;
 }
 
 /// The reference as a target for compaction traces.
 pub mod reference_log {
-    pub use crate::protocols::compaction::adapter::ReferenceLog;
+    pub use crate::protocols::reference::ReferenceLog;
 }
 
 /// The reference as a target for replication traces.
 pub mod reference_cluster {
-    pub use crate::protocols::replication::adapter::ReferenceCluster;
+    pub use crate::protocols::reference::ReferenceCluster;
 }
 
 /// The reference as a target for consumer traces.
 pub mod reference_consumer {
-    pub use crate::protocols::consumer::adapter::ReferenceConsumer;
+    pub use crate::protocols::reference::ReferenceConsumer;
 }

@@ -18,11 +18,7 @@ use fencepost_fixtures::replication::CONTROLLER;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::variants;
 use fencepost_fixtures::{Document, Protocol, corpus};
-use fencepost_reference::{client, coordinator, replica, storage};
 use libtest_mimic::{Arguments, Failed, Trial};
-
-/// Slips of clients: what the coordinator does in their traces is its variant's.
-const OF_A_CLIENT: &[&str] = &["commit-without-ownership", "retry-without-listener"];
 
 fn main() {
     let mut tests = vec![Trial::test("every_embedded_fixture_can_be_read", || {
@@ -36,16 +32,6 @@ fn main() {
         }),
     );
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
-}
-
-/// Whether the reference can make the slip of this name.
-fn can_slip(protocol: Protocol, slip: &str) -> bool {
-    match protocol {
-        Protocol::Fencing => coordinator::Mutation::ALL.iter().any(|mutation| mutation.name() == slip),
-        Protocol::Compaction => storage::mutation::Mutation::ALL.iter().any(|mutation| mutation.name() == slip),
-        Protocol::Replication => replica::slip::Slip::ALL.iter().any(|known| known.name() == slip),
-        Protocol::Consumer => client::slip::Slip::ALL.iter().any(|known| known.name() == slip),
-    }
 }
 
 fn replay(document: &Document, settings: Settings<'_>) -> Result<Replay, Failed> {
@@ -77,10 +63,7 @@ fn says(document: &Document, verdict: &Verdict) -> String {
 
 fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let header = document.header();
-    let own = header.mutant.as_deref().filter(|slip| !OF_A_CLIENT.contains(slip));
-    if own.is_some_and(|slip| !can_slip(header.protocol, slip)) {
-        return Err(format!("the reference knows no slip {}", own.unwrap_or_default()).into());
-    }
+    let own = header.mutant.as_deref();
     // A slip of the coordinator, of the cleaner, of a broker or of a client has to look the same in the reference. A trace of several
     // brokers has to be met by each of them alone as well, with the messages of the others as recorded.
     let alone = driven(document);

@@ -10,6 +10,7 @@ use fencepost_fixtures::reader::{Fixture, Reader};
 use fencepost_fixtures::trace::{Body, Vocabulary};
 use fencepost_fixtures::{Document, ReadError, Trace, TraceId};
 
+use crate::protocols::with_trace;
 use crate::replay::selection::{STANDARD_INPUT, select_with};
 use crate::targets::driver::process::CANCEL_INTERVAL;
 
@@ -101,10 +102,5 @@ fn has_a_step_at(document: &Document, broker: &BrokerName) -> bool {
             Body::Function(_) => false,
         }
     }
-    match document {
-        Document::Fencing(trace) => any(trace, broker),
-        Document::Compaction(trace) => any(trace, broker),
-        Document::Replication(trace) => any(trace, broker),
-        Document::Consumer(trace) => any(trace, broker),
-    }
+    with_trace!(document, |trace| any(trace, broker))
 }

@@ -6,13 +6,77 @@ use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::replication::Replication;
+use fencepost_fixtures::trace::Vocabulary;
 
-use crate::protocols::compaction::adapter::ReferenceLog;
-use crate::protocols::consumer::adapter::ReferenceConsumer;
-use crate::protocols::fencing::adapter::ReferenceTarget;
-use crate::protocols::replication::adapter::ReferenceCluster;
+use super::adapter::{self, Adapter};
+use super::{compaction, consumer, fencing, replication};
 use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Fault, Hello, Target};
+use crate::targets::{Action, Answered, Decision, Fault, Hello, Input, Question, Ready, Reply, Reset, Target};
+
+/// Defines the public target type for an [`Adapter`].
+macro_rules! reference_target {
+    ($name:ident, $protocol:ident, $adapter:ty) => {
+        #[doc = concat!("The reference as an in-process target for [`", stringify!($protocol), "`] traces.")]
+        #[derive(Debug, Default)]
+        pub struct $name {
+            system: Option<$adapter>,
+        }
+
+        impl $name {
+            /// Creates the target.
+            #[must_use]
+            pub fn new() -> Self {
+                Self::default()
+            }
+        }
+
+        impl Target<$protocol> for $name {
+            fn hello(&mut self) -> Result<Hello, Fault> {
+                Ok(adapter::hello($protocol::PROTOCOL, <$adapter>::FIRST_EPOCH))
+            }
+
+            fn reset(&mut self, reset: &Reset<'_, $protocol>) -> Result<Ready, Fault> {
+                start(&mut self.system, reset)
+            }
+
+            fn step(&mut self, input: &Input<'_, $protocol>) -> Result<Reply<$protocol>, Fault> {
+                step(self.system.as_mut(), input)
+            }
+
+            fn call(&mut self, question: &Question<'_, $protocol>) -> Result<Decision<$protocol>, Fault> {
+                <$adapter>::decide(question).or_else(|reason| reason.skip(Decision::Skipped))
+            }
+        }
+    };
+}
+
+reference_target!(ReferenceTarget, Fencing, fencing::adapter::System);
+reference_target!(ReferenceLog, Compaction, compaction::adapter::System);
+reference_target!(ReferenceCluster, Replication, replication::adapter::Cluster);
+reference_target!(ReferenceConsumer, Consumer, consumer::adapter::Cluster);
+
+fn start<V: Vocabulary, A: Adapter<V>>(system: &mut Option<A>, reset: &Reset<'_, V>) -> Result<Ready, Fault> {
+    match A::start(reset.configure, reset.settings) {
+        Ok((started, prepared)) => {
+            *system = Some(started);
+            Ok(Ready::Ok(prepared))
+        }
+        Err(reason) => reason.skip(Ready::Skipped),
+    }
+}
+
+fn step<V: Vocabulary>(system: Option<&mut impl Adapter<V>>, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
+    let system = system.ok_or_else(|| Fault::broken("a step came before the first reset"))?;
+    let mut reply = match input.action {
+        Action::Observe => Reply::new(Answered::Nothing),
+        Action::Setup(operation) => system.setup(operation)?,
+        Action::Operation(operation) => system.step(operation, input)?,
+    };
+    if input.observe {
+        reply.state = Some(system.observe(input.broker)?);
+    }
+    Ok(reply)
+}
 
 /// The reference: its coordinator, its log, its brokers, and its client.
 #[derive(Debug, Default)]

@@ -125,3 +125,20 @@ pub trait Replayable: Vocabulary {
     /// What a decision was.
     fn outcome_phrase(outcome: &Self::Outcome) -> String;
 }
+
+/// The first feature that is needed and is not in `has`.
+pub(super) fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
+    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
+}
+
+/// Compares one part of a state by value. A part that the trace leaves out is not compared.
+pub(super) fn differ<T: PartialEq + ?Sized>(
+    part: &str,
+    expected: Option<&T>,
+    got: Option<&T>,
+    phrase: fn(&T) -> String,
+) -> Option<Difference> {
+    let expected = expected.filter(|_| expected != got)?;
+    let got = got.map_or_else(|| "nothing".to_owned(), phrase);
+    Some(Difference { part: part.to_owned(), expected: phrase(expected), got })
+}

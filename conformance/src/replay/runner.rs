@@ -264,7 +264,7 @@ impl Shared<'_> {
                     }
                     replay
                 }
-                Err(fault) => crate::replay::replayer::not_started(fault),
+                Err(fault) => Replay::not_started(fault),
             };
             if matches!(&replay.verdict, Verdict::Broken(breakdown) if breakdown.fault.kind == FaultKind::Interrupted) {
                 break;

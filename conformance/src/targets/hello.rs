@@ -1,11 +1,11 @@
 //! A target's description of itself: its protocols, its features, and the state that it can show.
 
 use std::collections::BTreeSet;
-use std::fmt;
 
 use fencepost_fixtures::Protocol;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use strum::{Display, IntoStaticStr, VariantArray};
 
 /// The version of what is said across a target, in *hello* and on a driver's wire. It changes when a driver that was
 /// right would no longer be.
@@ -44,6 +44,21 @@ fn one() -> i32 {
 }
 
 impl Hello {
+    /// A target with this name and no capabilities.
+    pub(crate) fn named(name: &str) -> Self {
+        Self {
+            protocol_version: PROTOCOL_VERSION,
+            name: name.to_owned(),
+            version: String::new(),
+            protocols: BTreeSet::new(),
+            variants: Vec::new(),
+            kinds: BTreeSet::new(),
+            features: BTreeSet::new(),
+            unseen: BTreeSet::new(),
+            first_epoch: 1,
+        }
+    }
+
     /// The target as a report calls it, as in `Apache Kafka 4.4.0`.
     #[must_use]
     pub fn title(&self) -> String {
@@ -52,8 +67,9 @@ impl Hello {
 }
 
 /// A kind of expectation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema, Display)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum Kind {
     /// `answer`, `error`, `completes`, `sends`, `refuse`: what a client or another broker sees.
     Wire,
@@ -63,115 +79,92 @@ pub enum Kind {
     Function,
 }
 
-impl fmt::Display for Kind {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(match self {
-            Self::Wire => "wire",
-            Self::State => "state",
-            Self::Function => "function",
-        })
-    }
-}
-
-macro_rules! features {
-    ($($(#[$attribute:meta])* $name:ident = $text:literal,)*) => {
-        /// Something that an implementation, or its driver, need not have. An operation that needs a feature which the
-        /// target does not name is never sent to it: the trace is not compared from there on.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
-        pub enum Feature {
-            $($(#[$attribute])* #[serde(rename = $text)] $name,)*
-        }
-
-        impl Feature {
-            /// Every feature.
-            pub const ALL: &'static [Self] = &[$(Self::$name,)*];
-
-            /// The name, as in *hello*.
-            #[must_use]
-            pub fn name(self) -> &'static str {
-                match self {
-                    $(Self::$name => $text,)*
-                }
-            }
-        }
-    };
-}
-
-features! {
+/// Something that an implementation, or its driver, need not have. An operation that needs a feature which the
+/// target does not name is never sent to it: the trace is not compared from there on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[derive(Display, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "snake_case")]
+pub enum Feature {
     /// The checks that stand before any state is read (docs/fencing.md 2.1, 3.1).
-    RequestValidation = "request_validation",
+    RequestValidation,
     /// The assignor answers what `target` says.
-    Targets = "targets",
+    Targets,
     /// Timers fire by name.
-    Timers = "timers",
+    Timers,
     /// Writes wait until `replicate`; a fail-over loses what is above the high watermark.
-    LaggingHighWatermark = "lagging_high_watermark",
+    LaggingHighWatermark,
     /// Members with an instance id.
-    StaticMembers = "static_members",
+    StaticMembers,
     /// Members that speak the classic protocol.
-    ClassicMembers = "classic_members",
+    ClassicMembers,
     /// Transactional commits and markers.
-    Transactions = "transactions",
+    Transactions,
     /// `assignment_interval_ms`, and its timer.
-    AssignmentInterval = "assignment_interval",
+    AssignmentInterval,
     /// A broker of another version can take over.
-    MixedVersions = "mixed_versions",
+    MixedVersions,
     /// Leader epochs of committed offsets.
-    LeaderEpochs = "leader_epochs",
+    LeaderEpochs,
     /// Records as bytes.
-    Bytes = "bytes",
+    Bytes,
     /// Topics grow, come and go.
-    TopicsChange = "topics_change",
+    TopicsChange,
     /// `max_size`.
-    MaxSize = "max_size",
+    MaxSize,
     /// Offsets grow older than their retention (docs/fencing.md 4.4).
-    OffsetsRetention = "offsets_retention",
+    OffsetsRetention,
     /// A log is loaded as compaction has left it.
-    Logs = "logs",
+    Logs,
     /// Partitions are shown with their assignment epochs. Without it, which partitions there are is compared.
-    AssignmentEpochs = "assignment_epochs",
+    AssignmentEpochs,
     /// A round of the cleaner stops between its steps.
-    RoundsInSteps = "rounds_in_steps",
+    RoundsInSteps,
     /// The process can be stopped, and comes back, or dies between two operations.
-    Restart = "restart",
+    Restart,
     /// The process dies between two file operations of a swap.
-    CrashInSwap = "crash_in_swap",
+    CrashInSwap,
     /// There can be followers.
-    Followers = "followers",
+    Followers,
     /// A consumer looks up an offset by time.
-    TimeLookUp = "time_look_up",
+    TimeLookUp,
     /// `cleanup.policy` can be `delete`, and segments are deleted.
-    SegmentDeletion = "segment_deletion",
+    SegmentDeletion,
     /// Producers are forgotten when they wrote nothing for long enough.
-    ProducerExpiration = "producer_expiration",
+    ProducerExpiration,
     /// The controller can be driven, not the brokers alone.
-    Controller = "controller",
+    Controller,
     /// Several brokers at once. Without it a trace is replayed at one of them (`replay --at`).
-    Cluster = "cluster",
+    Cluster,
     /// Power fails: what was not flushed is lost; the high watermark's checkpoint is as old as it was.
-    PowerLoss = "power_loss",
+    PowerLoss,
     /// `leader-epoch-checkpoint` can be damaged while the broker is down.
-    CheckpointDamage = "checkpoint_damage",
+    CheckpointDamage,
     /// The high watermark's checkpoint is written on demand.
-    CheckpointOnDemand = "checkpoint_on_demand",
+    CheckpointOnDemand,
     /// A replica moves to another log directory.
-    FutureReplica = "future_replica",
+    FutureReplica,
     /// Message formats before 0.11.
-    OldMessageFormats = "old_message_formats",
+    OldMessageFormats,
     /// Truncations below the high watermark are shown.
-    TruncationEffects = "truncation_effects",
+    TruncationEffects,
     /// The brokers of a consumer's trace can be driven. Without it the consumer is driven alone, and the brokers say what
     /// the trace says.
-    ConsumerBrokers = "consumer_brokers",
+    ConsumerBrokers,
     /// Calls of a consumer that were proposed and not built (docs/consumers.md 7).
-    ProposedCalls = "proposed_calls",
+    ProposedCalls,
     /// A parked request's wait time, or a produce request's, runs out on demand.
-    RequestTimeouts = "request_timeouts",
+    RequestTimeouts,
 }
 
-impl fmt::Display for Feature {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(self.name())
+impl Feature {
+    /// Every feature.
+    pub const ALL: &'static [Self] = Self::VARIANTS;
+
+    /// The name, as in *hello*.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 }
 

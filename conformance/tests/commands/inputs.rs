@@ -50,3 +50,12 @@ fn verify_log_finds_the_checkpoints_from_inside_the_partition() {
     let output = Sandbox::new().run("cd kafka-logs/t-0 && fencepost-conformance verify-log .", 0);
     assert_contains(&output, "warning (1 found)");
 }
+
+#[test]
+fn an_unknown_mutant_is_an_error() {
+    let sandbox = Sandbox::new();
+    for protocol in ["fencing", "compaction", "replication", "consumer"] {
+        let trace = format!("(cat \"$CRATE/../fixtures/tests/examples/{protocol}.yaml\"; echo 'mutant: typo')");
+        assert_contains(&sandbox.run(&format!("{trace} | fencepost-conformance replay -"), 2), "no mutant `typo`");
+    }
+}

@@ -11,7 +11,7 @@ use fencepost_fixtures::compaction::{
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::replayable::{Difference, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Compaction {
@@ -71,47 +71,28 @@ impl Replayable for Compaction {
 
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let State { log, bytes, segments, aborted, producers, log_start, log_end, last_stable, first_dirty } = expected;
-        let mut found = Vec::new();
-        let mut part = |name: &str, hidden: Option<Unseen>, expected: Option<String>, got: Option<String>| {
-            let is_seen = hidden.is_none_or(|hidden| !unseen.contains(&hidden));
-            if let Some(expected) = expected
-                && is_seen
-                && got.as_ref() != Some(&expected)
-            {
-                let got = got.unwrap_or_else(|| "nothing".to_owned());
-                found.push(Difference { part: name.to_owned(), expected, got });
-            }
+        let seen = |part, difference: Option<Difference>| difference.filter(|_| !unseen.contains(&part));
+        let offset = |name, expected: &Option<i64>, got: Option<i64>| {
+            differ(name, expected.as_ref(), got.as_ref(), i64::to_string)
         };
-        // Equal words mean equal parts: each phrase names every field of what it tells.
-        part("log", None, log.as_deref().map(phrases::log), got.log.as_deref().map(phrases::log));
-        part("bytes", None, bytes.as_deref().map(phrases::bytes), got.bytes.as_deref().map(phrases::bytes));
-        part(
-            "segments",
-            Some(Unseen::Segments),
-            segments.as_deref().map(phrases::offsets),
-            got.segments.as_deref().map(phrases::offsets),
-        );
-        part(
-            "aborted transactions",
-            Some(Unseen::TransactionIndex),
-            aborted.as_deref().map(phrases::aborted),
-            got.aborted.as_deref().map(phrases::aborted),
-        );
-        part(
-            "producers",
-            Some(Unseen::Producers),
-            producers.as_ref().map(phrases::producers),
-            got.producers.as_ref().map(phrases::producers),
-        );
-        for (name, hidden, expected, got) in [
-            ("log start offset", None, log_start, &got.log_start),
-            ("log end offset", None, log_end, &got.log_end),
-            ("last stable offset", Some(Unseen::LastStable), last_stable, &got.last_stable),
-            ("first dirty offset", Some(Unseen::FirstDirty), first_dirty, &got.first_dirty),
-        ] {
-            part(name, hidden, expected.map(|offset| offset.to_string()), got.map(|offset| offset.to_string()));
-        }
-        found
+        let found = [
+            differ("log", log.as_deref(), got.log.as_deref(), phrases::log),
+            differ("bytes", bytes.as_deref(), got.bytes.as_deref(), phrases::bytes),
+            seen(Unseen::Segments, differ("segments", segments.as_deref(), got.segments.as_deref(), phrases::offsets)),
+            seen(
+                Unseen::TransactionIndex,
+                differ("aborted transactions", aborted.as_deref(), got.aborted.as_deref(), phrases::aborted),
+            ),
+            seen(
+                Unseen::Producers,
+                differ("producers", producers.as_ref(), got.producers.as_ref(), phrases::producers),
+            ),
+            offset("log start offset", log_start, got.log_start),
+            offset("log end offset", log_end, got.log_end),
+            seen(Unseen::LastStable, offset("last stable offset", last_stable, got.last_stable)),
+            seen(Unseen::FirstDirty, offset("first dirty offset", first_dirty, got.first_dirty)),
+        ];
+        found.into_iter().flatten().collect()
     }
 
     fn visible_outcome(outcome: &Outcome, _: &BTreeSet<Unseen>) -> Outcome {
@@ -183,10 +164,6 @@ impl Replayable for Compaction {
     fn outcome_phrase(outcome: &Outcome) -> String {
         phrases::outcome(outcome)
     }
-}
-
-fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
-    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
 }
 
 #[cfg(test)]

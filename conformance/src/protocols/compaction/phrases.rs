@@ -1,5 +1,4 @@
-//! The words in which reports and `show` tell a compaction trace. Two parts that differ never read alike: the replayer
-//! compares states by them.
+//! The words in which reports and `show` tell a compaction trace. Two parts that differ never read alike.
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
@@ -11,6 +10,8 @@ use fencepost_fixtures::compaction::{
     Operation, Outcome, ProducerState, State, SwapStep, TransactionResult,
 };
 use fencepost_fixtures::names::{ProducerName, RecordName};
+
+use crate::protocols::formatting::option;
 
 /// A list in words, or `nothing`.
 fn joined<T>(items: &[T], separator: &str, word: impl Fn(&T) -> String) -> String {
@@ -38,10 +39,6 @@ fn result(result: TransactionResult) -> &'static str {
         TransactionResult::Commit => "COMMIT",
         TransactionResult::Abort => "ABORT",
     }
-}
-
-fn option<T: std::fmt::Display>(prefix: &str, value: Option<T>) -> String {
-    value.map(|value| format!("{prefix}{value}")).unwrap_or_default()
 }
 
 fn word<T: serde::Serialize>(value: &T) -> String {

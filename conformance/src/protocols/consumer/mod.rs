@@ -13,7 +13,7 @@ use fencepost_fixtures::consumer::{
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Consumer {
@@ -64,13 +64,7 @@ impl Replayable for Consumer {
                 ..state.clone()
             };
             let got = got.consumer.as_ref().map(seen);
-            if got.as_ref() != Some(expected) {
-                found.push(Difference {
-                    part: "state of the consumer".to_owned(),
-                    expected: phrases::consumer(expected),
-                    got: got.as_ref().map_or_else(|| "nothing".to_owned(), phrases::consumer),
-                });
-            }
+            found.extend(differ("state of the consumer", Some(expected), got.as_ref(), phrases::consumer));
         }
         for (broker, expected) in &expected.brokers {
             let compares_epochs = expected.epochs.is_some() && !unseen.contains(&Unseen::Epochs);
@@ -79,13 +73,7 @@ impl Replayable for Consumer {
                 ..state.clone()
             };
             let (expected, got) = (seen(expected), got.brokers.get(broker).map(seen));
-            if got.as_ref() != Some(&expected) {
-                found.push(Difference {
-                    part: format!("state of {broker}"),
-                    expected: phrases::broker(&expected),
-                    got: got.as_ref().map_or_else(|| "nothing".to_owned(), phrases::broker),
-                });
-            }
+            found.extend(differ(&format!("state of {broker}"), Some(&expected), got.as_ref(), phrases::broker));
         }
         found
     }
@@ -180,10 +168,6 @@ impl Replayable for Consumer {
     fn outcome_phrase(outcome: &Outcome) -> String {
         phrases::outcome(outcome)
     }
-}
-
-fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
-    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
 }
 
 #[cfg(test)]

@@ -2,8 +2,6 @@
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
-use std::fmt::Display;
-
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::consumer::functions::{LeaderPosition, Reaction, ResetChoice};
 use fencepost_fixtures::consumer::messages::{Aborted, OffsetReply, Records};
@@ -12,25 +10,8 @@ use fencepost_fixtures::consumer::{
     Answer, BrokerState, Call, ConsumerState, Content, Edge, EpochEnd, EpochStart, Given, LogRecord, Message,
     OffsetSpec, Operation, Outcome, Position, Role, Setup, State,
 };
-use fencepost_fixtures::names::BrokerName;
 
-fn list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    items.join(", ")
-}
-
-fn word<T: serde::Serialize>(value: &T) -> String {
-    serde_json::to_string(value).unwrap_or_default().replace('"', "").replace('_', " ")
-}
-
-fn option<T: Display>(prefix: &str, value: Option<T>) -> String {
-    value.map(|value| format!("{prefix}{value}")).unwrap_or_default()
-}
-
-fn nobody(leader: Option<&BrokerName>) -> String {
-    // A name has no parentheses.
-    leader.map_or_else(|| "(nobody)".to_owned(), ToString::to_string)
-}
+use crate::protocols::formatting::{list, nobody, option, word};
 
 /// A log, as `0:r0/e1 1:r1/e1 of p`.
 fn log(records: &[LogRecord]) -> String {

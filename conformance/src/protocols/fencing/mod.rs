@@ -13,7 +13,7 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::replayable::{Difference, Replayable, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 /// Partitions with their assignment epochs.
@@ -212,10 +212,6 @@ impl Replayable for Fencing {
     fn outcome_phrase(outcome: &Outcome) -> String {
         phrases::outcome(outcome)
     }
-}
-
-fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
-    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
 }
 
 /// Whether the request breaks a rule that needs no state (docs/fencing.md 2.1), so that the answer comes from in front

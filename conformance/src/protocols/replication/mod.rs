@@ -13,7 +13,7 @@ use fencepost_fixtures::replication::{
 };
 use fencepost_fixtures::trace::{Behaviour, Function};
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Replication {
@@ -80,15 +80,8 @@ impl Replayable for Replication {
                 }),
             }
         }
-        if let Some(expected) = &expected.controller
-            && got.controller.as_ref() != Some(expected)
-        {
-            found.push(Difference {
-                part: "state of the controller".to_owned(),
-                expected: phrases::controller(expected),
-                got: got.controller.as_ref().map_or_else(|| "nothing".to_owned(), phrases::controller),
-            });
-        }
+        let (expected, got) = (expected.controller.as_ref(), got.controller.as_ref());
+        found.extend(differ("state of the controller", expected, got, phrases::controller));
         found
     }
 
@@ -225,17 +218,7 @@ fn replica(
         future: state.future.clone().filter(|_| has.future.is_some()),
     };
     let (expected, got) = (visible(expected), visible(got));
-    if expected != got {
-        found.push(Difference {
-            part: format!("state of {broker}"),
-            expected: phrases::replica(&expected),
-            got: phrases::replica(&got),
-        });
-    }
-}
-
-fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
-    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
+    found.extend(differ(&format!("state of {broker}"), Some(&expected), Some(&got), phrases::replica));
 }
 
 #[cfg(test)]

@@ -15,10 +15,7 @@ use fencepost_fixtures::replication::{
     FetchReply, Given, LogRecord, Message, OffsetSpec, Operation, Outcome, PartitionChange, Record, Role, Setup, State,
 };
 
-fn list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    items.join(", ")
-}
+use crate::protocols::formatting::{list, nobody, option, word};
 
 fn set(brokers: &BTreeSet<BrokerName>) -> String {
     format!("{{{}}}", list(brokers))
@@ -26,19 +23,6 @@ fn set(brokers: &BTreeSet<BrokerName>) -> String {
 
 fn map<T: Display>(brokers: &BTreeMap<BrokerName, T>) -> String {
     format!("{{{}}}", list(brokers.iter().map(|(broker, value)| format!("{broker}: {value}"))))
-}
-
-fn word<T: serde::Serialize>(value: &T) -> String {
-    serde_json::to_string(value).unwrap_or_default().replace('"', "").replace('_', " ")
-}
-
-fn option<T: Display>(prefix: &str, value: Option<T>) -> String {
-    value.map(|value| format!("{prefix}{value}")).unwrap_or_default()
-}
-
-fn nobody(leader: Option<&BrokerName>) -> String {
-    // A name has no parentheses.
-    leader.map_or_else(|| "(nobody)".to_owned(), ToString::to_string)
 }
 
 /// A log, as `0:r0/e1 1:r1/e1`.

@@ -100,16 +100,6 @@ fn unseen(hello: &Hello) -> BTreeSet<Unseen> {
     unseen
 }
 
-/// A trace for which no target could be started.
-pub(crate) fn not_started(fault: Fault) -> Replay {
-    Replay {
-        verdict: Verdict::Broken(Box::new(Breakdown { at: None, fault })),
-        compared: Counts::default(),
-        not_compared: Counts::default(),
-        operations: 0,
-    }
-}
-
 /// How many expectations a trace has.
 #[must_use]
 pub fn planned<V: Replayable>(trace: &Trace<V>) -> Counts {

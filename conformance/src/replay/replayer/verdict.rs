@@ -115,3 +115,19 @@ pub struct Replay {
     /// How many operations were done.
     pub operations: usize,
 }
+
+impl Replay {
+    /// A trace that was not sent to the target.
+    pub(crate) fn inconclusive(reason: impl Into<String>) -> Self {
+        Self::empty(Verdict::Inconclusive(reason.into()))
+    }
+
+    /// A trace for which no target could be started.
+    pub(crate) fn not_started(fault: Fault) -> Self {
+        Self::empty(Verdict::Broken(Box::new(Breakdown { at: None, fault })))
+    }
+
+    fn empty(verdict: Verdict) -> Self {
+        Self { verdict, compared: Counts::default(), not_compared: Counts::default(), operations: 0 }
+    }
+}

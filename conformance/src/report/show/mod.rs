@@ -9,6 +9,7 @@ use fencepost_fixtures::yaml::YamlError;
 use fencepost_fixtures::{Document, reader};
 
 use crate::protocols::replayable::Replayable;
+use crate::protocols::with_trace;
 use crate::replay::replayer::expected_phrase;
 use crate::report::printable_lines;
 
@@ -27,16 +28,10 @@ pub enum Form {
 
 /// Shows a trace.
 pub fn show(document: &Document, form: Form) -> Result<String, YamlError> {
-    match (form, document) {
-        (Form::Text, Document::Fencing(trace)) => Ok(text(trace)),
-        (Form::Mermaid, Document::Fencing(trace)) => Ok(mermaid(trace)),
-        (Form::Text, Document::Compaction(trace)) => Ok(text(trace)),
-        (Form::Mermaid, Document::Compaction(trace)) => Ok(mermaid(trace)),
-        (Form::Text, Document::Replication(trace)) => Ok(text(trace)),
-        (Form::Mermaid, Document::Replication(trace)) => Ok(mermaid(trace)),
-        (Form::Text, Document::Consumer(trace)) => Ok(text(trace)),
-        (Form::Mermaid, Document::Consumer(trace)) => Ok(mermaid(trace)),
-        (Form::Yaml, _) => reader::to_yaml(document),
+    match form {
+        Form::Text => Ok(with_trace!(document, |trace| text(trace))),
+        Form::Mermaid => Ok(with_trace!(document, |trace| mermaid(trace))),
+        Form::Yaml => reader::to_yaml(document),
     }
 }
 

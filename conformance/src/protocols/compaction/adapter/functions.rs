@@ -20,7 +20,7 @@ use fencepost_reference::storage::retention::{
 };
 use fencepost_reference::storage::rules::{Removal, Rules};
 
-use super::hex;
+use crate::protocols::hex;
 use crate::targets::{Decision, Fault};
 
 /// The producer of the batches that are made up here.

@@ -1,93 +1,38 @@
-//! The reference log as a target for traces of compaction.
-//!
-//! | Module | Subject |
-//! | --- | --- |
-//! | `rules` | a variant's name, as the reference's rules |
-//! | `functions` | the cleaner's decisions, one call each |
-//! | `system` | a behaviour's operations, and what is seen of the log |
-//! | `replica` | one replica: files in memory, rounds, restarts, reads |
-//! | `stopping_fs` | files that go off in the middle of a swap |
+//! Runs compaction traces on the reference's log.
 
 mod functions;
-mod hex;
 mod replica;
 mod rules;
 mod stopping_fs;
 mod system;
 
-use std::collections::BTreeSet;
+use fencepost_fixtures::compaction::{Compaction, Configure, Operation, State};
+use fencepost_fixtures::names::BrokerName;
 
-use fencepost_fixtures::compaction::Compaction;
-use fencepost_fixtures::{Protocol, variants};
-use fencepost_reference::storage::mutation::Mutation;
+pub(crate) use self::system::System;
+use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::targets::{Decision, Fault, Input, Prepared, Question, Reply, Settings};
 
-use self::system::System;
-use crate::targets::{
-    Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, PROTOCOL_VERSION, Prepared, Question, Ready, Reply,
-    Reset, Settings, Target,
-};
-
-/// The reference log, in this process.
-#[derive(Debug, Default)]
-pub struct ReferenceLog {
-    system: Option<System>,
-}
-
-impl ReferenceLog {
-    /// As it should be.
-    #[must_use]
-    pub fn new() -> Self {
-        Self::default()
-    }
-}
-
-/// The slip that is asked for, if it is one of the log's.
-fn mutation(settings: Settings<'_>) -> Option<Mutation> {
-    Mutation::ALL.iter().find(|mutation| Some(mutation.name()) == settings.slip).copied()
-}
-
-impl Target<Compaction> for ReferenceLog {
-    fn hello(&mut self) -> Result<Hello, Fault> {
-        Ok(Hello {
-            protocol_version: PROTOCOL_VERSION,
-            name: "fencepost reference".to_owned(),
-            version: env!("CARGO_PKG_VERSION").to_owned(),
-            protocols: BTreeSet::from([Protocol::Compaction]),
-            variants: variants::of(Protocol::Compaction).map(|variant| variant.name.to_owned()).collect(),
-            kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
-            features: Feature::ALL.iter().copied().collect(),
-            unseen: BTreeSet::new(),
-            first_epoch: 1,
-        })
+impl Adapter<Compaction> for System {
+    fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
+        let rules = rules::of(settings.variant, settings.slip)?;
+        Ok((Self::new(configure, rules, rules::waits_for_replicas(settings.variant))?, Prepared::default()))
     }
 
-    fn reset(&mut self, reset: &Reset<'_, Compaction>) -> Result<Ready, Fault> {
-        let variant = reset.settings.variant;
-        match rules::of(variant, mutation(reset.settings)) {
-            Ok(rules) => {
-                self.system = Some(System::new(reset.configure, rules, rules::waits_for_replicas(variant))?);
-                Ok(Ready::Ok(Prepared::default()))
-            }
-            Err(reason) => Ok(Ready::Skipped(reason)),
-        }
+    fn setup(&mut self, operation: &Operation) -> Result<Reply<Compaction>, Fault> {
+        self.apply(None, operation)
     }
 
-    fn step(&mut self, input: &Input<'_, Compaction>) -> Result<Reply<Compaction>, Fault> {
-        let system = self.system.as_mut().ok_or_else(|| Fault::broken("a step came before the first reset"))?;
-        let mut reply = match input.action {
-            Action::Observe => Reply::new(Answered::Nothing),
-            Action::Setup(operation) | Action::Operation(operation) => system.apply(input.broker, operation)?,
-        };
-        if input.observe {
-            reply.state = Some(system.state(input.broker)?);
-        }
-        Ok(reply)
+    fn step(&mut self, operation: &Operation, input: &Input<'_, Compaction>) -> Result<Reply<Compaction>, Fault> {
+        self.apply(input.broker, operation)
     }
 
-    fn call(&mut self, question: &Question<'_, Compaction>) -> Result<Decision<Compaction>, Fault> {
-        match rules::of(question.settings.variant, mutation(question.settings)) {
-            Ok(rules) => functions::decide(rules.cleaner, question.given, question.call),
-            Err(reason) => Ok(Decision::Skipped(reason)),
-        }
+    fn observe(&mut self, broker: Option<&BrokerName>) -> Result<State, Fault> {
+        self.state(broker)
+    }
+
+    fn decide(question: &Question<'_, Compaction>) -> Result<Decision<Compaction>, Unavailable> {
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(rules.cleaner, question.given, question.call)?)
     }
 }

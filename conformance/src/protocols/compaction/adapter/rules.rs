@@ -9,17 +9,19 @@ use fencepost_reference::storage::log_rules::{EmptyMarker, LogRules};
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::rules as reference;
 
+use crate::protocols::adapter::{Unavailable, mutant};
+
 /// The rule set of a trace where none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
 
-/// The rules of `variant`, with one slip if there is one. The error says why the reference does not have them.
-pub(super) fn of(variant: Option<&str>, mutation: Option<Mutation>) -> Result<LogRules, String> {
+/// The rules of `variant`, with the mutant `slip`.
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<LogRules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     let known = variants::find(Protocol::Compaction, name).map(|variant| variant.rules);
     let Some(variants::Rules::Compaction(rules)) = known else {
-        return Err(format!("there is no variant `{name}` of compaction"));
+        return Err(Unavailable::variant(Protocol::Compaction, name));
     };
-    let cleaner = reference::Rules { mutation, ..cleaner(&rules)? };
+    let cleaner = reference::Rules { mutation: mutant(Mutation::ALL, slip)?, ..cleaner(&rules) };
     let empty_marker = match rules.emptied_marker {
         EmptiedMarker::ForgetsEpoch => EmptyMarker::Ignored,
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
@@ -27,7 +29,7 @@ pub(super) fn of(variant: Option<&str>, mutation: Option<Mutation>) -> Result<Lo
     Ok(LogRules { cleaner, empty_marker })
 }
 
-fn cleaner(rules: &CompactionRules) -> Result<reference::Rules, String> {
+fn cleaner(rules: &CompactionRules) -> reference::Rules {
     let removal = match (rules.tombstones, rules.markers) {
         (HorizonRule::BatchHeader, HorizonRule::BatchHeader) => reference::Removal::DeleteHorizon,
         (HorizonRule::BatchHeader, HorizonRule::SegmentMtime) => reference::Removal::DeleteHorizonOfTombstones,
@@ -36,9 +38,7 @@ fn cleaner(rules: &CompactionRules) -> Result<reference::Rules, String> {
         (HorizonRule::CheckpointList, HorizonRule::SegmentMtime) => reference::Removal::CheckpointList,
         (HorizonRule::RecordHeader, HorizonRule::SegmentMtime) => reference::Removal::RecordHeader,
         (tombstones, markers) => {
-            return Err(format!(
-                "the reference does not have {tombstones:?} for tombstones with {markers:?} for markers"
-            ));
+            panic!("the reference does not have {tombstones:?} for tombstones with {markers:?} for markers")
         }
     };
     let last_of_round = match rules.last_of_round {
@@ -46,7 +46,7 @@ fn cleaner(rules: &CompactionRules) -> Result<reference::Rules, String> {
         LastOfRound::UpperBound => reference::LastOfRound::UpperBound,
         LastOfRound::HighWatermark => reference::LastOfRound::HighWatermark,
     };
-    Ok(reference::Rules {
+    reference::Rules {
         removal,
         worth: match rules.worth {
             Worth::Dirty => reference::Worth::Dirty,
@@ -77,11 +77,31 @@ fn cleaner(rules: &CompactionRules) -> Result<reference::Rules, String> {
             ClampRule::Always => reference::CheckpointClamp::Always,
         },
         mutation: None,
-    })
+    }
 }
 
 /// Whether a removal waits until every replica has what is to be removed (6.2).
 pub(super) fn waits_for_replicas(variant: Option<&str>) -> bool {
     let known = variants::find(Protocol::Compaction, variant.unwrap_or(DEFAULT)).map(|variant| variant.rules);
     matches!(known, Some(variants::Rules::Compaction(rules)) if rules.removal == RemovalRule::Replicated)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_references_named_rules_match_the_variant_table() {
+        use reference::Rules;
+        // `kafka_4_0` predates the conversion of old formats, which the variant has.
+        let kafka_4_1 = Rules { legacy: reference::LegacyBatches::Convert, ..Rules::kafka_4_0() };
+        for (name, rules) in
+            [("segment-mtime", Rules::kafka_3_0()), ("kafka-3.9", Rules::kafka_3_1()), ("kafka-4.1", kafka_4_1)]
+        {
+            assert_eq!(of(Some(name), None).unwrap().cleaner, rules, "{name}");
+        }
+        for (name, rules) in [("kafka-4.4", LogRules::kafka_4_4()), (DEFAULT, LogRules::repaired())] {
+            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+        }
+    }
 }

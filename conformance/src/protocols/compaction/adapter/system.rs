@@ -16,8 +16,8 @@ use fencepost_reference::storage::producer_append::{AppendOrigin, TransactionPro
 use fencepost_reference::storage::producer_entry::ProducerEntry;
 use fencepost_reference::storage::record::Record;
 
-use super::hex;
 use super::replica::{Done, Refused, Replica, codec, record};
+use crate::protocols::hex;
 use crate::targets::{Answered, Fault, Reply};
 
 /// The id of the first producer that is not called by a number.
@@ -25,7 +25,7 @@ const FIRST_PRODUCER: i64 = 1000;
 
 /// A partition.
 #[derive(Debug)]
-pub(super) struct System {
+pub(crate) struct System {
     /// By name; the first is the leader. The one replica of a partition without followers has no name.
     replicas: Vec<(Option<BrokerName>, Replica)>,
     protocol: TransactionProtocol,

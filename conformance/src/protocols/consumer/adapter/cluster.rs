@@ -17,6 +17,7 @@ use fencepost_reference::storage::epoch_cache::EpochCache;
 
 use super::convert::{self, Brokers};
 use super::rules;
+use crate::protocols::adapter::Unavailable;
 use crate::targets::{Answered, Delivery, Fault, Reply, Settings};
 
 /// How often a client may ask in a setup until it is where it shall be.
@@ -31,7 +32,7 @@ enum Sent {
 
 /// The client, the brokers, and what the trace's names stand for.
 #[derive(Debug)]
-pub(super) struct Cluster {
+pub(crate) struct Cluster {
     rules: Rules,
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
@@ -41,12 +42,9 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster as a trace begins with it. The inner error says why the reference has no such cluster.
-    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Result<Self, String>, Fault> {
-        let rules = match rules::of(settings.variant, settings.slip) {
-            Ok(rules) => rules,
-            Err(reason) => return Ok(Err(reason)),
-        };
+    /// A cluster as a trace begins with it.
+    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Self, Unavailable> {
+        let rules = rules::of(settings.variant, settings.slip)?;
         let names = Brokers::new(configure.brokers.clone());
         let preferred = configure.preferred_replica.as_ref().map(|name| names.id(name)).transpose()?;
         let broker = |broker| {
@@ -65,7 +63,7 @@ impl Cluster {
             read_committed: configure.read_committed,
             old_brokers: configure.old_brokers,
         });
-        Ok(Ok(Self { rules, brokers: names.ids().map(broker).collect(), names, client, sent: BTreeMap::new() }))
+        Ok(Self { rules, brokers: names.ids().map(broker).collect(), names, client, sent: BTreeMap::new() })
     }
 
     pub(super) fn set_up(&mut self, setup: &Setup) -> Result<Reply<Consumer>, Fault> {

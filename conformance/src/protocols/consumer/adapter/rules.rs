@@ -9,19 +9,19 @@ use fencepost_fixtures::variants::{
 use fencepost_reference::client::rules as reference;
 use fencepost_reference::client::slip::Slip;
 
+use crate::protocols::adapter::{Unavailable, mutant};
+
 /// The rule set of a trace where none is named.
 const DEFAULT: &str = "strict";
 
-/// The rules of `variant`, with the slip of this name if the reference has it. The error says why there is no such
-/// variant.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, String> {
+/// The rules of `variant`, with the mutant `slip`.
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     let known = variants::find(Protocol::Consumer, name).map(|variant| variant.rules);
     let Some(variants::Rules::Consumer(rules)) = known else {
-        return Err(format!("there is no variant `{name}` of consumer"));
+        return Err(Unavailable::variant(Protocol::Consumer, name));
     };
-    let slip = Slip::ALL.iter().find(|known| Some(known.name()) == slip).copied();
-    Ok(reference::Rules { slip, ..of_client(&rules) })
+    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
 }
 
 fn of_client(rules: &ConsumerRules) -> reference::Rules {
@@ -80,5 +80,18 @@ pub(super) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {
         ResetPolicy::Earliest => reference::ResetPolicy::Earliest,
         ResetPolicy::Latest => reference::ResetPolicy::Latest,
         ResetPolicy::None => reference::ResetPolicy::None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_references_named_rules_match_the_variant_table() {
+        use reference::Rules;
+        for (name, rules) in [("strict", Rules::STRICT), ("kip-320", Rules::KIP_320), ("no-epoch", Rules::NO_EPOCH)] {
+            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+        }
     }
 }

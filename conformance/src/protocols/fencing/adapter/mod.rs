@@ -1,26 +1,20 @@
-//! The reference coordinator as a target, in this process: set to any variant, and, for tests, to one slip.
-//!
-//! Nothing is decided here. Words of the fixtures become requests of the reference (`requests`), and its answers and
-//! descriptions become words again (`answers`); its pure decisions are called as function traces ask (`functions`).
+//! Runs fencing traces on the reference's coordinator.
 
 mod answers;
 mod functions;
 mod requests;
+mod rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::Protocol;
-use fencepost_fixtures::fencing::{Completion, Fencing, Operation, Replication, State};
-use fencepost_fixtures::names::{MessageName, TopicName};
-use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_fixtures::fencing::{Completion, Configure, Fencing, Operation, Replication, State};
+use fencepost_fixtures::names::{BrokerName, MessageName, TopicName};
 use fencepost_reference::coordinator as reference;
 use fencepost_reference::coordinator::records::Uuid;
-use fencepost_reference::coordinator::{Coordinator, Mutation, Rules, Survives, Ticket};
+use fencepost_reference::coordinator::{Coordinator, Rules, Survives, Ticket};
 
-use crate::targets::{
-    Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, PROTOCOL_VERSION, Prepared, Question, Ready, Reply,
-    Reset, Settings, Target, Unseen,
-};
+use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::targets::{Answered, Decision, Fault, Input, Prepared, Question, Reply, Settings, Unseen};
 
 /// The group of every trace.
 const GROUP: &str = "g";
@@ -28,67 +22,11 @@ const GROUP: &str = "g";
 /// The name of an answer to a request that the trace did not name.
 const UNNAMED: &str = "unnamed";
 
-/// The variant that the reference is where nothing else is said: the baseline.
-const BASELINE: &str = "kafka-4.4";
-
-/// The reference coordinator.
-#[derive(Debug, Default)]
-pub struct ReferenceTarget {
-    /// The slip of the last reset, which a coordinator that takes over makes as well.
-    slip: Option<String>,
-    system: Option<System>,
-}
-
-impl ReferenceTarget {
-    /// The reference, as it is.
-    #[must_use]
-    pub fn new() -> Self {
-        Self::default()
-    }
-
-    fn rules(settings: Settings<'_>) -> Result<(Rules, FencingRules), String> {
-        let name = settings.variant.unwrap_or(BASELINE);
-        let known = variants::find(Protocol::Fencing, name).map(|variant| variant.rules);
-        let Some(variants::Rules::Fencing(fencing)) = known else {
-            return Err(format!("there is no variant `{name}` of fencing"));
-        };
-        let rules = rules_of(fencing);
-        // A slip that is none of the coordinator's is a client's.
-        let mutation = Mutation::ALL.iter().find(|mutation| Some(mutation.name()) == settings.slip);
-        Ok((mutation.map_or(rules.clone(), |mutation| rules.with(*mutation)), fencing))
-    }
-}
-
-/// The reference's rules that a variant stands for.
-fn rules_of(fencing: FencingRules) -> Rules {
-    let release = match fencing.release {
-        Release::V4_0 => Rules::kafka_4_0(),
-        Release::V4_2 => Rules::kafka_4_2(),
-        Release::V4_3 => Rules::kafka_4_3(),
-        Release::V4_4 => Rules::kafka_4_4(),
-    };
-    let commit_check = match fencing.commit_check {
-        CommitCheck::None => reference::CommitCheck::None,
-        CommitCheck::Strict => reference::CommitCheck::Strict,
-        CommitCheck::RevocationEpoch => reference::CommitCheck::RevocationEpoch,
-        CommitCheck::AssignmentEpoch => reference::CommitCheck::AssignmentEpoch,
-        CommitCheck::AssignmentEpochOwned => reference::CommitCheck::AssignmentEpochOwned,
-    };
-    let unrevoked_exit = match fencing.unrevoked_exit {
-        UnrevokedExit::EpochBumped => reference::UnrevokedExit::EpochBumped,
-        UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
-    };
-    let replay_checks = match fencing.commit_check {
-        // The oracle is the one rule set with every finding repaired, H9 among them.
-        CommitCheck::AssignmentEpochOwned => Rules::assignment_epoch_owned().replay_checks,
-        _ => release.replay_checks,
-    };
-    Rules { commit_check, unrevoked_exit, replay_checks, ..release }
-}
-
 /// One coordinator with its group, and what the trace's names stand for in it.
 #[derive(Debug)]
-struct System {
+pub(crate) struct System {
+    /// The mutant, which also applies after a fail-over.
+    slip: Option<String>,
     coordinator: Coordinator,
     /// The topics that a join subscribes to where it does not say.
     configured: BTreeSet<TopicName>,
@@ -116,34 +54,15 @@ enum CommitKind {
     Transactional,
 }
 
-impl Target<Fencing> for ReferenceTarget {
-    fn hello(&mut self) -> Result<Hello, Fault> {
-        Ok(Hello {
-            protocol_version: PROTOCOL_VERSION,
-            name: "fencepost reference".to_owned(),
-            version: env!("CARGO_PKG_VERSION").to_owned(),
-            protocols: BTreeSet::from([Protocol::Fencing]),
-            variants: variants::of(Protocol::Fencing).map(|variant| variant.name.to_owned()).collect(),
-            kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
-            features: Feature::ALL.iter().copied().collect(),
-            unseen: BTreeSet::new(),
-            first_epoch: 2,
-        })
-    }
+impl Adapter<Fencing> for System {
+    const FIRST_EPOCH: i32 = 2;
 
-    fn reset(&mut self, reset: &Reset<'_, Fencing>) -> Result<Ready, Fault> {
-        self.slip = reset.settings.slip.map(ToOwned::to_owned);
-        let (rules, fencing) = match Self::rules(reset.settings) {
-            Ok(rules) => rules,
-            Err(reason) => return Ok(Ready::Skipped(reason)),
-        };
-        let configure = reset.configure;
+    fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
+        let rules = rules::of(settings.variant, settings.slip)?;
+        let has_assignment_delay = rules::find(settings.variant)?.assignment_delay;
         let config = reference::Config {
             max_group_size: configure.max_size.map_or(usize::MAX, usize::from),
-            assignment_interval_ms: configure
-                .assignment_interval_ms
-                .filter(|_| fencing.assignment_delay)
-                .map(i64::from),
+            assignment_interval_ms: configure.assignment_interval_ms.filter(|_| has_assignment_delay).map(i64::from),
             replication: match configure.replication {
                 Some(Replication::Held) => reference::Replication::Held,
                 Some(Replication::Immediate) | None => reference::Replication::Immediate,
@@ -155,7 +74,8 @@ impl Target<Fencing> for ReferenceTarget {
             unseen.insert(Unseen::AssignmentEpochs);
         }
         let first_epoch = Some(rules.first_group_epoch.next().0);
-        let mut system = System {
+        let mut system = Self {
+            slip: settings.slip.map(ToOwned::to_owned),
             coordinator: Coordinator::new(rules, config),
             configured: configure.topics.keys().cloned().collect(),
             topics: BTreeMap::new(),
@@ -165,52 +85,41 @@ impl Target<Fencing> for ReferenceTarget {
         system.set_topics(&configure.topics);
         // The assignor answers what `target` says from the beginning, and so far nobody gets anything.
         system.coordinator.set_target(&GROUP.into(), requests::target(&BTreeMap::new()));
-        self.system = Some(system);
-        Ok(Ready::Ok(Prepared { first_epoch, unseen }))
+        Ok((system, Prepared { first_epoch, unseen }))
     }
 
-    fn step(&mut self, input: &Input<'_, Fencing>) -> Result<Reply<Fencing>, Fault> {
-        let slip = self.slip.as_deref();
-        let fail_over_to = match input.action {
-            Action::Setup(Operation::FailOver(to)) | Action::Operation(Operation::FailOver(to)) => to
-                .variant
-                .as_deref()
-                .map(|variant| {
-                    Self::rules(Settings { variant: Some(variant), slip, only: None }).map(|(rules, _)| rules)
-                })
-                .transpose(),
-            _ => Ok(None),
-        };
-        let fail_over_to = match fail_over_to {
-            Ok(rules) => rules,
-            Err(reason) => return Ok(Reply::new(Answered::Skipped(reason))),
-        };
-        let system = self.system.as_mut().ok_or_else(|| Fault::broken("a step came before the first reset"))?;
-        let mut reply = match input.action {
-            Action::Observe => Reply::new(Answered::Nothing),
-            Action::Setup(operation) | Action::Operation(operation) => system.apply(operation, fail_over_to)?,
-        };
-        if input.observe {
-            reply.state = Some(system.state());
-        }
-        Ok(reply)
+    fn setup(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
+        self.apply(operation)
     }
 
-    fn call(&mut self, question: &Question<'_, Fencing>) -> Result<Decision<Fencing>, Fault> {
-        match Self::rules(question.settings) {
-            Ok((rules, _)) => functions::decide(&rules, question.given, question.call),
-            Err(reason) => Ok(Decision::Skipped(reason)),
-        }
+    fn step(&mut self, operation: &Operation, _: &Input<'_, Fencing>) -> Result<Reply<Fencing>, Fault> {
+        self.apply(operation)
+    }
+
+    fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
+        Ok(self.state())
+    }
+
+    fn decide(question: &Question<'_, Fencing>) -> Result<Decision<Fencing>, Unavailable> {
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(&rules, question.given, question.call)?)
     }
 }
 
 impl System {
     /// A coordinator that has loaded a log, whose topics have these names.
     fn loaded(coordinator: Coordinator, topics: BTreeMap<Uuid, String>) -> Self {
-        Self { coordinator, topics, configured: BTreeSet::new(), producers: Vec::new(), waiting: BTreeMap::new() }
+        Self {
+            slip: None,
+            coordinator,
+            topics,
+            configured: BTreeSet::new(),
+            producers: Vec::new(),
+            waiting: BTreeMap::new(),
+        }
     }
 
-    fn apply(&mut self, operation: &Operation, fail_over_to: Option<Rules>) -> Result<Reply<Fencing>, Fault> {
+    fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
         match operation {
             Operation::Target(target) => {
                 self.coordinator.set_target(&GROUP.into(), requests::target(target));
@@ -232,7 +141,12 @@ impl System {
                 let released = self.coordinator.replicate(through);
                 self.completed(released)
             }
-            Operation::FailOver(_) => {
+            Operation::FailOver(to) => {
+                let rules = to.variant.as_deref().map(|variant| rules::of(Some(variant), self.slip.as_deref()));
+                let fail_over_to = match rules.transpose() {
+                    Ok(rules) => rules,
+                    Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),
+                };
                 let now = self.coordinator.rules();
                 // A trace counts its epochs from one first epoch, whoever the coordinator is when the group is made.
                 let rules = fail_over_to

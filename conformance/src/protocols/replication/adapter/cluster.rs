@@ -25,6 +25,7 @@ use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use super::convert::{self, Brokers};
 use super::rules;
+use crate::protocols::adapter::Unavailable;
 use crate::targets::{Answered, Delivery, Fault, Reply, Settings};
 
 /// Requests of brokers that are not driven have numbers from here on, which no broker comes to by itself.
@@ -35,7 +36,7 @@ const ROUNDS: usize = 10_000;
 
 /// The brokers, the controller, and what the trace's names stand for.
 #[derive(Debug)]
-pub(super) struct Cluster {
+pub(crate) struct Cluster {
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
     controller: Controller,
@@ -50,19 +51,16 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster as a trace begins with it. The inner error says why the reference has no such cluster.
-    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Result<Self, String>, Fault> {
+    /// A cluster as a trace begins with it.
+    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Self, Unavailable> {
         let names = Brokers::new(configure.brokers.clone())?;
         let replicas = names.ids();
         let mut brokers = BTreeMap::new();
         let mut controller_slip = None;
         for name in &configure.brokers {
             let own = configure.rules.get(name).map(String::as_str).or(settings.variant);
-            let (rules, slip) = match rules::of(own, settings.slip) {
-                Ok(rules) => rules,
-                Err(reason) => return Ok(Err(reason)),
-            };
-            controller_slip = slip;
+            let rules = rules::of(own, settings.slip)?;
+            controller_slip = rules.slip;
             let id = names.id(name)?;
             let mut setup = BrokerSetup::new(id, &replicas, usize::from(configure.min_isr), rules, Path::new("/logs"));
             setup.old_message_format = configure.old_message_format.contains(name);
@@ -77,7 +75,7 @@ impl Cluster {
             unclean_election: configure.unclean_election,
             slip: controller_slip,
         });
-        Ok(Ok(Self {
+        Ok(Self {
             names,
             brokers,
             controller,
@@ -86,7 +84,7 @@ impl Cluster {
             arrived: BTreeMap::new(),
             produced: Vec::new(),
             scripted: SCRIPTED,
-        }))
+        })
     }
 
     pub(super) fn set_up(&mut self, setup: &Setup) -> Result<Reply<Replication>, Fault> {
@@ -272,7 +270,8 @@ impl Cluster {
 
     fn started(&mut self, id: BrokerId, start: &Start) -> Result<Result<(), BrokerError>, Fault> {
         if let Some(variant) = &start.rules {
-            let (rules, _) = rules::of(Some(variant), self.slip.as_deref()).map_err(Fault::broken)?;
+            let rules =
+                rules::of(Some(variant), self.slip.as_deref()).map_err(|error| Fault::broken(error.to_string()))?;
             self.broker(id)?.set_rules(rules);
         }
         let registered = self.controller.brokers().get(id).map_or(BrokerEpoch(1), |broker| broker.broker_epoch);

@@ -1,79 +1,37 @@
-//! The reference's brokers and controller as a target for traces of replication.
-//!
-//! | Module | Subject |
-//! | --- | --- |
-//! | `rules` | a variant's name, as the reference's rules |
-//! | `functions` | the decisions, one call each |
-//! | `cluster` | a behaviour's operations, and what is seen of the cluster |
-//! | `convert` | what the trace says, as the reference says it, and back |
+//! Runs replication traces on the reference's brokers and controller.
 
 mod cluster;
 mod convert;
 mod functions;
 mod rules;
 
-use std::collections::BTreeSet;
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::replication::{Configure, Operation, Replication, Setup, State};
 
-use fencepost_fixtures::replication::Replication;
-use fencepost_fixtures::{Protocol, variants};
+pub(crate) use self::cluster::Cluster;
+use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::targets::{Decision, Fault, Input, Prepared, Question, Reply, Settings};
 
-use self::cluster::Cluster;
-use crate::targets::{
-    Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, PROTOCOL_VERSION, Prepared, Question, Ready, Reply,
-    Reset, Target,
-};
-
-/// The reference's brokers and controller, in this process.
-#[derive(Debug, Default)]
-pub struct ReferenceCluster {
-    cluster: Option<Cluster>,
-}
-
-impl Target<Replication> for ReferenceCluster {
-    fn hello(&mut self) -> Result<Hello, Fault> {
-        Ok(Hello {
-            protocol_version: PROTOCOL_VERSION,
-            name: "fencepost reference".to_owned(),
-            version: env!("CARGO_PKG_VERSION").to_owned(),
-            protocols: BTreeSet::from([Protocol::Replication]),
-            variants: variants::of(Protocol::Replication).map(|variant| variant.name.to_owned()).collect(),
-            kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
-            features: Feature::ALL.iter().copied().collect(),
-            unseen: BTreeSet::new(),
-            first_epoch: 1,
-        })
+impl Adapter<Replication> for Cluster {
+    fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
+        Ok((Self::new(configure, settings)?, Prepared::default()))
     }
 
-    fn reset(&mut self, reset: &Reset<'_, Replication>) -> Result<Ready, Fault> {
-        match Cluster::new(reset.configure, reset.settings)? {
-            Ok(cluster) => {
-                self.cluster = Some(cluster);
-                Ok(Ready::Ok(Prepared::default()))
-            }
-            Err(reason) => Ok(Ready::Skipped(reason)),
-        }
+    fn setup(&mut self, operation: &Setup) -> Result<Reply<Replication>, Fault> {
+        self.set_up(operation)
     }
 
-    fn step(&mut self, input: &Input<'_, Replication>) -> Result<Reply<Replication>, Fault> {
-        let cluster = self.cluster.as_mut().ok_or_else(|| Fault::broken("a step came before the first reset"))?;
-        let mut reply = match input.action {
-            Action::Observe => Reply::new(Answered::Nothing),
-            Action::Setup(setup) => cluster.set_up(setup)?,
-            Action::Operation(operation) => {
-                let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
-                cluster.apply(at, operation, input.message.as_ref())?
-            }
-        };
-        if input.observe {
-            reply.state = Some(cluster.state()?);
-        }
-        Ok(reply)
+    fn step(&mut self, operation: &Operation, input: &Input<'_, Replication>) -> Result<Reply<Replication>, Fault> {
+        let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
+        self.apply(at, operation, input.message.as_ref())
     }
 
-    fn call(&mut self, question: &Question<'_, Replication>) -> Result<Decision<Replication>, Fault> {
-        match rules::of(question.settings.variant, question.settings.slip) {
-            Ok((rules, slip)) => functions::decide(rules, slip, question.given, question.call),
-            Err(reason) => Ok(Decision::Skipped(reason)),
-        }
+    fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
+        self.state()
+    }
+
+    fn decide(question: &Question<'_, Replication>) -> Result<Decision<Replication>, Unavailable> {
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(rules, rules.slip, question.given, question.call)?)
     }
 }

@@ -9,20 +9,19 @@ use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
 
+use crate::protocols::adapter::{Unavailable, mutant};
+
 /// The rule set of a trace where none is named.
 const DEFAULT: &str = "proposal-kept";
 
-/// The rules of `variant`, with the slip of this name if the reference has it. The error says why there is no such
-/// variant.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<(reference::Rules, Option<Slip>), String> {
+/// The rules of `variant`, with the mutant `slip`.
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     let known = variants::find(Protocol::Replication, name).map(|variant| variant.rules);
     let Some(variants::Rules::Replication(rules)) = known else {
-        return Err(format!("there is no variant `{name}` of replication"));
+        return Err(Unavailable::variant(Protocol::Replication, name));
     };
-    let slip = Slip::ALL.iter().find(|known| Some(known.name()) == slip).copied();
-    let rules = of_broker(&rules);
-    Ok((slip.map_or(rules, |slip| rules.with(slip)), slip))
+    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules) })
 }
 
 fn of_broker(rules: &ReplicationRules) -> reference::Rules {
@@ -88,5 +87,19 @@ fn of_broker(rules: &ReplicationRules) -> reference::Rules {
             FutureReplica::AsksOnce => reference::FutureReplica::LeaderOffset,
         },
         slip: None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_references_named_rules_match_the_variant_table() {
+        assert_eq!(reference::ReplicationRules::ALL.len(), variants::of(Protocol::Replication).count());
+        for variant in reference::ReplicationRules::ALL {
+            let (name, rules) = (variant.name(), variant.rules());
+            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+        }
     }
 }

@@ -3,7 +3,6 @@
 //! A value is loaded as a coordinator loads it: from a log that holds its record and nothing else.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 
 use fencepost_fixtures::fencing::{Fencing, GivenMember, LogRecord, Outcome};
 use fencepost_fixtures::names::Epoch;
@@ -17,6 +16,7 @@ use fencepost_reference::coordinator::{Config, Coordinator, Rules};
 use super::super::answers::phase;
 use super::super::{GROUP, System};
 use super::{current, name_of, topic_of};
+use crate::protocols::hex;
 use crate::targets::{Decision, Fault};
 
 /// The member to whom the value belongs. Its name is in the key, which a trace does not give.
@@ -30,7 +30,7 @@ fn key() -> MemberKey {
 /// would refuse too, which it calls an unknown server error.
 pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
     let refused = Decision::Error("UNKNOWN_SERVER_ERROR".to_owned());
-    let loaded = decode_hexadecimal(value).and_then(|value| {
+    let loaded = hex::decode(value).ok().and_then(|value| {
         let key = Record::ConsumerGroupCurrentMemberAssignment { key: key(), value: None }.key_bytes().ok()?;
         let record = Record::decode(&key, Some(&value)).ok()?;
         let log = Log::from_entries([(0, Entry::Record { record, producer: None })]);
@@ -61,10 +61,10 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
 pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing> {
     let decode = |LogRecord { key, value }: &LogRecord| {
         let value = match value {
-            Some(value) => Some(decode_hexadecimal(value)?),
+            Some(value) => Some(hex::decode(value).ok()?),
             None => None,
         };
-        Some(EncodedRecord { key: decode_hexadecimal(key)?, value })
+        Some(EncodedRecord { key: hex::decode(key).ok()?, value })
     };
     let records: Option<Vec<_>> = records.iter().map(decode).collect();
     let loaded = records.and_then(|records| Coordinator::load_encoded(rules.clone(), Config::default(), &records).ok());
@@ -95,7 +95,7 @@ pub(super) fn write(rules: &Rules, member: &GivenMember) -> Result<Decision<Fenc
     let record = Record::ConsumerGroupCurrentMemberAssignment { key: key(), value: Some(value) };
     let format: RecordFormat = rules.record_format;
     let encoded = record.known_to(format).encode(format).map_err(|error| Fault::broken(error.to_string()))?;
-    Ok(Decision::Outcome(Outcome::Bytes(hexadecimal(&encoded.value.unwrap_or_default()))))
+    Ok(Decision::Outcome(Outcome::Bytes(hex::encode(&encoded.value.unwrap_or_default()))))
 }
 
 fn by_topic(held: &BTreeMap<reference::TopicPartition, reference::Epoch>) -> Vec<CurrentTopicPartitions> {
@@ -114,19 +114,4 @@ fn by_topic(held: &BTreeMap<reference::TopicPartition, reference::Epoch>) -> Vec
         }
     }
     topics
-}
-
-fn decode_hexadecimal(text: &str) -> Option<Vec<u8>> {
-    let (pairs, rest) = text.as_bytes().as_chunks::<2>();
-    let byte = |pair: &[u8; 2]| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok();
-    if rest.is_empty() { pairs.iter().map(byte).collect() } else { None }
-}
-
-fn hexadecimal(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len() * 2);
-    for byte in bytes {
-        // Writing to a string does not fail.
-        let _ = write!(text, "{byte:02x}");
-    }
-    text
 }

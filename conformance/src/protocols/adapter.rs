@@ -1,0 +1,70 @@
+//! The part of the adapter to the reference that all protocols share.
+
+use std::collections::BTreeSet;
+use std::fmt::Display;
+
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::{Protocol, variants};
+
+use crate::targets::{Decision, Fault, Feature, Hello, Input, Kind, Prepared, Question, Reply, Settings};
+
+/// The reference's system under test for one trace of protocol `V`.
+pub(crate) trait Adapter<V: Vocabulary>: Sized {
+    /// The member epoch of a new group's first member.
+    const FIRST_EPOCH: i32 = 1;
+
+    fn start(configure: &V::Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable>;
+
+    fn setup(&mut self, operation: &V::Setup) -> Result<Reply<V>, Fault>;
+
+    fn step(&mut self, operation: &V::Operation, input: &Input<'_, V>) -> Result<Reply<V>, Fault>;
+
+    fn observe(&mut self, broker: Option<&BrokerName>) -> Result<V::State, Fault>;
+
+    fn decide(question: &Question<'_, V>) -> Result<Decision<V>, Unavailable>;
+}
+
+/// The reason why the reference cannot run a trace.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum Unavailable {
+    /// `--variant` may name a variant of another protocol, so this only makes the trace inconclusive.
+    #[error("{0}")]
+    Variant(String),
+    #[error(transparent)]
+    Fault(#[from] Fault),
+}
+
+impl Unavailable {
+    pub(super) fn variant(protocol: Protocol, name: &str) -> Self {
+        Self::Variant(format!("there is no variant `{name}` of {protocol}"))
+    }
+
+    pub(super) fn skip<T>(self, skipped: impl FnOnce(String) -> T) -> Result<T, Fault> {
+        match self {
+            Self::Variant(reason) => Ok(skipped(reason)),
+            Self::Fault(fault) => Err(fault),
+        }
+    }
+}
+
+/// Looks up a mutant by name. An unknown name is an error, because the trace would otherwise test the wrong rules.
+pub(super) fn mutant<M: Copy + Display>(all: &[M], name: Option<&str>) -> Result<Option<M>, Fault> {
+    name.map(|name| {
+        let found = all.iter().copied().find(|mutant| mutant.to_string() == name);
+        found.ok_or_else(|| Fault::broken(format!("the reference has no mutant `{name}` for this protocol")))
+    })
+    .transpose()
+}
+
+pub(super) fn hello(protocol: Protocol, first_epoch: i32) -> Hello {
+    Hello {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        protocols: BTreeSet::from([protocol]),
+        variants: variants::of(protocol).map(|variant| variant.name.to_owned()).collect(),
+        kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
+        features: Feature::ALL.iter().copied().collect(),
+        first_epoch,
+        ..Hello::named("fencepost reference")
+    }
+}

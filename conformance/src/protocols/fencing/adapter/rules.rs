@@ -1,0 +1,73 @@
+//! Converts a variant's name to the rules of the reference's coordinator.
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_reference::coordinator::{self as reference, Mutation, Rules};
+
+use crate::protocols::adapter::{Unavailable, mutant};
+
+const DEFAULT: &str = "kafka-4.4";
+
+/// These mutants change the requests in a trace, not the coordinator.
+const CLIENT_MUTANTS: [&str; 2] = ["commit-without-ownership", "retry-without-listener"];
+
+pub(super) fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
+    let name = variant.unwrap_or(DEFAULT);
+    match variants::find(Protocol::Fencing, name).map(|variant| variant.rules) {
+        Some(variants::Rules::Fencing(rules)) => Ok(rules),
+        _ => Err(Unavailable::variant(Protocol::Fencing, name)),
+    }
+}
+
+/// The rules of `variant`, with the mutant `slip`.
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
+    let mutation = mutant(Mutation::ALL, slip.filter(|name| !CLIENT_MUTANTS.contains(name)))?;
+    Ok(Rules { mutation, ..rules_of(find(variant)?) })
+}
+
+fn rules_of(fencing: FencingRules) -> Rules {
+    let release = match fencing.release {
+        Release::V4_0 => Rules::kafka_4_0(),
+        Release::V4_2 => Rules::kafka_4_2(),
+        Release::V4_3 => Rules::kafka_4_3(),
+        Release::V4_4 => Rules::kafka_4_4(),
+    };
+    let commit_check = match fencing.commit_check {
+        CommitCheck::None => reference::CommitCheck::None,
+        CommitCheck::Strict => reference::CommitCheck::Strict,
+        CommitCheck::RevocationEpoch => reference::CommitCheck::RevocationEpoch,
+        CommitCheck::AssignmentEpoch => reference::CommitCheck::AssignmentEpoch,
+        CommitCheck::AssignmentEpochOwned => reference::CommitCheck::AssignmentEpochOwned,
+    };
+    let unrevoked_exit = match fencing.unrevoked_exit {
+        UnrevokedExit::EpochBumped => reference::UnrevokedExit::EpochBumped,
+        UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
+    };
+    let replay_checks = match fencing.commit_check {
+        // The oracle is the one rule set with every finding repaired, H9 among them.
+        CommitCheck::AssignmentEpochOwned => Rules::assignment_epoch_owned().replay_checks,
+        _ => release.replay_checks,
+    };
+    Rules { commit_check, unrevoked_exit, replay_checks, ..release }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_references_named_rules_match_the_variant_table() {
+        for (name, rules) in [
+            ("kafka-4.0", Rules::kafka_4_0()),
+            ("kafka-4.2", Rules::kafka_4_2()),
+            ("kafka-4.3", Rules::kafka_4_3()),
+            ("kafka-4.4", Rules::kafka_4_4()),
+            ("no-fencing", Rules::no_fencing()),
+            ("revocation-epoch-bumped", Rules::revocation_epoch_bumped()),
+            ("revocation-epoch-kept", Rules::revocation_epoch_kept()),
+            ("assignment-epoch-owned", Rules::assignment_epoch_owned()),
+        ] {
+            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+        }
+    }
+}
