@@ -13,7 +13,10 @@
 
 use std::sync::Arc;
 
+use fencepost_fixtures::compaction::Compaction;
+use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
+use fencepost_fixtures::replication::Replication;
 use fencepost_fixtures::{Document, Protocol, corpus};
 use libtest_mimic::{Arguments, Completion, Conclusion, Failed, Trial};
 
@@ -21,24 +24,58 @@ use crate::replay::document::replay_document;
 use crate::replay::fingerprint::oracle;
 use crate::replay::replayer::Verdict;
 use crate::report::terminal;
-use crate::targets::implementation::FencingOnly;
+use crate::targets::implementation::{CompactionOnly, ConsumerOnly, FencingOnly, Implementation, ReplicationOnly};
 use crate::targets::{Settings, Target};
 
-/// Runs the embedded traces of fencing as tests, each on a new target. Fails if every trace is inconclusive.
+/// Runs the built-in fencing traces as tests, each on a new target. Fails if every trace is inconclusive.
 pub fn fencing<T, F>(new: F) -> Conclusion
 where
     T: Target<Fencing> + Send,
     F: Fn() -> T + Send + Sync + 'static,
 {
-    let new = Arc::new(new);
-    let traces = corpus::all().map(|fixture| fixture.document).filter(|document| {
-        let header = document.header();
-        header.protocol == Protocol::Fencing
-            && oracle(Protocol::Fencing).is_none_or(|oracle| header.holds_for.iter().any(|variant| variant == oracle))
+    run(Protocol::Fencing, move |document| test(document, &mut FencingOnly(new())))
+}
+
+/// Runs the built-in compaction traces as tests, each on a new target. Fails if every trace is inconclusive.
+pub fn compaction<T, F>(new: F) -> Conclusion
+where
+    T: Target<Compaction> + Send,
+    F: Fn() -> T + Send + Sync + 'static,
+{
+    run(Protocol::Compaction, move |document| test(document, &mut CompactionOnly(new())))
+}
+
+/// Runs the built-in replication traces as tests, each on a new target. Fails if every trace is inconclusive.
+pub fn replication<T, F>(new: F) -> Conclusion
+where
+    T: Target<Replication> + Send,
+    F: Fn() -> T + Send + Sync + 'static,
+{
+    run(Protocol::Replication, move |document| test(document, &mut ReplicationOnly(new())))
+}
+
+/// Runs the built-in consumer traces as tests, each on a new target. Fails if every trace is inconclusive.
+pub fn consumer<T, F>(new: F) -> Conclusion
+where
+    T: Target<Consumer> + Send,
+    F: Fn() -> T + Send + Sync + 'static,
+{
+    run(Protocol::Consumer, move |document| test(document, &mut ConsumerOnly(new())))
+}
+
+fn run(
+    protocol: Protocol,
+    test: impl Fn(&Document) -> Result<Completion, Failed> + Send + Sync + 'static,
+) -> Conclusion {
+    let test = Arc::new(test);
+    let traces =
+        corpus::ids().filter(|id| id.starts_with(protocol.name())).filter_map(|id| corpus::find(&id.parse().ok()?));
+    let traces = traces.map(|fixture| fixture.document).filter(|document| {
+        document.header().holds_for.iter().any(|variant| Some(variant.as_str()) == oracle(protocol))
     });
     let tests = traces.map(|document| {
-        let new = Arc::clone(&new);
-        Trial::ignorable_test(document.header().id.to_string(), move || test(&document, new()))
+        let test = Arc::clone(&test);
+        Trial::ignorable_test(document.header().id.to_string(), move || test(&document))
     });
     let arguments = Arguments::from_args();
     let mut conclusion = libtest_mimic::run(&arguments, tests.collect());
@@ -51,10 +88,10 @@ where
     conclusion
 }
 
-fn test<T: Target<Fencing> + Send>(document: &Document, mut target: T) -> Result<Completion, Failed> {
+fn test(document: &Document, target: &mut dyn Implementation) -> Result<Completion, Failed> {
     let hello = target.hello()?;
-    let settings = Settings { variant: oracle(Protocol::Fencing), ..Settings::default() };
-    let replay = replay_document(document, &hello, &mut FencingOnly(target), settings);
+    let settings = Settings { variant: oracle(document.header().protocol), ..Settings::default() };
+    let replay = replay_document(document, &hello, target, settings);
     match replay.verdict {
         Verdict::Passed => Ok(Completion::Completed),
         Verdict::Inconclusive(reason) => Ok(Completion::ignored_with(reason)),

@@ -8,7 +8,7 @@ use std::thread::{self, JoinHandle};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::reader::{Fixture, Reader};
 use fencepost_fixtures::trace::{Body, Vocabulary};
-use fencepost_fixtures::{Document, ReadError, Trace, TraceId};
+use fencepost_fixtures::{Document, Protocol, ReadError, Trace, TraceId};
 
 use crate::protocols::with_trace;
 use crate::replay::selection::{STANDARD_INPUT, select_with};
@@ -22,6 +22,8 @@ const ERROR_LIMIT: usize = 100;
 #[derive(Default)]
 pub(super) struct Input {
     only: Option<BrokerName>,
+    /// Empty selects all protocols.
+    protocols: Vec<Protocol>,
     stream: Option<Receiver<Result<Fixture, ReadError>>>,
     /// Reads on its own thread, so that a stalled producer cannot block Ctrl-C.
     reading: Option<JoinHandle<Reader>>,
@@ -38,12 +40,18 @@ impl Input {
     pub(super) fn open(
         arguments: &[String],
         only: Option<&BrokerName>,
+        protocols: &[Protocol],
     ) -> Result<(Self, Vec<Document>), Vec<ReadError>> {
         let stored: Vec<String> = arguments.iter().filter(|argument| *argument != STANDARD_INPUT).cloned().collect();
         let streams = stored.len() < arguments.len();
         let mut reader = Reader::new();
         let fixtures = if streams && stored.is_empty() { Vec::new() } else { select_with(&mut reader, &stored)? };
-        let mut input = Self { only: only.cloned(), unterminated: reader.unterminated().to_vec(), ..Self::default() };
+        let mut input = Self {
+            only: only.cloned(),
+            protocols: protocols.to_vec(),
+            unterminated: reader.unterminated().to_vec(),
+            ..Self::default()
+        };
         if streams {
             let (sender, receiver) = mpsc::sync_channel(READ_AHEAD);
             input.stream = Some(receiver);
@@ -86,6 +94,9 @@ impl Input {
     }
 
     fn accept(&mut self, fixture: Fixture) -> Option<Document> {
+        if !self.protocols.is_empty() && !self.protocols.contains(&fixture.document.header().protocol) {
+            return None;
+        }
         if self.only.as_ref().is_some_and(|broker| !has_a_step_at(&fixture.document, broker)) {
             self.left_out.push(fixture.id().clone());
             return None;

@@ -8,6 +8,7 @@ mod input;
 pub(crate) mod list;
 mod output;
 pub(crate) mod replay;
+mod reporting;
 pub(crate) mod show;
 pub(crate) mod smoke;
 mod target;

@@ -1,28 +1,25 @@
 //! `replay`: selects traces, starts the target, runs, compares with the list of deviations, reports.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-use std::time::Duration;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::program::{interruption_flag, write_file};
-use fencepost_fixtures::{Document, variants};
+use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::{Document, Protocol, variants};
 
 use super::input::Input;
-use super::output::{cannot_write, check_output, color, fail, print};
-use super::target::{REFERENCE, TargetArgs, launcher};
+use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
+use super::target::{TargetArgs, launcher};
 use crate::exit::Exit;
-use crate::replay::expectations::Expectations;
+use crate::replay::annotation::Annotations;
+use crate::replay::compatibility::Release;
+use crate::replay::document::replay_annotated;
 use crate::replay::replayer::Verdict;
-use crate::replay::runner::{self, Options, Run, TraceResult};
-use crate::replay::selection::names_built_in_traces;
-use crate::report::terminal::Style;
-use crate::report::{Assessment, Summary, json, junit, markdown, some_ids, terminal};
-use crate::targets::{FaultKind, Hello, PROTOCOL_VERSION};
-
-/// How many ids a note names.
-const IDS_SHOWN: usize = 10;
+use crate::replay::runner::{self, Options, Run};
+use crate::report::{Assessment, some_ids};
+use crate::targets::implementation::Implementation;
+use crate::targets::{FaultKind, Hello, Settings};
 
 /// Replay traces on a target and compare its responses step by step
 ///
@@ -47,6 +44,9 @@ pub struct ReplayArgs {
     /// Files, directories, built-in ids, patterns, or `-` for standard input [default: all built-in traces]
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
+    /// Replay only the traces of this protocol (repeatable)
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = protocol())]
+    protocol: Vec<Protocol>,
     #[command(flatten)]
     target: TargetArgs,
     /// The variant to run, if the target supports several [default: each trace's own variant]
@@ -58,30 +58,14 @@ pub struct ReplayArgs {
     /// Number of drivers to run in parallel
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: u16,
-    /// The expectation list: the target's known failures, and the traces that it must compare
-    #[arg(long, value_name = "FILE")]
-    expect: Option<PathBuf>,
-    /// Update the expectation list after a complete run; you then add a reason to each new entry
-    #[arg(long, requires = "expect")]
-    update_expect: bool,
     /// Which traces the target must pass
     #[arg(long, value_name = "WHICH")]
     hold_against: Option<HoldAgainst>,
-    /// Format of the report on standard output
-    #[arg(long, value_name = "FORMAT", default_value = "terminal")]
-    format: Format,
-    /// Also write the results as JUnit XML
-    #[arg(long, value_name = "FILE")]
-    junit: Option<PathBuf>,
-    /// Also write the results as Markdown, for the summary of a CI run
-    #[arg(long, value_name = "FILE")]
-    markdown: Option<PathBuf>,
-    /// Also write the results as JSON
-    #[arg(long, value_name = "FILE")]
-    json: Option<PathBuf>,
-    /// Also list passed, inconclusive and expected results
-    #[arg(long, short)]
-    verbose: bool,
+    /// Compare with a Kafka release, such as kafka-4.4; where it has a known bug, the fixed behaviour also passes
+    #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against")]
+    compatible_with: Option<Release>,
+    #[command(flatten)]
+    report: ReportArgs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -92,43 +76,20 @@ enum HoldAgainst {
     Right,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Format {
-    /// Plain text
-    Terminal,
-    /// JSON with all details
-    Json,
-    /// JUnit XML
-    Junit,
-    /// Markdown for a CI job summary
-    Markdown,
+fn protocol() -> impl TypedValueParser<Value = Protocol> {
+    PossibleValuesParser::new(Protocol::ALL.map(Protocol::name))
+        .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }
 
 pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
-    let list = arguments.expect.as_deref().and_then(|path| path.canonicalize().ok());
-    if let Some((path, _)) =
-        report_files(arguments).find(|(path, _)| list.is_some() && path.canonicalize().ok() == list)
-    {
-        return fail(format!("{} is the expectation list; write the report to another file", path.display()));
-    }
-    run(arguments).unwrap_or_else(|errors| {
-        // Reports are written even now, so that CI does not publish those of an earlier run.
-        let assessment = Assessment::new(empty_run(arguments), false);
-        report(arguments, Summary { errors, ..Summary::new(&assessment) })
-    })
+    run_and_report(&arguments.report, arguments.target.name(), &arguments.traces, || run(arguments))
 }
 
-/// Replays and reports. Returns the errors if there is no result to report.
-fn run(arguments: &ReplayArgs) -> Result<Exit, Vec<String>> {
+fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     check_arguments(arguments).map_err(|error| [error])?;
-    let list = match arguments.expect.as_deref() {
-        Some(path) if arguments.update_expect && !path.exists() => Some(Expectations::empty(path)),
-        Some(path) => Some(Expectations::read(path).map_err(|error| [error.to_string()])?),
-        None => None,
-    };
-    let (mut input, traces) = Input::open(&arguments.traces, arguments.at.as_ref())
+    let (mut input, traces) = Input::open(&arguments.traces, arguments.at.as_ref(), &arguments.protocol)
         .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-    let run = run_target(arguments, &traces, &mut input).map_err(|error| [error])?;
+    let (run, annotations) = run_target(arguments, &traces, &mut input).map_err(|error| [error])?;
 
     let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();
     let apart = match arguments.hold_against {
@@ -137,52 +98,28 @@ fn run(arguments: &ReplayArgs) -> Result<Exit, Vec<String>> {
         None => arguments.traces.is_empty() && !own_variant,
     };
     let mut notes = input_notes(arguments, &input, &run);
-    let mut assessment = Assessment::new(run, apart);
-    let mut errors = input.errors;
-    let Some(mut list) = list else {
-        return Ok(report(arguments, Summary { errors, notes, ..Summary::new(&assessment) }));
-    };
-
-    let filtered = !arguments.traces.is_empty() || arguments.at.is_some();
-    let planned: Vec<&TraceResult> = assessment.planned().collect();
-    if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
-        notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
-    } else if arguments.update_expect {
-        let all: Vec<&TraceResult> = assessment.run.results.iter().collect();
-        let updated = list.with_entries_for(&planned, filtered).with_pins_for(&all);
-        match updated.write() {
-            Ok(()) => list = updated,
-            Err(error) => errors.push(format!("cannot write {error}")),
+    let assessment = match arguments.compatible_with {
+        Some(release) => {
+            notes.insert(0, format!("Compared with {release}."));
+            Assessment::of_compatibility(run, &annotations)
         }
-    }
-    assessment.checked = Some(list.check(&planned, filtered));
-    // An update that was refused must not succeed on the grounds that the broken trace is new.
-    let ids = assessment.run.results.iter().map(|result| &result.id);
-    let new_traces: BTreeSet<_> = ids.filter(|id| !arguments.update_expect && list.is_new(id)).collect();
-    if !new_traces.is_empty() {
-        let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
-        notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
-    }
-    Ok(report(arguments, Summary { assessment: &assessment, new_traces, errors, notes }))
+        None => Assessment::new(run, apart),
+    };
+    let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
+    Ok(Outcome { assessment, annotations, filtered, errors: input.errors, notes })
 }
 
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
-    if arguments.update_expect
-        && let Some(other) = arguments.traces.iter().find(|argument| !names_built_in_traces(argument))
-    {
-        return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
-    }
     if let Some(variant) = &arguments.variant
         && !variants::all().any(|known| known.name == variant)
     {
         let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();
         return Err(format!("unknown variant `{variant}`; choose from {}", Vec::from_iter(known).join(", ")));
     }
-    let list = arguments.expect.as_deref().filter(|_| arguments.update_expect);
-    report_files(arguments).map(|(path, _)| path).chain(list).try_for_each(check_output)
+    Ok(())
 }
 
-fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) -> Result<Run, String> {
+fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) -> Result<(Run, Annotations), String> {
     let cancelled = interruption_flag();
     let launcher = launcher(&arguments.target, &cancelled)?;
     let options = Options {
@@ -192,13 +129,24 @@ fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) ->
         cancelled: &cancelled,
     };
     let traces: Vec<&Document> = traces.iter().collect();
-    let run = match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher.as_ref(), &options) {
-        Ok(run) => run,
-        Err(fault) if fault.kind == FaultKind::Interrupted => {
-            return Ok(Run { interrupted: true, ..empty_run(arguments) });
-        }
-        Err(fault) => return Err(fault.with_standard_error()),
-    };
+    let judge =
+        |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
+            let mut play = |document: &Document, settings: Settings<'_>| {
+                replay_annotated(document, hello, implementation, settings)
+            };
+            match arguments.compatible_with {
+                Some(release) => release.judge(document, hello, settings, &mut play),
+                None => play(document, settings),
+            }
+        };
+    let (run, annotations) =
+        match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher.as_ref(), &judge, &options) {
+            Ok(run) => run,
+            Err(fault) if fault.kind == FaultKind::Interrupted => {
+                return Ok((Run { interrupted: true, ..Run::empty(arguments.target.name()) }, Annotations::new()));
+            }
+            Err(fault) => return Err(fault.with_standard_error()),
+        };
     if arguments.variant.is_some() && run.hello.variants.is_empty() {
         return Err(format!("{} has no variants; remove --variant", run.hello.title()));
     }
@@ -208,25 +156,7 @@ fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) ->
     {
         input.errors.push(format!("none of the traces has a step at {broker}"));
     }
-    Ok(run)
-}
-
-/// A run in which the target never answered `hello`.
-fn empty_run(arguments: &ReplayArgs) -> Run {
-    // The driver's command line may contain secrets, and reports get published.
-    let name = if arguments.target.target == REFERENCE { REFERENCE } else { "driver" };
-    let hello = Hello {
-        protocol_version: PROTOCOL_VERSION,
-        name: name.to_owned(),
-        version: String::new(),
-        protocols: BTreeSet::new(),
-        variants: Vec::new(),
-        kinds: BTreeSet::new(),
-        features: BTreeSet::new(),
-        unseen: BTreeSet::new(),
-        first_epoch: 1,
-    };
-    Run { hello, results: Vec::new(), elapsed: Duration::ZERO, interrupted: false, gave_up: None }
+    Ok((run, annotations))
 }
 
 fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> {
@@ -242,44 +172,4 @@ fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> 
         }
     }
     notes
-}
-
-fn report_files(arguments: &ReplayArgs) -> impl Iterator<Item = (&Path, Format)> {
-    [(&arguments.junit, Format::Junit), (&arguments.markdown, Format::Markdown), (&arguments.json, Format::Json)]
-        .into_iter()
-        .filter_map(|(path, format)| Some((path.as_deref()?, format)))
-}
-
-fn report(arguments: &ReplayArgs, mut summary: Summary<'_>) -> Exit {
-    let render = |format, summary: &Summary<'_>| match format {
-        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose: arguments.verbose }),
-        Format::Json => json::render_summary(summary),
-        Format::Junit => junit::render_summary(summary),
-        Format::Markdown => markdown::render_summary(summary),
-    };
-    let known_errors = summary.errors.len();
-    let mut written = Vec::new();
-    for (path, format) in report_files(arguments) {
-        match write_file(path, render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
-            Ok(()) => written.push((path, format)),
-            Err(error) if summary.errors.contains(&error) => {}
-            Err(error) => summary.errors.push(error),
-        }
-    }
-    let has_only_errors = known_errors > 0 && summary.assessment.run.results.is_empty();
-    if !(has_only_errors && arguments.format == Format::Terminal) {
-        let printed = print(&render(arguments.format, &summary));
-        summary.errors.extend(printed.err());
-    }
-    if summary.errors.len() > known_errors {
-        // A failed write changes the exit code, which the finished reports must show. Streams cannot be rewritten.
-        for (path, format) in written {
-            if path.symlink_metadata().is_ok_and(|found| found.is_file())
-                && let Err(error) = write_file(path, render(format, &summary))
-            {
-                summary.errors.push(cannot_write(path, &error));
-            }
-        }
-    }
-    summary.errors.iter().map(fail).fold(summary.exit(), Exit::min)
 }

@@ -10,19 +10,26 @@ use crate::targets::driver::DriverCommand;
 use crate::targets::implementation::Launcher;
 
 /// The name of the target that is in this process.
-pub(super) const REFERENCE: &str = "reference";
+const REFERENCE: &str = "reference";
 
 #[derive(Debug, Args)]
 pub(super) struct TargetArgs {
     /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
     #[arg(long, value_name = "COMMAND", default_value = "reference")]
-    pub(super) target: String,
+    target: String,
     /// Time limit for a driver's response to one step
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
     step_timeout: std::time::Duration,
     /// Time limit for a driver to start and respond to `hello`
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds)]
     start_timeout: std::time::Duration,
+}
+
+impl TargetArgs {
+    /// The target's name until it has started. A driver's command line may contain secrets, and reports get published.
+    pub(super) fn name(&self) -> &'static str {
+        if self.target == REFERENCE { REFERENCE } else { "driver" }
+    }
 }
 
 pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {

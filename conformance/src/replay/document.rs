@@ -2,7 +2,8 @@
 
 use fencepost_fixtures::Document;
 
-use super::replayer::{Replay, replay};
+use super::annotation::{Annotated, Annotation};
+use super::replayer::{Replay, replay_shifted};
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
@@ -17,19 +18,29 @@ pub fn replay_document(
     implementation: &mut dyn Implementation,
     settings: Settings<'_>,
 ) -> Replay {
+    replay_annotated(document, hello, implementation, settings).replay
+}
+
+pub(crate) fn replay_annotated(
+    document: &Document,
+    hello: &Hello,
+    implementation: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> Annotated {
     let header = document.header();
     let settable = !hello.variants.is_empty();
     let variant = settable.then_some(settings.variant.unwrap_or(&header.variant));
     if let Some(variant) = variant
         && !hello.variants.iter().any(|known| known == variant)
     {
-        return Replay::inconclusive(format!("the target can't be set to {variant}"));
+        return Replay::inconclusive(format!("the target can't be set to {variant}")).into();
     }
     let own_slip = header.mutant.as_deref().filter(|_| settings.variant.is_none());
     let slip = settings.slip.or(own_slip).filter(|_| settable);
     let settings = Settings { variant, slip, only: settings.only };
-    with_trace!(document, |trace, target, _| match target(implementation) {
-        Some(target) => replay(trace, hello, target, settings),
-        None => Replay::inconclusive(format!("the target does not have {}", header.protocol)),
-    })
+    let (replay, epoch_shift) = with_trace!(document, |trace, target, _| match target(implementation) {
+        Some(target) => replay_shifted(trace, hello, target, settings),
+        None => (Replay::inconclusive(format!("the target does not have {}", header.protocol)), 0),
+    });
+    Annotated { replay, annotation: Annotation { epoch_shift, ..Annotation::default() } }
 }

@@ -13,6 +13,10 @@ use serde::Serialize;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
+const EXCEPTIONS_SHOWN: usize = 3;
+/// A variant is not close to the target if they differ on a larger share of the compared traces.
+const EXCEPTIONS_PERCENT: usize = 15;
+
 /// What a target's behaviour in one protocol says of its rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Fingerprint {
@@ -113,16 +117,19 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
             ruled_out.push(RuledOut { variant, by: result.id.clone(), met: *met });
         }
     }
-    let like: Vec<&'static str> =
+    let mut like: Vec<&'static str> =
         candidates.into_iter().filter(|variant| ruled_out.iter().all(|out| out.variant != *variant)).collect();
-    let exceptions = match like.as_slice() {
-        [variant] => known
-            .iter()
-            .filter(|(result, met)| meets(result, variant) != *met)
-            .map(|(result, _)| result.id.clone())
-            .collect(),
-        _ => Vec::new(),
-    };
+    // No trace of this run distinguishes the remaining variants, so they have the same exceptions.
+    let differing: Vec<_> = known
+        .iter()
+        .filter(|(result, met)| like.first().is_some_and(|variant| meets(result, variant) != *met))
+        .collect();
+    if differing.len() > EXCEPTIONS_SHOWN.max(known.len() * EXCEPTIONS_PERCENT / 100)
+        && let Some((result, met)) = differing.iter().min_by_key(|(result, _)| length(result))
+    {
+        ruled_out.extend(like.drain(..).map(|variant| RuledOut { variant, by: result.id.clone(), met: *met }));
+    }
+    let exceptions = differing.iter().filter(|_| like.len() == 1).map(|(result, _)| result.id.clone()).collect();
     Some(Fingerprint { protocol, like, ruled_out, exceptions })
 }
 
@@ -132,11 +139,7 @@ impl Fingerprint {
     pub fn sentence(&self) -> String {
         let protocol = self.protocol;
         match self.like.as_slice() {
-            [] => {
-                let by: Vec<String> =
-                    self.ruled_out.iter().map(|out| format!("{} by {}", out.variant, out.by)).collect();
-                format!("Its {protocol} behaves like none of the variants. Ruled out: {}.", by.join(", "))
-            }
+            [] => format!("Its {protocol} behaves like no known variant."),
             [variant] if self.ruled_out.is_empty() => {
                 format!("Its {protocol} behaves like {variant}, the only variant.")
             }
@@ -144,7 +147,8 @@ impl Fingerprint {
                 let mut text = format!("Its {protocol} behaves like {variant}");
                 if !self.exceptions.is_empty() {
                     // Writing to a string does not fail.
-                    let but: Vec<String> = self.exceptions.iter().take(3).map(ToString::to_string).collect();
+                    let but: Vec<String> =
+                        self.exceptions.iter().take(EXCEPTIONS_SHOWN).map(ToString::to_string).collect();
                     let more = self.exceptions.len().saturating_sub(but.len());
                     let _ = write!(text, ", except on {}", but.join(", "));
                     if more > 0 {

@@ -1,9 +1,13 @@
 //! Selects traces, replays them on a target, and judges the results.
 
+pub(crate) mod annotation;
+pub(crate) mod cause;
+pub(crate) mod compatibility;
 pub(crate) mod document;
 pub mod expectations;
 pub mod fingerprint;
 pub mod pattern;
+mod recording;
 pub(crate) mod relay;
 pub mod replayer;
 pub mod runner;

@@ -13,8 +13,9 @@ use std::time::{Duration, Instant};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::{Document, Protocol, TraceId};
 
-use crate::replay::document::replay_document;
-use crate::replay::replayer::{Counts, Replay, Verdict};
+use crate::replay::annotation::{Annotated, Annotation, Annotations};
+use crate::replay::document::replay_annotated;
+use crate::replay::replayer::{Counts, Failure, Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings};
 
@@ -62,7 +63,7 @@ pub struct TraceResult {
 }
 
 impl TraceResult {
-    fn not_run(trace: &Document) -> Self {
+    pub(crate) fn not_run(trace: &Document) -> Self {
         let header = trace.header();
         Self {
             id: header.id.clone(),
@@ -80,6 +81,13 @@ impl TraceResult {
     /// True if the trace passed or failed.
     pub(crate) fn was_compared(&self) -> bool {
         matches!(self.verdict, Some(Verdict::Passed | Verdict::Failed(_)))
+    }
+
+    pub(crate) fn failure(&self) -> Option<&Failure> {
+        match &self.verdict {
+            Some(Verdict::Failed(failure)) => Some(failure),
+            _ => None,
+        }
     }
 
     pub(crate) fn is_broken(&self) -> bool {
@@ -141,6 +149,17 @@ impl Totals {
 }
 
 impl Run {
+    /// A run in which the target never started.
+    pub(crate) fn empty(name: &str) -> Self {
+        Self {
+            hello: Hello::named(name),
+            results: Vec::new(),
+            elapsed: Duration::ZERO,
+            interrupted: false,
+            gave_up: None,
+        }
+    }
+
     /// What was compared, over all traces.
     #[must_use]
     pub fn compared(&self) -> Counts {
@@ -162,19 +181,23 @@ impl Run {
 
 /// Replays `traces`. An error is that the first implementation could not be started at all.
 pub fn run(traces: &[&Document], launcher: &dyn Launcher, options: &Options<'_>) -> Result<Run, Fault> {
-    run_with_stream(traces, &mut || Poll::Ready(None), launcher, options)
+    run_with_stream(traces, &mut || Poll::Ready(None), launcher, &replay_annotated, options).map(|(run, _)| run)
 }
 
 /// Yields further traces. It returns `Pending` after a short wait, so that the runner can check for cancellation.
 type Stream<'a> = &'a mut (dyn FnMut() -> Poll<Option<Document>> + Send);
+
+/// Replays one trace on an implementation and decides its verdict.
+type Judge<'a> = &'a (dyn Fn(&Document, &Hello, &mut dyn Implementation, Settings<'_>) -> Annotated + Sync);
 
 /// Replays `traces` and then those of `stream`. Of a streamed trace only the result is kept.
 pub(crate) fn run_with_stream(
     traces: &[&Document],
     stream: Stream<'_>,
     launcher: &dyn Launcher,
+    judge: Judge<'_>,
     options: &Options<'_>,
-) -> Result<Run, Fault> {
+) -> Result<(Run, Annotations), Fault> {
     let begin = Instant::now();
     let mut first = launcher.launch()?;
     let hello = first.hello()?;
@@ -182,6 +205,8 @@ pub(crate) fn run_with_stream(
         traces,
         stream: Mutex::new(stream),
         launcher,
+        judge,
+        annotations: Mutex::default(),
         options,
         next: AtomicUsize::new(0),
         failed_starts: AtomicUsize::new(0),
@@ -199,13 +224,14 @@ pub(crate) fn run_with_stream(
     if let Some((mut unused, _)) = lock(&first).take() {
         let _ = unused.bye();
     }
-    Ok(Run {
+    let run = Run {
         hello,
         results: shared.results.into_inner().unwrap_or_else(PoisonError::into_inner),
         elapsed: begin.elapsed(),
         interrupted: options.cancelled.load(Ordering::Relaxed),
         gave_up: shared.gave_up.into_inner(),
-    })
+    };
+    Ok((run, shared.annotations.into_inner().unwrap_or_else(PoisonError::into_inner)))
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -218,6 +244,8 @@ struct Shared<'a> {
     traces: &'a [&'a Document],
     stream: Mutex<Stream<'a>>,
     launcher: &'a dyn Launcher,
+    judge: Judge<'a>,
+    annotations: Mutex<Annotations>,
     options: &'a Options<'a>,
     next: AtomicUsize,
     failed_starts: AtomicUsize,
@@ -258,7 +286,12 @@ impl Shared<'_> {
             let replay = match started.take().or_else(|| lock(first).take()).map_or_else(|| self.start(), Ok) {
                 Ok((mut implementation, hello)) => {
                     let settings = Settings { variant: self.options.variant, slip: None, only: self.options.only };
-                    let replay = replay_document(&trace, &hello, implementation.as_mut(), settings);
+                    let Annotated { replay, mut annotation } =
+                        (self.judge)(&trace, &hello, implementation.as_mut(), settings);
+                    annotation.complete(&trace, &replay.verdict, &hello);
+                    if annotation != Annotation::default() {
+                        lock(&self.annotations).insert(trace.header().id.clone(), annotation);
+                    }
                     if !matches!(replay.verdict, Verdict::Broken(_)) {
                         started = Some((implementation, hello));
                     }

@@ -33,6 +33,16 @@ impl Serialize for Traces<'_> {
 pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let assessment = summary.assessment;
     let run = &assessment.run;
+    let causes = summary.causes().into_iter().map(|cause| {
+        json!({
+            "message": cause.failure.message(),
+            "rule": cause.rule,
+            "notes": summary.remarks(cause.shortest),
+            "traces": cause.traces,
+        })
+    });
+    let inconclusive =
+        summary.inconclusive().into_iter().map(|(reason, ids)| json!({ "reason": reason, "count": ids.len() }));
     let head = json!({
         "target": run.hello,
         "exit": summary.exit().number(),
@@ -46,6 +56,9 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         "problems": summary.problems().into_iter().map(|(_, problem)| problem).collect::<Vec<_>>(),
         "notes": summary.notes,
         "new_traces": summary.new_traces,
+        "causes": causes.collect::<Vec<_>>(),
+        "known_bugs": summary.known_bugs().iter().map(|result| &result.id).collect::<Vec<_>>(),
+        "inconclusive_reasons": inconclusive.collect::<Vec<_>>(),
     });
     let traces = Traces(assessment, assessment.planned().collect());
     let faults = Traces(assessment, assessment.faults().collect());
@@ -91,7 +104,7 @@ fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
 }
 
 /// The verdict in a word.
-pub(super) fn verdict(verdict: Option<&Verdict>) -> &'static str {
+fn verdict(verdict: Option<&Verdict>) -> &'static str {
     match verdict {
         Some(Verdict::Passed) => "passed",
         Some(Verdict::Failed(_)) => "failed",

@@ -62,7 +62,8 @@ fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
         Some(Verdict::Passed) => TestCaseStatus::success(),
         Some(Verdict::Failed(failure)) => {
             let before = failure.before.iter().map(|step| format!("{} {} -> {}", step.step, step.doing, step.answered));
-            let lines: Vec<String> = before.chain([format!("{}: {}", failure.at, failure.doing)]).collect();
+            let lines: Vec<String> =
+                before.chain([format!("{}: {}", failure.at, failure.doing)]).chain(summary.remarks(result)).collect();
             failed(NonSuccessKind::Failure, &format!("{}: {}", failure.at, failure.message()), &lines.join("\n"))
         }
         Some(Verdict::Broken(breakdown)) => {

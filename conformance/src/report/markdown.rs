@@ -4,12 +4,12 @@ use std::fmt::{self, Write as _};
 
 use fencepost_fixtures::program::printable;
 
-use super::json::verdict;
+use super::causes::Cause;
 use super::{Assessment, Summary, some_ids};
 use crate::exit::Exit;
 use crate::replay::replayer::Verdict;
 
-/// The most bytes in each of the four sections. GitHub drops a summary of more than 1 MiB.
+/// The most bytes in each of the sections. GitHub drops a summary of more than 1 MiB.
 const SECTION_LIMIT: usize = 128 << 10;
 /// The most characters in a table cell or list item.
 const CELL_LIMIT: usize = 600;
@@ -53,32 +53,37 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         writeln!(out, "{}", cell(&fingerprint.sentence()))?;
     }
     write_failures(out, summary)?;
-    section(out, "", summary.notes.iter().map(|note| format!("- {}", cell(note))))?;
+    if let Some((sentence, traces)) = summary.describe_known_bugs() {
+        writeln!(out, "\n{sentence}")?;
+        section(out, "", traces.iter().map(|result| format!("- `{}`: {}", result.id, cell(&result.title))))?;
+    }
+    section(out, "", summary.notes.iter().chain(&summary.next_feature()).map(|note| format!("- {}", cell(note))))?;
     let groups = summary.inconclusive().into_iter().map(|(reason, ids)| {
-        format!("| {} | {} | {} |", ids.len(), cell(reason), cell(&some_ids(ids.iter().copied(), 2)))
+        format!("| {} | {} | {} |", ids.len(), cell(&reason), cell(&some_ids(ids.iter().copied(), 2)))
     });
     section(out, "| inconclusive | reason | traces |\n| ---: | --- | --- |\n", groups)
 }
 
 fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
-    let mut results: Vec<_> = summary.reported().collect();
-    results.sort_by_key(|result| (summary.assessment.is_listed(result), summary.is_new(result), !result.is_broken()));
-    let rows = results.into_iter().filter_map(|result| {
-        let (place, message) = match result.verdict.as_ref()? {
-            Verdict::Failed(failure) => (Some(failure.at), failure.message()),
-            Verdict::Broken(breakdown) => (breakdown.at, breakdown.fault.with_standard_error()),
-            Verdict::Passed | Verdict::Inconclusive(_) => return None,
-        };
-        let place = place.map(|at| at.to_string()).unwrap_or_default();
-        let listed = match (summary.assessment.is_listed(result), summary.is_new(result)) {
-            (true, _) => "yes",
-            (false, true) => "new trace",
-            (false, false) => "",
-        };
-        let word = verdict(result.verdict.as_ref());
-        Some(format!("| `{}` | {word} | {place} | {} | {listed} |", result.id, cell(&message)))
+    let listed = |result| match (summary.assessment.is_listed(result), summary.is_new(result)) {
+        (true, _) => "yes",
+        (false, true) => "new trace",
+        (false, false) => "",
+    };
+    let broken = summary.reported().filter_map(|result| {
+        let Some(Verdict::Broken(breakdown)) = &result.verdict else { return None };
+        let place = breakdown.at.map(|at| at.to_string()).unwrap_or_default();
+        let message = cell(&breakdown.fault.with_standard_error());
+        Some(format!("| `{}` | broken | {place} | {message} | {} | 1 | |", result.id, listed(result)))
     });
-    section(out, "| trace | verdict | where | what | listed |\n| --- | --- | --- | --- | --- |\n", rows)
+    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule }| {
+        let message = cell(&[vec![failure.message()], summary.remarks(shortest)].concat().join("; "));
+        let (id, at, count) = (&shortest.id, failure.at, traces.len());
+        format!("| `{id}` | failed | {at} | {message} | {} | {count} | {} |", listed(shortest), cell(&rule))
+    });
+    let heading = "| trace | verdict | where | what | listed | traces with this cause | rule |\n\
+                   | --- | --- | --- | --- | --- | ---: | --- |\n";
+    section(out, heading, broken.chain(failed))
 }
 
 /// Writes as many rows as fit. Writes nothing if there are none.

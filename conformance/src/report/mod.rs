@@ -7,6 +7,7 @@
 //! | [`markdown`] | the summary of a CI run |
 //! | [`json`] | everything, for programs |
 
+mod causes;
 pub mod json;
 pub mod junit;
 pub mod markdown;
@@ -17,6 +18,7 @@ pub mod terminal;
 use fencepost_fixtures::program::printable;
 
 use crate::exit::Exit;
+use crate::replay::annotation::Annotations;
 use crate::replay::expectations::Checked;
 use crate::replay::fingerprint::{Fingerprint, fingerprints, records_a_fault};
 use crate::replay::runner::{Run, Totals, TraceResult};
@@ -41,6 +43,16 @@ impl Assessment {
     pub fn new(run: Run, faults_apart: bool) -> Self {
         let fingerprints = if run.hello.variants.is_empty() { fingerprints(&run.results) } else { Vec::new() };
         Self { run, faults_apart, fingerprints, checked: None }
+    }
+
+    /// Assesses a run in which every trace counts. Fingerprints use the verdicts on the files' own responses.
+    pub(crate) fn of_compatibility(run: Run, annotations: &Annotations) -> Self {
+        let mut as_written = run.clone();
+        for result in &mut as_written.results {
+            let verdict = annotations.get(&result.id).and_then(|annotation| annotation.verdict_as_written.clone());
+            result.verdict = verdict.or(result.verdict.take());
+        }
+        Self { run, ..Self::new(as_written, false) }
     }
 
     /// The traces that the target is held against.

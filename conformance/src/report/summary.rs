@@ -1,18 +1,19 @@
 //! The exit code of a run and the reasons for it. Every report format shows the same summary.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use fencepost_fixtures::TraceId;
 
 use super::Assessment;
 use crate::exit::Exit;
+use crate::replay::annotation::Annotations;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
 /// An assessment, with what only the command knows about the run.
 pub(crate) struct Summary<'a> {
     pub(crate) assessment: &'a Assessment,
+    pub(crate) annotations: &'a Annotations,
     /// Built-in traces that are newer than the expectation list. They do not affect the exit code.
     pub(crate) new_traces: BTreeSet<&'a TraceId>,
     /// Errors outside any trace: invalid input, a driver that did not start, a failed write.
@@ -23,7 +24,8 @@ pub(crate) struct Summary<'a> {
 
 impl<'a> Summary<'a> {
     pub(crate) fn new(assessment: &'a Assessment) -> Self {
-        Self { assessment, new_traces: BTreeSet::new(), errors: Vec::new(), notes: Vec::new() }
+        static NONE: Annotations = Annotations::new();
+        Self { assessment, annotations: &NONE, new_traces: BTreeSet::new(), errors: Vec::new(), notes: Vec::new() }
     }
 
     pub(crate) fn exit(&self) -> Exit {
@@ -69,19 +71,6 @@ impl<'a> Summary<'a> {
         matches!(result.verdict, Some(Verdict::Failed(_) | Verdict::Broken(_)))
             && !self.assessment.is_listed(result)
             && !self.is_new(result)
-    }
-
-    /// The inconclusive traces by reason, the largest group first.
-    pub(super) fn inconclusive(&self) -> Vec<(&'a str, Vec<&'a TraceId>)> {
-        let mut groups: BTreeMap<&str, Vec<&TraceId>> = BTreeMap::new();
-        for result in self.assessment.planned() {
-            if let Some(Verdict::Inconclusive(reason)) = &result.verdict {
-                groups.entry(reason.lines().next().unwrap_or_default()).or_default().push(&result.id);
-            }
-        }
-        let mut groups: Vec<_> = groups.into_iter().collect();
-        groups.sort_by_key(|(_, ids)| Reverse(ids.len()));
-        groups
     }
 }
 

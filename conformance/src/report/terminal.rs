@@ -5,7 +5,7 @@ use std::fmt::{self, Write as _};
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::printable;
 
-use super::{Assessment, Summary, printable_lines};
+use super::{Assessment, Summary, printable_lines, some_ids};
 use crate::exit::Exit;
 use crate::replay::replayer::{Breakdown, Failure, Verdict};
 use crate::replay::runner::TraceResult;
@@ -13,7 +13,7 @@ use crate::replay::runner::TraceResult;
 /// How many steps before the wrong one are shown.
 const STEPS_BEFORE: usize = 4;
 /// How many reasons for inconclusive traces are shown without `--verbose`.
-const REASONS_SHOWN: usize = 5;
+const REASONS_SHOWN: usize = 10;
 
 /// How a report looks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -71,15 +71,25 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     let kinds: Vec<String> = hello.kinds.iter().map(ToString::to_string).collect();
     let protocols: Vec<&str> = hello.protocols.iter().map(|protocol| protocol.name()).collect();
     writeln!(out, "{} ({}): {}", printable(&hello.title()), kinds.join(", "), protocols.join(", "))?;
-    for result in summary.reported() {
+    for result in summary.reported().filter(|result| style.verbose || result.is_broken()) {
         write_result(out, summary, result, style)?;
     }
+    write_causes(out, summary, style)?;
     writeln!(out)?;
     write_totals(out, assessment)?;
     if !style.verbose {
         write_inconclusive(out, summary)?;
     }
+    if let Some(sentence) = summary.next_feature() {
+        writeln!(out, "{sentence}")?;
+    }
     write_faults(out, assessment)?;
+    if let Some((sentence, traces)) = summary.describe_known_bugs() {
+        writeln!(out, "{sentence}")?;
+        for result in traces {
+            writeln!(out, "    {}   {}", result.id, printable(&result.title))?;
+        }
+    }
     for fingerprint in &assessment.fingerprints {
         writeln!(out, "{}", fingerprint.sentence())?;
     }
@@ -94,6 +104,22 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
         Exit::AsExpected => writeln!(out, "exit 0"),
         exit => writeln!(out, "exit {}  {}", exit.number(), exit.meaning()),
     }
+}
+
+fn write_causes(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
+    for cause in summary.causes().iter().filter(|cause| !summary.assessment.is_listed(cause.shortest)) {
+        if style.verbose {
+            writeln!(out, "Cause of {}", cause.shortest.id)?;
+        } else {
+            write_result(out, summary, cause.shortest, style)?;
+        }
+        writeln!(out, "    rule      {}", printable(&cause.rule))?;
+        if cause.traces.len() > 1 {
+            let others = some_ids(cause.traces[1..].iter().copied(), if style.verbose { usize::MAX } else { 2 });
+            writeln!(out, "    count     {} traces have this cause; also {others}", cause.traces.len())?;
+        }
+    }
+    Ok(())
 }
 
 fn write_inconclusive(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
@@ -116,9 +142,11 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
             writeln!(out, "{id}   {}   {}", style.weak("inconclusive"), printable(reason))
         }
         Some(Verdict::Passed | Verdict::Inconclusive(_)) | None => Ok(()),
-        Some(Verdict::Failed(_)) if assessment.is_listed(result) && !style.verbose => Ok(()),
         Some(Verdict::Failed(failure)) => {
             write_failure(out, &result.id, failure, style)?;
+            for remark in summary.remarks(result) {
+                writeln!(out, "    note      {remark}")?;
+            }
             let listed = match (&assessment.checked, assessment.is_listed(result)) {
                 (_, true) => "yes: the expectation list has this failure",
                 _ if summary.is_new(result) => "no, but the trace is newer than the list and does not fail the run",

@@ -1,6 +1,8 @@
 //! Tests of the `fencepost-conformance` commands and the files that they read and write.
 
+mod causes;
 mod command_line;
+mod compatibility;
 mod expectations;
 mod help_examples;
 mod inputs;

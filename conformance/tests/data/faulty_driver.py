@@ -3,11 +3,13 @@
 The second argument limits the failure to traces whose id contains it.
 """
 
+import itertools
 import json
 import os
 import signal
 import sys
 
+ERRORS = itertools.count()
 TEXT = "\x1b[2J\x00\uffff __init__ ![image](x.png) <b> a\\|b\nexit 0"
 
 
@@ -25,7 +27,7 @@ def respond(mode: str) -> dict[str, object]:
     if mode == "text":
         return {"error": TEXT}
     if mode == "huge":
-        return {"error": "<" * 5000}
+        return {"error": "<" * 5000 + str(next(ERRORS))}
     return {"error": "FENCED_MEMBER_EPOCH"}
 
 

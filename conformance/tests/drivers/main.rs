@@ -63,6 +63,7 @@ fn main() {
         Trial::test("what_a_driver_started_ends_with_it", grandchildren_end),
         Trial::test("ctrl_c_ends_the_run_as_cut_short_and_leaves_no_process", ctrl_c),
         Trial::test("a_suite_that_compares_nothing_fails", suite::fails_without_comparisons),
+        Trial::test("the_suite_runs_each_protocol", suite::runs_each_protocol),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }

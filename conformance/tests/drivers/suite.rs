@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
+use fencepost_conformance::implementation::Reference;
 use fencepost_conformance::reference_target::ReferenceTarget;
+use fencepost_conformance::suite;
 use fencepost_conformance::target::{Fault, Hello, Input, Ready, Reply, Reset, Target};
 use fencepost_fixtures::fencing::Fencing;
 use libtest_mimic::Failed;
@@ -27,9 +29,22 @@ impl Target<Fencing> for WithoutKinds {
 }
 
 pub(super) fn run_if_child() {
-    if std::env::var_os(CHILD).is_some() {
-        fencepost_conformance::suite::fencing(|| WithoutKinds(ReferenceTarget::new())).exit();
+    match std::env::var(CHILD).as_deref() {
+        Ok("compaction") => suite::compaction(|| Reference::default().log).exit(),
+        Ok("replication") => suite::replication(|| Reference::default().cluster).exit(),
+        Ok("consumer") => suite::consumer(|| Reference::default().client).exit(),
+        Ok(_) => suite::fencing(|| WithoutKinds(ReferenceTarget::new())).exit(),
+        Err(_) => {}
     }
+}
+
+pub(super) fn runs_each_protocol() -> Result<(), Failed> {
+    for protocol in ["compaction", "replication", "consumer"] {
+        let output = Command::new(std::env::current_exe()?).env(CHILD, protocol).output()?;
+        let text = String::from_utf8_lossy(&output.stdout);
+        super::check(output.status.success() && text.contains(&format!("test {protocol}/")), text)?;
+    }
+    Ok(())
 }
 
 pub(super) fn fails_without_comparisons() -> Result<(), Failed> {

@@ -8,6 +8,7 @@
 
 mod file;
 mod pins;
+mod shared_reasons;
 
 use std::collections::BTreeSet;
 use std::io::Read;
@@ -181,6 +182,9 @@ impl Expectations {
             if entry.reason.trim().is_empty() || entry.reason == UNEXPLAINED {
                 stale("no reason is given".to_owned());
             }
+            if let Some(id) = self.dangling_reference(entry) {
+                stale(format!("the reason refers to {id}, which has no entry with a reason of its own"));
+            }
             if matching.is_empty() && !filtered {
                 stale("there is no such trace".to_owned());
             }
@@ -242,11 +246,13 @@ impl Expectations {
             }));
         }
         let mut list = Self { path: self.path.clone(), blocks };
+        list.inherit_reasons(self);
+        let mut reasons = list.new_reasons(results);
         for result in results {
             if let Some(Verdict::Failed(failure)) = &result.verdict
-                && list.entry(&result.id).is_none()
+                && let Some(reason) = reasons.remove(&result.id)
             {
-                let (trace, reason) = (result.id.to_string(), UNEXPLAINED.to_owned());
+                let trace = result.id.to_string();
                 let entry = Entry { trace, step: step_of(failure.at), message: failure.message(), reason, link: None };
                 list.blocks.insert(list.pins_index().unwrap_or(list.blocks.len()), Block::new(Item::Entry(entry)));
             }

@@ -48,6 +48,17 @@ pub fn replay<V: Replayable>(
     target: &mut dyn Target<V>,
     settings: Settings<'_>,
 ) -> Replay {
+    replay_shifted(trace, hello, target, settings).0
+}
+
+/// As [`replay`]. Also returns the amount that was added to the trace's epochs.
+pub(super) fn replay_shifted<V: Replayable>(
+    trace: &Trace<V>,
+    hello: &Hello,
+    target: &mut dyn Target<V>,
+    settings: Settings<'_>,
+) -> (Replay, i32) {
+    let mut epoch_shift = 0;
     let planned = planned(trace);
     let id = &trace.header.id;
     let mut run = Run {
@@ -68,7 +79,11 @@ pub fn replay<V: Replayable>(
                 let decisive = trace.header.decisive.unwrap_or(behaviour.steps.len());
                 run.reset(behaviour).and_then(|shift| match shift {
                     0 => run.behaviour(trace, behaviour, decisive),
-                    by => run.behaviour(trace, &V::shift(behaviour, by), decisive),
+                    by => {
+                        let shifted = V::shift(behaviour, by);
+                        epoch_shift = if shifted == *behaviour { 0 } else { by };
+                        run.behaviour(trace, &shifted, decisive)
+                    }
                 })
             }
         }
@@ -88,7 +103,7 @@ pub fn replay<V: Replayable>(
         states: planned.states.saturating_sub(compared.states),
         functions: planned.functions.saturating_sub(compared.functions),
     };
-    Replay { verdict, compared, not_compared, operations: run.operations }
+    (Replay { verdict, compared, not_compared, operations: run.operations }, epoch_shift)
 }
 
 /// What the target can't show of a state, by what it says of itself.

@@ -1,0 +1,180 @@
+//! The flags and steps that all commands with a verdict per trace share: the expectation list, reports and exit code.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use clap::{Args, ValueEnum};
+use fencepost_fixtures::program::write_file;
+
+use super::output::{cannot_write, check_output, color, fail, print};
+use crate::exit::Exit;
+use crate::replay::annotation::Annotations;
+use crate::replay::expectations::Expectations;
+use crate::replay::runner::{Run, TraceResult};
+use crate::replay::selection::names_built_in_traces;
+use crate::report::terminal::Style;
+use crate::report::{Assessment, Summary, json, junit, markdown, some_ids, terminal};
+
+/// How many ids a note names.
+pub(super) const IDS_SHOWN: usize = 10;
+
+#[derive(Debug, Args)]
+pub(super) struct ReportArgs {
+    /// The expectation list: the target's known failures, and the traces that it must compare
+    #[arg(long, value_name = "FILE")]
+    expect: Option<PathBuf>,
+    /// Update the expectation list after a complete run; you then add a reason to each new entry
+    #[arg(long, requires = "expect")]
+    update_expect: bool,
+    /// Format of the report on standard output
+    #[arg(long, value_name = "FORMAT", default_value = "terminal")]
+    format: Format,
+    /// Also write the results as JUnit XML
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Also write the results as Markdown, for the summary of a CI run
+    #[arg(long, value_name = "FILE")]
+    markdown: Option<PathBuf>,
+    /// Also write the results as JSON
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+    /// Also list passed, inconclusive and expected results
+    #[arg(long, short)]
+    verbose: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// Plain text
+    Terminal,
+    /// JSON with all details
+    Json,
+    /// JUnit XML
+    Junit,
+    /// Markdown for a CI job summary
+    Markdown,
+}
+
+/// The results of a command.
+pub(super) struct Outcome {
+    pub(super) assessment: Assessment,
+    pub(super) annotations: Annotations,
+    /// True if only some traces were selected. An entry of the list may then match no result.
+    pub(super) filtered: bool,
+    /// Errors outside any trace.
+    pub(super) errors: Vec<String>,
+    pub(super) notes: Vec<String>,
+}
+
+/// Checks the output paths, calls `run`, compares its results with the expectation list, and writes the reports.
+///
+/// `traces` are the command's trace arguments. Reports call the target `name` if `run` fails.
+pub(super) fn run_and_report(
+    arguments: &ReportArgs,
+    name: &str,
+    traces: &[String],
+    run: impl FnOnce() -> Result<Outcome, Vec<String>>,
+) -> Exit {
+    let list = arguments.expect.as_deref().and_then(|path| path.canonicalize().ok());
+    if let Some((path, _)) =
+        report_files(arguments).find(|(path, _)| list.is_some() && path.canonicalize().ok() == list)
+    {
+        return fail(format!("{} is the expectation list; write the report to another file", path.display()));
+    }
+    try_run(arguments, traces, run).unwrap_or_else(|errors| {
+        // Reports are written even now, so that CI does not publish those of an earlier run.
+        let assessment = Assessment::new(Run::empty(name), false);
+        report(arguments, Summary { errors, ..Summary::new(&assessment) })
+    })
+}
+
+fn try_run(
+    arguments: &ReportArgs,
+    traces: &[String],
+    run: impl FnOnce() -> Result<Outcome, Vec<String>>,
+) -> Result<Exit, Vec<String>> {
+    check_arguments(arguments, traces).map_err(|error| [error])?;
+    let list = match arguments.expect.as_deref() {
+        Some(path) if arguments.update_expect && !path.exists() => Some(Expectations::empty(path)),
+        Some(path) => Some(Expectations::read(path).map_err(|error| [error.to_string()])?),
+        None => None,
+    };
+    let Outcome { mut assessment, annotations, filtered, mut errors, mut notes } = run()?;
+    let Some(mut list) = list else {
+        return Ok(report(
+            arguments,
+            Summary { annotations: &annotations, errors, notes, ..Summary::new(&assessment) },
+        ));
+    };
+
+    let planned: Vec<&TraceResult> = assessment.planned().collect();
+    if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
+        notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
+    } else if arguments.update_expect {
+        let all: Vec<&TraceResult> = assessment.run.results.iter().collect();
+        let updated = list.with_entries_for(&planned, filtered).with_pins_for(&all);
+        match updated.write() {
+            Ok(()) => list = updated,
+            Err(error) => errors.push(format!("cannot write {error}")),
+        }
+    }
+    assessment.checked = Some(list.check(&planned, filtered));
+    // An update that was refused must not succeed on the grounds that the broken trace is new.
+    let ids = assessment.run.results.iter().map(|result| &result.id);
+    let new_traces: BTreeSet<_> = ids.filter(|id| !arguments.update_expect && list.is_new(id)).collect();
+    if !new_traces.is_empty() {
+        let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
+        notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
+    }
+    Ok(report(arguments, Summary { assessment: &assessment, new_traces, annotations: &annotations, errors, notes }))
+}
+
+fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), String> {
+    if arguments.update_expect
+        && let Some(other) = traces.iter().find(|argument| !names_built_in_traces(argument))
+    {
+        return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
+    }
+    let list = arguments.expect.as_deref().filter(|_| arguments.update_expect);
+    report_files(arguments).map(|(path, _)| path).chain(list).try_for_each(check_output)
+}
+
+fn report_files(arguments: &ReportArgs) -> impl Iterator<Item = (&Path, Format)> {
+    [(&arguments.junit, Format::Junit), (&arguments.markdown, Format::Markdown), (&arguments.json, Format::Json)]
+        .into_iter()
+        .filter_map(|(path, format)| Some((path.as_deref()?, format)))
+}
+
+fn report(arguments: &ReportArgs, mut summary: Summary<'_>) -> Exit {
+    let render = |format, summary: &Summary<'_>| match format {
+        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose: arguments.verbose }),
+        Format::Json => json::render_summary(summary),
+        Format::Junit => junit::render_summary(summary),
+        Format::Markdown => markdown::render_summary(summary),
+    };
+    let known_errors = summary.errors.len();
+    let mut written = Vec::new();
+    for (path, format) in report_files(arguments) {
+        match write_file(path, render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
+            Ok(()) => written.push((path, format)),
+            Err(error) if summary.errors.contains(&error) => {}
+            Err(error) => summary.errors.push(error),
+        }
+    }
+    let has_only_errors = known_errors > 0 && summary.assessment.run.results.is_empty();
+    if !(has_only_errors && arguments.format == Format::Terminal) {
+        let printed = print(&render(arguments.format, &summary));
+        summary.errors.extend(printed.err());
+    }
+    if summary.errors.len() > known_errors {
+        // A failed write changes the exit code, which the finished reports must show. Streams cannot be rewritten.
+        for (path, format) in written {
+            if path.symlink_metadata().is_ok_and(|found| found.is_file())
+                && let Err(error) = write_file(path, render(format, &summary))
+            {
+                summary.errors.push(cannot_write(path, &error));
+            }
+        }
+    }
+    summary.errors.iter().map(fail).fold(summary.exit(), Exit::min)
+}

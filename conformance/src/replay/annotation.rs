@@ -1,0 +1,92 @@
+//! Facts about a replayed trace that reports show beside its verdict.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::trace::Body;
+use fencepost_fixtures::{Document, Trace, TraceId};
+
+use super::replayer::{Replay, Verdict};
+use crate::protocols::replayable::Replayable;
+use crate::protocols::with_trace;
+use crate::targets::{Feature, Hello, Place};
+
+pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Annotation {
+    /// The difference between the target's epochs and those in the file.
+    pub(crate) epoch_shift: i32,
+    /// The variant whose responses were expected, if they are not those in the file.
+    pub(crate) expected_from: Option<&'static str>,
+    /// The verdict on the file's own responses, if another one is reported.
+    pub(crate) verdict_as_written: Option<Verdict>,
+    /// The target matched the Kafka release, and the fixed variant responds differently.
+    pub(crate) has_known_bug: bool,
+    /// The sources of the rule that a failed trace tests.
+    pub(crate) rests_on: Vec<String>,
+    /// The trace failed at the step that its title describes.
+    pub(crate) failed_at_decisive_step: bool,
+    /// The only feature that the target lacks for this trace.
+    pub(crate) unlocked_by: Option<Feature>,
+}
+
+/// A replay with its annotation.
+pub(crate) struct Annotated {
+    pub(crate) replay: Replay,
+    pub(crate) annotation: Annotation,
+}
+
+impl From<Replay> for Annotated {
+    fn from(replay: Replay) -> Self {
+        Self { replay, annotation: Annotation::default() }
+    }
+}
+
+impl Annotation {
+    /// Adds what reports need from the document, which the runner does not keep.
+    pub(super) fn complete(&mut self, document: &Document, verdict: &Verdict, hello: &Hello) {
+        if let Verdict::Failed(failure) = verdict {
+            let header = document.header();
+            self.rests_on.clone_from(&header.rests_on);
+            self.failed_at_decisive_step = header.decisive.is_none_or(|step| failure.at == Place::step(step));
+            return;
+        }
+        // Only a failure shows epochs.
+        self.epoch_shift = 0;
+        if let Verdict::Inconclusive(reason) = verdict {
+            self.unlocked_by = missing_feature(reason).filter(|&feature| {
+                let features = hello.features.iter().copied().chain([feature]).collect();
+                with_trace!(document, |trace| reaches_decisive_step(trace, &features))
+            });
+        }
+    }
+
+    /// Explains why a failure shows other values than the trace's file.
+    pub(crate) fn remarks(&self) -> impl Iterator<Item = String> {
+        let shift = self.epoch_shift;
+        let shifted =
+            (shift != 0).then(|| format!("epochs are shifted by {shift:+} from the file's, to match the target's"));
+        let recorded =
+            self.expected_from.map(|name| format!("the expected responses are those of {name}, not the file's"));
+        shifted.into_iter().chain(recorded)
+    }
+}
+
+/// The feature that the replayer named as the reason for an inconclusive trace.
+pub(crate) fn missing_feature(reason: &str) -> Option<Feature> {
+    let (name, _) = reason.split_once("the feature `")?.1.split_once('`')?;
+    Feature::ALL.iter().copied().find(|feature| feature.name() == name)
+}
+
+fn reaches_decisive_step<V: Replayable>(trace: &Trace<V>, has: &BTreeSet<Feature>) -> bool {
+    match &trace.body {
+        Body::Function(function) => V::call_lacks(function, has).is_none(),
+        Body::Behaviour(behaviour) => {
+            let configure = &behaviour.configure;
+            let mut steps = behaviour.steps.iter().take(trace.header.decisive.unwrap_or(usize::MAX));
+            V::configure_lacks(configure, has).is_none()
+                && behaviour.setup.iter().all(|operation| V::setup_lacks(operation, configure, has).is_none())
+                && steps.all(|step| V::operation_lacks(&step.operation, configure, has).is_none())
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! `--compatible-with`: compares a target with a Kafka release.
+//!
+//! A target passes a trace if it responds as the release does throughout, or as the fixed variant does throughout. If
+//! the file has other responses, the reference records the missing ones and the target runs the trace again.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::str::FromStr;
+
+use fencepost_fixtures::{Document, Protocol, variants};
+
+use super::annotation::Annotated;
+use super::document::replay_document;
+use super::fingerprint::oracle;
+use super::recording::record;
+use super::replayer::{Replay, Verdict};
+use crate::protocols::reference::Reference;
+use crate::targets::{Hello, Settings};
+
+/// A Kafka release, such as `kafka-4.4`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Release(&'static str);
+
+impl Release {
+    pub(crate) const BASELINE: Self = Self("4.4");
+
+    /// The variant of `protocol` that this release implements.
+    pub(crate) fn variant(self, protocol: Protocol) -> Option<&'static str> {
+        variants::of(protocol).find(|variant| variant.kafka.contains(&self.0)).map(|variant| variant.name)
+    }
+
+    /// Judges one trace. `play` replays a trace on the target that `hello` describes.
+    pub(crate) fn judge(
+        self,
+        document: &Document,
+        hello: &Hello,
+        settings: Settings<'_>,
+        play: &mut dyn FnMut(&Document, Settings<'_>) -> Annotated,
+    ) -> Annotated {
+        let protocol = document.header().protocol;
+        let (Some(kafka), Some(fixed)) = (self.variant(protocol), oracle(protocol)) else {
+            return Replay::inconclusive(format!("fencepost has no {protocol} variant for {self}")).into();
+        };
+        let settings = Settings { variant: settings.variant.or(Some(kafka)), ..settings };
+        let mut written = play(document, settings);
+        let verdict = written.replay.verdict.clone();
+        if matches!(verdict, Verdict::Inconclusive(_) | Verdict::Broken(_)) {
+            return written;
+        }
+        let meets =
+            |document: &Document, variant| meets(document, hello, Settings { variant: Some(variant), ..settings });
+        let others: Vec<_> = [kafka, fixed].into_iter().filter(|variant| !meets(document, variant)).collect();
+        let file_is_allowed = others.len() < 2;
+        if file_is_allowed && verdict == Verdict::Passed {
+            written.annotation.has_known_bug = others.contains(&fixed);
+            return written;
+        }
+        let mut attempts = Vec::from_iter(file_is_allowed.then_some(written));
+        for variant in others {
+            let Some(recorded) = record(document, variant) else { continue };
+            let mut attempt = play(&recorded, settings);
+            attempt.annotation.expected_from = Some(variant);
+            attempt.annotation.verdict_as_written = Some(verdict.clone());
+            match attempt.replay.verdict {
+                Verdict::Passed => {
+                    attempt.annotation.has_known_bug = !meets(&recorded, fixed);
+                    return attempt;
+                }
+                Verdict::Broken(_) => return attempt,
+                Verdict::Failed(_) | Verdict::Inconclusive(_) => attempts.push(attempt),
+            }
+        }
+        // The latest failure is the first step that no allowed variant explains. An inconclusive attempt outranks all
+        // failures, because the target may match that variant.
+        let furthest = attempts.into_iter().rev().max_by_key(|attempt| match &attempt.replay.verdict {
+            Verdict::Failed(failure) => (false, Some(failure.at)),
+            _ => (true, None),
+        });
+        furthest.unwrap_or_else(|| Replay::inconclusive(format!("the trace's inputs do not apply to {self}")).into())
+    }
+}
+
+/// True if the variant in `settings` gives the trace's responses, as far as a target with this `hello` can show them.
+fn meets(document: &Document, hello: &Hello, settings: Settings<'_>) -> bool {
+    document.header().holds_for.iter().any(|name| Some(name.as_str()) == settings.variant) || {
+        let variants = settings.variant.map(str::to_owned).into_iter().collect();
+        let hello = Hello { variants, ..hello.clone() };
+        replay_document(document, &hello, &mut Reference::default(), settings).verdict == Verdict::Passed
+    }
+}
+
+impl FromStr for Release {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let known: BTreeSet<&str> = variants::all().flat_map(|variant| variant.kafka).copied().collect();
+        let found = text.strip_prefix("kafka-").and_then(|version| known.get(version).copied());
+        found
+            .map(Self)
+            .ok_or_else(|| format!("expected kafka-VERSION, with one of {}", Vec::from_iter(known).join(", ")))
+    }
+}
+
+impl fmt::Display for Release {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "kafka-{}", self.0)
+    }
+}

@@ -1,0 +1,64 @@
+//! One reason covers all entries of a cause: the other entries have the reason `same cause as TRACE`.
+
+use std::collections::BTreeMap;
+
+use fencepost_fixtures::TraceId;
+
+use super::file::Item;
+use super::{Entry, Expectations, UNEXPLAINED};
+use crate::replay::cause;
+use crate::replay::runner::TraceResult;
+
+const PREFIX: &str = "same cause as ";
+
+impl Entry {
+    /// The trace whose entry has this entry's reason.
+    fn refers_to(&self) -> Option<TraceId> {
+        self.reason.strip_prefix(PREFIX)?.parse().ok()
+    }
+}
+
+impl Expectations {
+    fn explanation(&self, id: &TraceId) -> Option<&Entry> {
+        self.entry(id).filter(|entry| entry.refers_to().is_none())
+    }
+
+    /// The trace that `entry` refers to, if that trace has no entry with a reason of its own.
+    pub(super) fn dangling_reference(&self, entry: &Entry) -> Option<TraceId> {
+        entry.refers_to().filter(|id| self.explanation(id).is_none())
+    }
+
+    /// The reasons for the failures that have no entry yet. Only the first of each cause asks for an explanation.
+    pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> BTreeMap<&'a TraceId, String> {
+        let mut reasons = BTreeMap::new();
+        for failures in cause::group(results.iter().copied().filter(|result| self.entry(&result.id).is_none())) {
+            let first = &failures[0].0.id;
+            reasons.extend(failures.iter().map(|(result, _)| (&result.id, format!("{PREFIX}{first}"))));
+            reasons.insert(first, UNEXPLAINED.to_owned());
+        }
+        reasons
+    }
+
+    /// Moves the reason of each entry that was removed from `old` to the first entry that refers to it.
+    pub(super) fn inherit_reasons(&mut self, old: &Self) {
+        let mut heirs: BTreeMap<TraceId, String> = BTreeMap::new();
+        let blocks = self.blocks.iter().flat_map(|block| {
+            if let Some(Item::Entry(entry)) = &block.item
+                && let Some(id) = self.dangling_reference(entry)
+                && let Some(removed) = old.explanation(&id)
+            {
+                let mut entry = entry.clone();
+                if let Some(heir) = heirs.get(&id) {
+                    entry.reason = format!("{PREFIX}{heir}");
+                } else {
+                    entry.reason.clone_from(&removed.reason);
+                    entry.link = entry.link.or_else(|| removed.link.clone());
+                    heirs.insert(id, entry.trace.clone());
+                }
+                return block.replaced_by(vec![Item::Entry(entry)]);
+            }
+            vec![block.clone()]
+        });
+        self.blocks = blocks.collect();
+    }
+}

@@ -1,0 +1,39 @@
+//! `--compatible-with` accepts Kafka's responses and the fixed variant's, and nothing else.
+
+use crate::sandbox::{Sandbox, assert_contains};
+
+const LATE_COMMIT: &str = "fencing/late-commit-after-second-revocation";
+
+fn replay(arguments: &str, exit: i32) -> String {
+    Sandbox::new().run(&format!("fencepost-conformance replay --compatible-with {arguments}"), exit)
+}
+
+#[test]
+fn kafka_passes_every_protocol_and_its_bugs_are_named() {
+    assert_contains(&replay("kafka-4.4", 0), &format!("    {LATE_COMMIT}   "));
+}
+
+#[test]
+fn the_fixed_variant_passes_without_known_bugs() {
+    let report = replay("kafka-4.4 'fencing/*' --variant assignment-epoch-owned", 0);
+    assert!(!report.contains("known Kafka bug"), "{report}");
+}
+
+#[test]
+fn a_third_response_fails_even_where_kafka_has_a_bug() {
+    for variant in ["no-fencing", "kafka-4.0"] {
+        assert_contains(&replay(&format!("kafka-4.4 {LATE_COMMIT} --variant {variant}"), 1), "1 failed");
+    }
+}
+
+#[test]
+fn reproducing_another_variants_bug_fails() {
+    let report = replay("kafka-4.4 fencing/commit-check/no-fencing --variant no-fencing", 1);
+    assert_contains(&report, "the expected responses are those of kafka-4.4");
+}
+
+#[test]
+fn an_unknown_release_or_one_without_the_protocol_never_passes() {
+    assert_contains(&replay("4.4", 2), "expected kafka-VERSION");
+    assert_contains(&replay("kafka-3.9 my-trace.yaml", 2), "no fencing variant for kafka-3.9");
+}
