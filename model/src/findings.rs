@@ -29,6 +29,13 @@ impl Finding {
         })
     }
 
+    /// True for its configuration, and for one that stops before the harm, which has the first words of its name.
+    pub(crate) fn shows_in(&self, configuration: &str) -> bool {
+        self.configuration
+            .strip_prefix(configuration)
+            .is_some_and(|rest| matches!(rest, "" | "-then-failure" | "-tombstone"))
+    }
+
     /// Its page, relative to the repository's root.
     #[must_use]
     pub fn page(&self) -> String {

@@ -14,7 +14,6 @@
 pub mod check;
 pub mod cli;
 mod commands;
-mod embedded;
 pub mod engine;
 mod explorer;
 pub mod export;

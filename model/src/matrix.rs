@@ -13,6 +13,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::walks::Walks;
 
+/// The configurations that release 0.1.0 did not have. A matrix that was stored with it lacks their rows. All of them need
+/// `--all`, so that the labels of the default run stay as that matrix records them.
+const ADDED_LATER: &[&str] = &[
+    "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone",
+    "compaction/repaired-n2/crash-inside-merged-protocol-1-tombstone",
+];
+
 /// The matrix of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -91,8 +98,18 @@ impl Matrix {
 
     /// The matrix that was compiled in. It is empty for a protocol that is defined outside this crate.
     pub(crate) fn embedded(protocol: &str) -> Self {
-        crate::embedded::files(protocol)
+        crate::registry::shipped::Shipped::named(protocol)
             .map_or_else(Self::default, |files| yaml::from_str(files.matrix).expect("the shipped matrix is valid"))
+    }
+
+    /// Completes a matrix from an earlier release with the built-in rows of the configurations that were added since.
+    pub(crate) fn with_later_rows(mut self, protocol: &str) -> Self {
+        for name in ADDED_LATER.iter().filter(|name| name.starts_with(protocol)) {
+            if !self.rows.is_empty() && self.row(name).is_none() {
+                self.rows.extend(Self::embedded(protocol).row(name).cloned());
+            }
+        }
+        self
     }
 
     /// Creates the directory and checks that [`Self::write`] can succeed.

@@ -9,9 +9,9 @@
 //! | [`progress`] | what is shown while the runs go on |
 
 pub(crate) mod outcome;
+pub(crate) mod own;
 pub mod plan;
 pub mod progress;
-pub mod report;
 pub mod spread;
 pub mod verdict;
 
@@ -26,8 +26,10 @@ use crate::engine::protocol::Tier;
 use crate::matrix::{Matrix, MatrixError, Row};
 use crate::registry::{Registry, Subject, UnknownName, matches};
 
-use outcome::{Outcome, Unviolated};
-use plan::{Item, execute};
+pub use crate::render::check::table as report;
+use outcome::{Outcome, Run, Unviolated};
+use own::OwnCheck;
+use plan::{Engine, Item, Results, execute, execute_with};
 use progress::Watcher;
 use spread::Spread;
 use verdict::{Dead, Report, judge};
@@ -81,23 +83,34 @@ pub enum CheckError {
 
 /// Runs what the options name.
 pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
-    let outcome = against(registry, options, watcher, &|protocol| Matrix::read(&options.matrix, protocol))?;
+    let outcome = against(registry, options, Engine::default(), &[], watcher, &|protocol| {
+        Matrix::read(&options.matrix, protocol)
+    })?;
     Ok(outcome.report)
 }
 
-/// Like [`check`], with the expected verdicts of each protocol taken from `matrix_of`.
+/// Like [`check`], with the expected verdicts of each protocol taken from `matrix_of`. If there are `own`
+/// checks and no globs, it runs only those, and does not read the matrix.
 pub(crate) fn against(
     registry: &Registry,
     options: &Options,
+    engine: Engine,
+    own: &[OwnCheck],
     watcher: &dyn Watcher,
     matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
 ) -> Result<Outcome, CheckError> {
     let start = Instant::now();
-    if options.bless && !options.globs.is_empty() {
+    let unfiltered = options.globs.is_empty() && own.is_empty();
+    let none = Registry::default();
+    let registry = if options.globs.is_empty() && !own.is_empty() { &none } else { registry };
+    if options.bless && !unfiltered {
         return Err(CheckError::BlessFiltered);
     }
-    let matrices: Vec<Matrix> =
-        registry.protocols.iter().map(|entry| matrix_of(entry.name)).collect::<Result<_, _>>()?;
+    let matrices: Vec<Matrix> = registry
+        .protocols
+        .iter()
+        .map(|entry| Ok::<_, MatrixError>(matrix_of(entry.name)?.with_later_rows(entry.name)))
+        .collect::<Result<_, _>>()?;
     if options.bless {
         registry.protocols.iter().try_for_each(|entry| Matrix::prepare_write(&options.matrix, entry.name))?;
     }
@@ -113,8 +126,14 @@ pub(crate) fn against(
             }
         }
     }
+    items.extend(own.iter().map(|OwnCheck { custom, .. }| Item {
+        subject: Arc::clone(&custom.subject),
+        protocol: custom.protocol,
+        row: None,
+        weight: u64::MAX,
+    }));
     // Labels are looked for by the local search only, so nothing is called dead where the runs are spread.
-    let whole = options.globs.is_empty() && options.spread.is_none();
+    let whole = unfiltered && options.spread.is_none();
     let (results, places) = match &options.spread {
         Some(spread) => {
             // Random walks cannot be split across workers, so each process takes them itself afterwards.
@@ -124,11 +143,12 @@ pub(crate) fn against(
             results.extend(execute(sampled, options, false, &progress::Nothing));
             (results, places)
         }
-        None => (execute(&items, options, whole, watcher), Vec::new()),
+        None => (execute_with(engine, &items, options, whole, watcher), Vec::new()),
     };
     let mut report = judge(&items, &results);
     if let Some(spread) = &options.spread {
-        spread.correct(&mut report, &results);
+        let counts = results.iter().filter_map(|results| Some(results.counted.as_ref()?.progress.unique));
+        report.expected_collisions = counts.map(|unique| spread.width.expected_collisions(unique)).sum();
         report.places = places;
     }
     report.cut |= results.iter().any(|result| result.cut().is_some());
@@ -144,10 +164,29 @@ pub(crate) fn against(
     if options.bless {
         bless(registry, &matrices, &items, &results, &mut report, options)?;
     }
-    let unviolated = items.iter().zip(&results).filter_map(|(item, results)| {
-        Some((item.subject.name().to_owned(), Unviolated::of(&item.subject.properties(), results.counted.as_ref()?)?))
-    });
-    Ok(Outcome { report, unviolated: unviolated.collect(), not_run })
+    let mut runs = Vec::<Run>::new();
+    for (item, results) in items.iter().zip(&results) {
+        let counted = results.counted.as_ref().expect("every configuration is counted");
+        let first = runs.last().map_or(0, |run| run.verdicts.end);
+        let verdicts = first..first + 1 + results.shortest.len();
+        let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
+        if let Some(own) = own {
+            own.judge(results, &mut report.verdicts[verdicts.clone()]);
+        }
+        // Workers also count the level that they are expanding and the one that they are filling.
+        let open_levels = if options.spread.is_some() { 2 } else { 0 };
+        let by_levels = counted.cut.is_some() && engine == Engine::Fencepost && item.subject.state_space().is_some();
+        runs.push(Run {
+            subject: Arc::clone(&item.subject),
+            protocol: item.protocol,
+            verdicts,
+            unviolated: Unviolated::of(&item.subject.properties(), counted),
+            complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),
+            own: own.is_some(),
+            bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
+        });
+    }
+    Ok(Outcome { report, runs, not_run })
 }
 
 /// Splits the matching configurations into those to run and the large ones that need `--all`.
@@ -201,7 +240,7 @@ fn bless(
     registry: &Registry,
     matrices: &[Matrix],
     items: &[Item],
-    results: &[plan::Results],
+    results: &[Results],
     report: &mut Report,
     options: &Options,
 ) -> Result<(), CheckError> {

@@ -1,15 +1,17 @@
-//! Which runs there are, and their order on the threads.
+//! Runs configurations on this process's threads.
 //!
-//! Each run uses one thread; several runs go on side by side, the largest first, so that none of them is left over at
-//! the end. What comes out does not depend on how they were spread.
+//! Configurations run side by side, the largest first. A thread that finds none left helps with those still running.
+//! The results do not depend on the number of threads.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::engine::limits::{Cut, Observer, Progress};
 use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::search::Labels;
+use crate::engine::survey::Request;
 use crate::matrix::Row;
 use crate::registry::Subject;
 
@@ -53,42 +55,14 @@ impl Results {
     }
 }
 
-#[derive(Clone, Copy)]
-enum Kind {
-    Count,
-    Shortest(usize),
-    Labels { full: bool },
-}
-
-struct Job {
-    item: usize,
-    kind: Kind,
-    weight: u64,
-}
-
-fn jobs(items: &[Item], options: &Options, whole: bool) -> Vec<Job> {
-    let mut jobs = Vec::new();
-    for (item, Item { subject, row, weight, .. }) in items.iter().enumerate() {
-        jobs.push(Job { item, kind: Kind::Count, weight: *weight });
-        for (index, property) in subject.properties().iter().enumerate() {
-            if row.as_ref().is_some_and(|row| row.fails.contains_key(property.id)) {
-                jobs.push(Job { item, kind: Kind::Shortest(index), weight: weight / 4 });
-            }
-        }
-        if whole && subject.tier() == Tier::Smoke {
-            jobs.push(Job { item, kind: Kind::Labels { full: false }, weight: SMOKE_LABEL_STATES as u64 });
-        }
-        if whole && options.all {
-            jobs.push(Job {
-                item,
-                kind: Kind::Labels { full: true },
-                weight: *weight.min(&(FULL_LABEL_STATES as u64)),
-            });
-        }
-    }
-    // Stable, so that equal ones stay in the order of the report.
-    jobs.sort_by_key(|job| std::cmp::Reverse(job.weight));
-    jobs
+/// Which search decides a configuration.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Engine {
+    /// One breadth-first pass with cached handlers
+    #[default]
+    Fencepost,
+    /// Stateright's checkers: slower, but the depth-first search needs less memory
+    Stateright,
 }
 
 struct Told<'a> {
@@ -105,76 +79,79 @@ impl Observer for Told<'_> {
 
 /// Runs all that `items` need. `whole` says that they are all there are, so that what none of them reaches is dead.
 pub fn execute(items: &[Item], options: &Options, whole: bool, watcher: &dyn Watcher) -> Vec<Results> {
-    let jobs = jobs(items, options, whole);
-    let mut runs_of = BTreeMap::<usize, usize>::new();
-    for job in &jobs {
-        *runs_of.entry(job.item).or_default() += 1;
-    }
+    execute_with(Engine::default(), items, options, whole, watcher)
+}
+
+pub(super) fn execute_with(
+    engine: Engine,
+    items: &[Item],
+    options: &Options,
+    whole: bool,
+    watcher: &dyn Watcher,
+) -> Vec<Results> {
+    let mut results = vec![Results::default(); items.len()];
+    let mut jobs: Vec<_> = items.iter().zip(&mut results).enumerate().collect();
+    jobs.sort_by_key(|(_, (item, _))| std::cmp::Reverse(item.weight));
+    let busy = options.threads.clamp(1, items.len().max(1));
+    let (jobs, spare) = (Mutex::new(jobs.into_iter()), AtomicUsize::new(options.threads.saturating_sub(busy)));
+    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
     watcher.begin(items);
-    let left = Mutex::new(runs_of);
-    let queue: Mutex<VecDeque<(usize, Job)>> = Mutex::new(jobs.into_iter().enumerate().collect());
-    let results = Mutex::new(vec![Results::default(); items.len()]);
     std::thread::scope(|scope| {
-        for _ in 0..options.threads.max(1) {
+        for _ in 0..busy {
             scope.spawn(|| {
-                loop {
-                    let next = queue.lock().unwrap_or_else(PoisonError::into_inner).pop_front();
-                    let Some((number, job)) = next else { break };
-                    let item = &items[job.item];
-                    let told = Told { watcher, item, job: number };
-                    let found = run(item, job.kind, options, &told);
-                    merge(&mut results.lock().unwrap_or_else(PoisonError::into_inner)[job.item], found);
-                    let mut left = left.lock().unwrap_or_else(PoisonError::into_inner);
-                    let runs = left.entry(job.item).or_default();
-                    *runs -= 1;
-                    if *runs == 0 {
-                        watcher.finished(item);
-                    }
+                while let Some((job, (item, results))) = next() {
+                    *results = run(engine, options, whole, &spare, &Told { watcher, item, job });
+                    watcher.finished(item);
                 }
+                spare.fetch_add(1, Ordering::Relaxed);
             });
         }
     });
     watcher.end();
-    results.into_inner().unwrap_or_else(PoisonError::into_inner)
-}
-
-fn run(item: &Item, kind: Kind, options: &Options, told: &Told<'_>) -> Results {
-    let mut results = Results::default();
-    match kind {
-        Kind::Count => {
-            let counted = item.subject.count(Order::DepthFirst, 1, &options.limits, told);
-            for (index, property) in item.subject.properties().iter().enumerate() {
-                let expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
-                if counted.failed & (1 << index) != 0 && !expected {
-                    let shortest = item.subject.shortest(index, &options.limits, told);
-                    // Where the matrix is rewritten every failure comes this way; none of them is news.
-                    if let (false, Some(path)) = (options.bless, &shortest.path) {
-                        let narrated = item.subject.narrate(path).unwrap_or_default();
-                        results.narrated.insert(index, narrated);
-                    }
-                    results.shortest.insert(index, shortest);
-                }
-            }
-            results.counted = Some(counted);
-        }
-        Kind::Shortest(index) => {
-            results.shortest.insert(index, item.subject.shortest(index, &options.limits, told));
-        }
-        Kind::Labels { full: false } => {
-            results.smoke_labels = Some(item.subject.labels(SMOKE_LABEL_STATES, &options.limits));
-        }
-        Kind::Labels { full: true } => {
-            results.full_labels = Some(item.subject.labels(FULL_LABEL_STATES, &options.limits));
-        }
-    }
     results
 }
 
-fn merge(into: &mut Results, from: Results) {
-    let Results { counted, shortest, narrated, smoke_labels, full_labels } = from;
-    into.counted = into.counted.take().or(counted);
-    into.shortest.extend(shortest);
-    into.narrated.extend(narrated);
-    into.smoke_labels = into.smoke_labels.take().or(smoke_labels);
-    into.full_labels = into.full_labels.take().or(full_labels);
+fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told: &Told<'_>) -> Results {
+    let (subject, limits) = (&told.item.subject, &options.limits);
+    let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
+    let full = (whole && options.all).then_some(FULL_LABEL_STATES);
+    let request =
+        Request { label_states: full.or(smoke).unwrap_or(0), spare_threads: Some(spare), ..Request::new(limits, told) };
+    let survey = subject.state_space().filter(|_| engine == Engine::Fencepost).map(|space| space.survey(&request));
+    let mut results = match &survey {
+        Some(survey) => collect(told.item, options, survey.counted(), &|property| survey.shortest(property)),
+        None => {
+            let counted = subject.count(Order::DepthFirst, 1 + spare.swap(0, Ordering::Relaxed), limits, told);
+            collect(told.item, options, counted, &|property| subject.shortest_by_stateright(property, limits, told))
+        }
+    };
+    let labels = |bound| match &survey {
+        Some(survey) => Labels { met: survey.labels(subject.label_names().len(), bound), cut: survey.cut },
+        None => subject.labels(bound, limits),
+    };
+    results.smoke_labels = smoke.map(labels);
+    results.full_labels = full.map(labels);
+    results
+}
+
+/// Adds the shortest counterexample of each property that failed or is expected to.
+pub(super) fn collect(
+    item: &Item,
+    options: &Options,
+    counted: Counted,
+    shortest: &dyn Fn(usize) -> Shortest,
+) -> Results {
+    let mut results = Results::default();
+    for (index, property) in item.subject.properties().iter().enumerate() {
+        let expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
+        if expected || counted.failed >> index & 1 == 1 {
+            let found = shortest(index);
+            // While the matrix is rewritten, no violation is unexpected.
+            if let Some(path) = found.path.as_ref().filter(|_| !expected && !options.bless) {
+                results.narrated.insert(index, item.subject.narrate(path).expect("the search found this path"));
+            }
+            results.shortest.insert(index, found);
+        }
+    }
+    Results { counted: Some(counted), ..results }
 }

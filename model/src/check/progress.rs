@@ -1,9 +1,9 @@
-//! What is shown while the runs go on: bars on a terminal, a plain line for each configuration elsewhere.
+//! What is shown while the runs go on: bars on a terminal, a plain line every few seconds elsewhere.
 
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::{Mutex, PoisonError};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
@@ -142,6 +142,58 @@ impl<W: Write + Send> Watcher for Lines<W> {
     fn end(&self) {}
 }
 
+/// One line every few seconds, for a log.
+pub(crate) struct Periodic(Mutex<Tally>);
+
+struct Tally {
+    due: Instant,
+    done: usize,
+    all: usize,
+    unique: BTreeMap<usize, u64>,
+}
+
+const PERIOD: Duration = Duration::from_secs(5);
+
+impl Tally {
+    fn line(&mut self, now: Instant, run: usize, name: &str, progress: Progress) -> Option<String> {
+        self.unique.insert(run, progress.unique);
+        (now >= self.due).then(|| {
+            self.due = now + PERIOD;
+            let states = short(self.unique.values().sum());
+            format!("[{} of {}] {states} states; {name} is at depth {}", self.done, self.all, progress.depth)
+        })
+    }
+}
+
+impl Periodic {
+    pub(crate) fn since(start: Instant) -> Self {
+        Self(Mutex::new(Tally { due: start + PERIOD, done: 0, all: 0, unique: BTreeMap::new() }))
+    }
+
+    fn tally(&self) -> std::sync::MutexGuard<'_, Tally> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Watcher for Periodic {
+    fn begin(&self, items: &[Item]) {
+        self.tally().all = items.len();
+        let _ = writeln!(std::io::stderr(), "[0 of {}] checking", items.len());
+    }
+
+    fn progress(&self, run: usize, item: &Item, progress: Progress) {
+        if let Some(line) = self.tally().line(Instant::now(), run, item.subject.name(), progress) {
+            let _ = writeln!(std::io::stderr(), "{line}");
+        }
+    }
+
+    fn finished(&self, _: &Item) {
+        self.tally().done += 1;
+    }
+
+    fn end(&self) {}
+}
+
 /// A number of states in few characters: `8.4M`, `612k`, `84`.
 #[must_use]
 pub fn short(number: u64) -> String {
@@ -156,5 +208,20 @@ fn short_float(number: f64) -> String {
         format!("{:.0}k", number / 1e3)
     } else {
         format!("{number:.0}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_log_gets_one_line_per_period_even_if_nothing_finishes() {
+        let start = Instant::now();
+        let watcher = Periodic::since(start);
+        let prints = |second: &u64| {
+            watcher.tally().line(start + Duration::from_secs(*second), 0, "a", Progress::default()).is_some()
+        };
+        assert_eq!((0..18).filter(prints).collect::<Vec<_>>(), [5, 10, 15]);
     }
 }

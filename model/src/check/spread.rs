@@ -1,8 +1,6 @@
 //! The same runs on several workers, on one machine or more.
 //!
-//! A local check has a count run, and a shortest run for each violation. On workers one run decides all of it: it is
-//! breadth first, its depths are exact, and it remembers the first find of each property. So the results have the shape
-//! of a local check's, and are judged by the same matrix.
+//! The results have the shape of a local check's, and are compared with the same matrix.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,9 +13,9 @@ use crate::engine::limits::{Cut, Progress};
 use crate::engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
-use super::plan::{Item, Results};
+use super::plan::{Item, Results, collect};
 use super::progress::Watcher;
-use super::verdict::{Place, Report};
+use super::verdict::Place;
 
 /// Who runs, and by which fingerprints.
 #[derive(Clone, Debug)]
@@ -26,15 +24,6 @@ pub struct Spread {
     pub team: Team,
     /// The fingerprints.
     pub width: Width,
-}
-
-impl Spread {
-    /// Corrects what a report says of the states in all: here one run gives several verdicts.
-    pub(super) fn correct(&self, report: &mut Report, results: &[Results]) {
-        let unique = || results.iter().filter_map(|results| Some(results.counted.as_ref()?.progress.unique));
-        report.unique = unique().sum();
-        report.expected_collisions = unique().map(|unique| self.width.expected_collisions(unique)).sum();
-    }
 }
 
 struct Told<'a> {
@@ -124,19 +113,10 @@ fn of_run(item: &Item, done: &Done, options: &Options) -> Results {
         cut: None,
         cost,
     };
-    let mut shortest = BTreeMap::new();
-    let mut narrated = BTreeMap::new();
-    for (index, property) in properties.iter().enumerate() {
-        let expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
+    collect(item, options, counted, &|index| {
         let path = violations.get(index).and_then(Option::as_ref).and_then(|first| first.path.clone());
-        if let (Some(path), false, false) = (&path, expected, options.bless) {
-            narrated.insert(index, item.subject.narrate(path).unwrap_or_default());
-        }
-        if expected || path.is_some() {
-            shortest.insert(index, Shortest { path, progress, cut: None, cost });
-        }
-    }
-    Results { counted: Some(counted), shortest, narrated, ..Results::default() }
+        Shortest { path, progress, cut: None, cost }
+    })
 }
 
 /// The memory of all processes together.

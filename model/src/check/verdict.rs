@@ -176,15 +176,9 @@ pub fn expected_collisions(states: u64) -> f64 {
 pub fn judge(items: &[Item], results: &[Results]) -> Report {
     let mut report = Report::default();
     for (item, results) in items.iter().zip(results) {
-        for progress in results
-            .counted
-            .iter()
-            .map(|counted| counted.progress)
-            .chain(results.shortest.values().map(|shortest| shortest.progress))
-        {
-            report.unique += progress.unique;
-            report.expected_collisions += expected_collisions(progress.unique);
-        }
+        let unique = results.counted.as_ref().map_or(0, |counted| counted.progress.unique);
+        report.unique += unique;
+        report.expected_collisions += expected_collisions(unique);
         report.verdicts.extend(count_verdict(item, results));
         report.verdicts.extend(failure_verdicts(item, results));
     }
@@ -207,15 +201,15 @@ fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
         compare("unique states", row.unique, counted.progress.unique);
         compare("generated states", row.generated, counted.progress.generated);
         for (index, property) in properties.iter().enumerate() {
-            let id = property.id;
+            let (id, title) = (property.id, item.subject.property_title(property.id));
             let failed = counted.failed & (1 << index) != 0;
             let applied = counted.applied & (1 << index) != 0;
             if row.fails.contains_key(id) && !failed {
-                differences.push(format!("{id} is expected to fail, but no state violates it"));
+                differences.push(format!("{title} is expected to fail, but no state violates it"));
             }
             match (row.vacuous.iter().any(|name| name == id), applied) {
-                (false, false) => differences.push(format!("{id} is not exercised: no state meets its antecedent")),
-                (true, true) => differences.push(format!("{id} is exercised, but the matrix lists it as vacuous")),
+                (false, false) => differences.push(format!("{title} is not exercised: no state meets its antecedent")),
+                (true, true) => differences.push(format!("{title} is exercised, but the matrix lists it as vacuous")),
                 _ => {}
             }
         }

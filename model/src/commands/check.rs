@@ -2,23 +2,28 @@
 
 use std::io::IsTerminal;
 use std::path::PathBuf;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_fixtures::program::{check_writable, write_file};
 
 use super::limits::{LimitArgs, threads};
-use super::{CliError, PROGRAM, checkout, print, warn};
-use crate::check::progress::{Bars, Lines, Watcher};
+use super::overrides::Overrides;
+use super::{CliError, PROGRAM, checkout, config_file, print, warn};
+use crate::check::outcome::Outcome;
+use crate::check::own::OwnCheck;
+use crate::check::plan::Engine;
+use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::spread::Spread;
-use crate::check::{self, CheckError, Options, report};
+use crate::check::{self, CheckError, Options};
 use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::hosts;
 use crate::engine::distributed::team::Team;
 use crate::engine::distributed::watch::ENGINE_QUEUE;
-use crate::engine::protocol::Tier;
+use crate::engine::protocol::{Tier, Walks};
 use crate::matrix::Matrix;
 use crate::registry::Registry;
+use crate::render::check::{ci, summary, table};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
@@ -29,6 +34,7 @@ Examples:
   fencepost-model check --all                                      # the large ones too
   fencepost-model check 'consumer/*/lost-suffix'                   # one scenario, all its variants
   fencepost-model check consumer/kip-320/lost-suffix --workers 4   # four workers share the search
+  fencepost-model check consumer/fixed/lost-suffix --set fails=1   # your own bounds
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 pub struct CheckArgs {
     /// Configurations: a full name, a prefix that ends at a `/`, or a glob with `*` and `?`
@@ -37,7 +43,7 @@ pub struct CheckArgs {
     /// Also run the large configurations
     #[arg(long)]
     pub all: bool,
-    /// Number of searches to run in parallel [default: one per core]
+    /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
     pub threads: Option<u16>,
     /// Split each search across N workers in this process
@@ -72,19 +78,116 @@ pub struct CheckArgs {
     pub matrix: Option<PathBuf>,
 }
 
-pub(super) fn run(args: &CheckArgs, registry: &Registry) -> Result<u8, CliError> {
+#[derive(Debug, Args)]
+pub(super) struct Arguments {
+    #[command(flatten)]
+    released: CheckArgs,
+    #[command(flatten)]
+    flags: Flags,
+}
+
+/// The flags that [`CheckArgs`] does not have.
+#[derive(Debug, Default, Args)]
+pub(super) struct Flags {
+    #[command(flatten)]
+    overrides: Overrides,
+    /// Print the configuration as a file for --config, with each key explained
+    #[arg(long, conflicts_with_all = ["list", "bless"])]
+    print_config: bool,
+    /// Print the JSON Schema of such files
+    #[arg(long, exclusive = true)]
+    print_schema: bool,
+    /// Take N random walks instead of visiting every state; 0 exhausts a configuration that is normally sampled
+    #[arg(long, value_name = "N")]
+    walks: Option<u64>,
+    /// The seed of the walks
+    #[arg(long, value_name = "S", requires = "walks", default_value_t = 0)]
+    seed: u64,
+    /// Maximum steps per walk
+    #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=100_000))]
+    depth: u64,
+    /// The search to use
+    #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"])]
+    engine: Engine,
+    /// Output format [default: summary on a terminal, otherwise table]
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+    /// Write a report for test dashboards to this file
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Write a Markdown summary to this file
+    #[arg(long, value_name = "FILE")]
+    markdown: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum Format {
+    /// What was found, on one screen
+    Summary,
+    /// One line per verdict
+    Table,
+}
+
+impl Arguments {
+    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+        run(&self.released, &self.flags, registry)
+    }
+}
+
+impl Flags {
+    /// Splits the arguments into globs over the registered configurations and the user's own configurations.
+    fn select(&self, arguments: &[String], registry: &Registry) -> Result<(Vec<String>, Vec<OwnCheck>), CliError> {
+        let changed = self.overrides.change_keys() || self.walks.is_some() || self.print_config;
+        let (mut globs, mut names) = (Vec::new(), Vec::new());
+        for argument in arguments {
+            let is_name = argument.matches('/').count() >= 2 && !argument.contains(['*', '?']);
+            match registry.select(std::slice::from_ref(argument)) {
+                Ok(_) if !changed => globs.push(argument.clone()),
+                Ok(_) if registry.find(argument).is_err() => return Err(CliError::Usage(NEEDS_NAME)),
+                Err(unknown) if !is_name => return Err(CheckError::from(unknown).into()),
+                _ => names.push(argument.as_str()),
+            }
+        }
+        let walks = self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth });
+        let own = self.overrides.checks(&names, walks, registry).map_err(|error| match error {
+            CliError::Unknown(unknown) => CheckError::from(unknown).into(),
+            other => other,
+        })?;
+        if changed && own.is_empty() { Err(CliError::Usage(NEEDS_NAME)) } else { Ok((globs, own)) }
+    }
+}
+
+const NEEDS_NAME: &str = "--set, --rule, --walks and --print-config need a configuration's full name, or --config FILE";
+
+pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<u8, CliError> {
+    if flags.print_schema {
+        print(format!("{:#}\n", config_file::schema(registry)?))?;
+        return Ok(0);
+    }
     if args.list {
         return list(args, registry);
+    }
+    let (globs, own) = flags.select(&args.globs, registry)?;
+    if flags.print_config {
+        let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
+        print(config_file::print(&check.custom, &check.expected))?;
+        return Ok(0);
+    }
+    if args.all && globs.is_empty() && !own.is_empty() {
+        warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
     let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     if args.bless && directory.is_none() {
         return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));
     }
-    if let Some(path) = &args.report {
+    let json: fn(&Outcome, &str) -> String = |outcome, _| outcome.json();
+    let reports = [(&args.report, json), (&flags.junit, ci::junit), (&flags.markdown, ci::markdown)];
+    let reports = reports.iter().filter_map(|(path, render)| Some((path.as_ref()?, render)));
+    for (path, _) in reports.clone() {
         check_writable(path).map_err(|source| CliError::File { path: path.clone(), source })?;
     }
     let options = Options {
-        globs: args.globs.clone(),
+        globs,
         all: args.all,
         threads: threads(args.threads),
         bless: args.bless,
@@ -95,17 +198,23 @@ pub(super) fn run(args: &CheckArgs, registry: &Registry) -> Result<u8, CliError>
     let watcher: Box<dyn Watcher> = if std::io::stderr().is_terminal() {
         Box::new(Bars::default())
     } else {
-        Box::new(Lines::new(std::io::stderr()))
+        Box::new(Periodic::since(Instant::now()))
     };
-    let outcome = check::against(registry, &options, watcher.as_ref(), &|protocol| match &directory {
-        Some(directory) => Matrix::read(directory, protocol),
-        None => Ok(Matrix::embedded(protocol)),
-    })?;
-    // Both outputs are attempted, so that a failure of one does not lose the result of the run.
-    let printed = print(report::text(&outcome.report, PROGRAM));
-    let saved = args.report.as_ref().map_or(Ok(()), |path| {
-        write_file(path, outcome.json()).map_err(|source| CliError::File { path: path.clone(), source })
+    let outcome =
+        check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &|protocol| match &directory {
+            Some(directory) => Matrix::read(directory, protocol),
+            None => Ok(Matrix::embedded(protocol)),
+        })?;
+    // All outputs are attempted, so that a failure of one does not lose the result of the run.
+    let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
+        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),
+        (_, terminal) => table::of_outcome(&outcome, terminal, PROGRAM),
     });
+    let mut saved = Ok(());
+    for (path, render) in reports {
+        let written = write_file(path, render(&outcome, PROGRAM));
+        saved = saved.and(written.map_err(|source| CliError::File { path: path.clone(), source }));
+    }
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
         warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
     }

@@ -1,6 +1,6 @@
 //! The errors of all commands, and their exit codes.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::check::CheckError;
 use crate::engine::distributed::hosts::HostsError;
@@ -10,6 +10,7 @@ use crate::engine::limits::Cut;
 use crate::explorer::address::ServeError;
 use crate::export::ExportError;
 use crate::measure::MeasureError;
+use crate::registry::custom::QuestionError;
 use crate::registry::{RenderError, UnknownName};
 use crate::render::show::StoredError;
 
@@ -72,12 +73,34 @@ pub enum CliError {
     /// Standard output is closed.
     #[error("standard output: {0}")]
     Output(#[from] std::io::Error),
-    /// A trace could not be written as YAML, which is a fault of this program.
+    /// Any other problem with a configuration, a YAML file or a trace, as its message.
     #[error("{0}")]
     Yaml(String),
 }
 
+impl From<QuestionError> for CliError {
+    fn from(error: QuestionError) -> Self {
+        match error {
+            QuestionError::Unknown(unknown) => Self::Unknown(unknown),
+            QuestionError::Invalid(message) => Self::invalid(message),
+        }
+    }
+}
+
 impl CliError {
+    /// Invalid input. This enum cannot gain a variant, so the one that holds a message serves.
+    pub(crate) fn invalid(message: String) -> Self {
+        Self::Yaml(message)
+    }
+
+    /// A file names a configuration that cannot be built.
+    pub(crate) fn in_file(file: &Path, error: QuestionError) -> Self {
+        match error {
+            QuestionError::Unknown(source) => StoredError::Configuration { path: file.to_owned(), source }.into(),
+            QuestionError::Invalid(message) => Self::invalid(format!("{}: {message}", file.display())),
+        }
+    }
+
     /// The exit code.
     #[must_use]
     pub fn exit_code(&self) -> u8 {

@@ -6,11 +6,12 @@ use std::path::PathBuf;
 use clap::Args;
 
 use super::CliError;
+use super::overrides::Overrides;
 use super::show::counterexample;
 use crate::engine::path::Indices;
 use crate::explorer::address;
 use crate::registry::{Registry, RenderError};
-use crate::render::show::{self, StoredError};
+use crate::render::show::{self};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -35,18 +36,35 @@ pub struct ExploreArgs {
     pub address: String,
 }
 
+#[derive(Debug, Args)]
+#[command(mut_arg("config", |arg| arg.required_unless_present("files")))]
+pub(super) struct Arguments {
+    #[command(flatten)]
+    released: ExploreArgs,
+    #[command(flatten)]
+    overrides: Overrides,
+}
+
+impl Arguments {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        let name = self.overrides.name(self.released.config.as_deref().unwrap_or(""), registry)?;
+        self.released.config = Some(name).filter(|name| !name.is_empty());
+        run(&self.released, registry)
+    }
+}
+
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
     let (subject, path) = match (&args.config, &args.trace) {
         (config, Some(file)) => {
             let source = show::source(file, &show::read(file)?)?;
             let name = config.as_ref().unwrap_or(&source.configuration);
-            let in_file = |source| StoredError::Configuration { path: file.clone(), source };
-            let subject = registry.find(name).map_err(in_file)?;
+            let in_file = |source| CliError::in_file(file, source);
+            let subject = registry.resolve(name).map_err(in_file)?;
             show::fits(file, subject.as_ref(), &source)?;
             (subject, source.path)
         }
         (Some(config), None) => {
-            let subject = registry.find(config)?;
+            let subject = registry.resolve(config)?;
             let path = match &args.violates {
                 Some(property) => counterexample(subject.as_ref(), property)?,
                 None => Some(Indices(vec![0])),

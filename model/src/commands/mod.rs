@@ -1,11 +1,15 @@
 //! The subcommands of `fencepost-model`. Each file has one command's arguments and its `run`.
 
 pub(crate) mod check;
+mod config_file;
 pub(crate) mod error;
 pub(crate) mod explore;
 pub(crate) mod export;
 pub(crate) mod limits;
+mod listings;
 pub(crate) mod measure;
+mod overrides;
+pub(crate) mod parser;
 pub(crate) mod show;
 pub(crate) mod simulate;
 
@@ -39,30 +43,18 @@ pub struct Cli {
     pub command: Command,
 }
 
-/// The subcommands.
+/// The subcommands of release 0.1.0. [`main`](parser::main) has the later commands and flags too.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Check configurations against their expected verdicts
-    ///
-    /// Explores every state of each configuration and finds the shortest counterexample of each violated property. Fails
-    /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     Check(CheckArgs),
     /// Open a configuration or a counterexample in Stateright's explorer
-    ///
-    /// Finds the shortest counterexample, or reads a stored trace, and prints the URL of its last state. Serves the
-    /// explorer until Ctrl-C.
     Explore(ExploreArgs),
     /// Print a counterexample or a stored trace as steps, a diagram or YAML
     Show(ShowArgs),
     /// Write the generated traces, or check that they match the models
-    ///
-    /// Writes the shortest trace to each goal, unless it is a prefix of another trace. Removes a file only if an earlier
-    /// export wrote it, it is unchanged, and no goal produces it any more. An edited trace is saved as NAME.yaml.orig
-    /// before it is replaced. A run that is cut short writes nothing.
     Export(ExportArgs),
     /// Print random behaviours as traces
-    ///
-    /// The traces are separated by `---`. The same seed gives the same traces.
     Simulate(SimulateArgs),
     /// Measure one configuration, for docs/performance.md
     #[command(hide = true)]
@@ -77,19 +69,21 @@ pub enum Command {
 /// Runs a command and returns its exit code.
 pub fn run(cli: &Cli, registry: &Registry) -> Result<u8, CliError> {
     match &cli.command {
-        Command::Check(args) => check::run(args, registry),
+        Command::Check(args) => check::run(args, &check::Flags::default(), registry),
         Command::Explore(args) => explore::run(args, registry),
         Command::Export(args) => export::run(args, registry),
         Command::Measure(args) => measure::run(args, registry),
         Command::Show(args) => show::run(args, registry),
         Command::Simulate(args) => simulate::run(args, registry),
-        Command::Completions { shell } => {
-            let mut script = Vec::new();
-            clap_complete::generate(*shell, &mut Cli::command(), PROGRAM, &mut script);
-            print(script)?;
-            Ok(0)
-        }
+        Command::Completions { shell } => completions(*shell, Cli::command()),
     }
+}
+
+fn completions(shell: clap_complete::Shell, mut command: clap::Command) -> Result<u8, CliError> {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut command, PROGRAM, &mut script);
+    print(script)?;
+    Ok(0)
 }
 
 /// Writes to standard output. A closed pipe is not an error, so that the command still exits with its verdict.

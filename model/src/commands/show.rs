@@ -5,12 +5,13 @@ use std::path::Path;
 use clap::Args;
 use fencepost_fixtures::reader;
 
+use super::overrides::{Overrides, optional_with_file};
 use super::{CliError, print, warn};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::runs::Order;
-use crate::registry::{Registry, RenderError, Subject, UnknownName};
-use crate::render::show::{self, Format, StoredError};
+use crate::registry::{Registry, RenderError, Subject};
+use crate::render::show::{self, Format};
 
 /// Arguments of `show`.
 #[derive(Debug, Args)]
@@ -31,10 +32,26 @@ pub struct ShowArgs {
     pub format: Format,
 }
 
+#[derive(Debug, Args)]
+#[command(mut_arg("what", optional_with_file))]
+pub(super) struct Arguments {
+    #[command(flatten)]
+    released: ShowArgs,
+    #[command(flatten)]
+    overrides: Overrides,
+}
+
+impl Arguments {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.released.what = self.overrides.name(&self.released.what, registry)?;
+        run(&self.released, registry)
+    }
+}
+
 pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> {
     let file = Path::new(&args.what);
     // A configuration takes precedence over a file of the same name.
-    if registry.find(&args.what).is_err()
+    if registry.resolve(&args.what).is_err()
         && (file.exists() || file.extension().is_some_and(|extension| extension == "yaml" || extension == "yml"))
     {
         if args.violates.is_some() {
@@ -47,17 +64,18 @@ pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> 
             return Ok(0);
         }
         let source = show::source(file, &document)?;
-        let in_file = |source| StoredError::Configuration { path: file.to_owned(), source };
-        let subject = registry.find(&source.configuration).map_err(in_file)?;
+        let in_file = |source| CliError::in_file(file, source);
+        let subject = registry.resolve(&source.configuration).map_err(in_file)?;
         show::fits(file, subject.as_ref(), &source)?;
         let text = shown(subject.as_ref(), &source.path, source.property.as_deref(), args.format)?;
         print(text)?;
         return Ok(0);
     }
-    let subject = registry.find(&args.what)?;
+    let subject = registry.resolve(&args.what)?;
     let Some(property) = &args.violates else {
         return Err(CliError::Usage("name the violated property with --violates PROPERTY"));
     };
+    let property = subject.properties()[subject.find_property(property)?].id;
     let Some(path) = counterexample(subject.as_ref(), property)? else { return Ok(1) };
     print(shown(subject.as_ref(), &path, Some(property), args.format)?)?;
     Ok(0)
@@ -76,10 +94,7 @@ fn shown(subject: &dyn Subject, path: &Indices, violates: Option<&str>, format: 
 ///
 /// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
 pub(super) fn counterexample(subject: &dyn Subject, property: &str) -> Result<Option<Indices>, CliError> {
-    let properties = subject.properties();
-    let Some(index) = properties.iter().position(|known| known.id == property) else {
-        return Err(UnknownName::new("property", property, properties.iter().map(|known| known.id.to_owned())).into());
-    };
+    let index = subject.find_property(property)?;
     let (property, configuration) = (property.to_owned(), subject.name().to_owned());
     let found = subject.shortest(index, &Limits::default(), &Silent);
     if found.path.is_some() {

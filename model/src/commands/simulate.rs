@@ -7,6 +7,7 @@ use fencepost_fixtures::program::ignore_closed_pipe;
 use fencepost_fixtures::reader;
 
 use super::CliError;
+use super::overrides::{Overrides, optional_with_file};
 use crate::registry::Registry;
 
 /// Arguments of `simulate`.
@@ -29,8 +30,24 @@ pub struct SimulateArgs {
     pub depth: u32,
 }
 
+#[derive(Debug, Args)]
+#[command(mut_arg("config", optional_with_file))]
+pub(super) struct Arguments {
+    #[command(flatten)]
+    released: SimulateArgs,
+    #[command(flatten)]
+    overrides: Overrides,
+}
+
+impl Arguments {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.released.config = self.overrides.name(&self.released.config, registry)?;
+        run(&self.released, registry)
+    }
+}
+
 pub(super) fn run(args: &SimulateArgs, registry: &Registry) -> Result<u8, CliError> {
-    let subject = registry.find(&args.config)?;
+    let subject = registry.resolve(&args.config)?;
     let mut out = std::io::BufWriter::new(std::io::stdout().lock());
     for number in 0..args.count {
         let document = subject.simulated(args.seed, number, args.depth as usize)?;

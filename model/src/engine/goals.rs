@@ -1,10 +1,10 @@
 //! The shortest path to each goal of the exporter, by one pass through the states of a configuration.
 
-use crate::engine::limits::{Cut, Limits};
+use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::{Indices, PathError, walk};
 use crate::engine::protocol::{Aim, Exported, Protocol};
-use crate::engine::search::{Number, Visit, search};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::engine::survey::{Request, StateSpace, Survey};
+use crate::engine::world::World;
 
 /// What a pass for goals gave.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,71 +48,36 @@ fn resolve<P: Protocol>(protocol: &P, aim: &Aim) -> Result<Resolved, AimError> {
     }
 }
 
-struct Seek {
-    aims: Vec<Resolved>,
-    /// The place of each goal that was reached: a state, and perhaps a step from it.
-    reached: Vec<Option<(Number, Option<u16>)>>,
-    missing: usize,
-}
-
-impl Seek {
-    fn reach(&mut self, number: Number, index: Option<u16>, hit: impl Fn(&Resolved) -> bool) {
-        for (aim, reached) in self.aims.iter().zip(&mut self.reached) {
-            if reached.is_none() && hit(aim) {
-                *reached = Some((number, index));
-                self.missing -= 1;
-            }
-        }
-    }
-}
-
-impl<P: Exported> Visit<P> for Seek {
-    fn state(&mut self, world: &World<P>, state: &WorldState<P>, number: Number) {
-        self.reach(number, None, |aim| match aim {
-            Resolved::Violation(property) => !(world.protocol.properties()[*property].holds)(world, state),
-            Resolved::Labels(_) => false,
-        });
-    }
-
-    fn step(
-        &mut self,
-        world: &World<P>,
-        (before, action, after): (&WorldState<P>, &ActionOf<P>, &WorldState<P>),
-        number: Number,
-        index: u16,
-    ) {
-        let wanted = self.aims.iter().zip(&self.reached);
-        if wanted.filter(|(aim, reached)| reached.is_none() && matches!(aim, Resolved::Labels(_))).count() == 0 {
-            return;
-        }
-        let labels = world.protocol.labels(before, action, after);
-        self.reach(number, Some(index), |aim| match aim {
-            Resolved::Labels(wanted) => wanted.iter().all(|label| labels.contains(label)),
-            Resolved::Violation(_) => false,
-        });
-    }
-
-    fn done(&self) -> bool {
-        self.missing == 0
-    }
-}
-
 /// Finds the shortest path to each aim.
 pub fn seek<P: Exported>(protocol: &P, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
+    seek_in(StateSpace::uncached(protocol), protocol, aims, limits)
+}
+
+pub(crate) fn seek_in<P: Protocol>(
+    space: StateSpace,
+    protocol: &P,
+    aims: &[&Aim],
+    limits: &Limits,
+) -> Result<Sought, AimError> {
     let aims: Vec<_> = aims.iter().map(|aim| resolve(protocol, aim)).collect::<Result<_, _>>()?;
-    let missing = aims.len();
-    let mut seek = Seek { reached: vec![None; missing], aims, missing };
-    let bound = limits.states.and_then(|states| usize::try_from(states).ok()).unwrap_or(usize::MAX);
-    let searched = search(&World::new(protocol.clone()), bound, limits, &mut seek);
-    let paths = seek.reached.iter().map(|reached| {
-        reached.map(|(number, index)| match index {
-            None => searched.tree.path(number),
-            Some(index) => searched.tree.path_and(number, index),
-        })
-    });
-    let paths = paths.collect();
-    let bounded = !searched.exhausted && seek.missing > 0;
-    Ok(Sought { paths, cut: searched.cut.or(if bounded { Some(Cut::States) } else { None }) })
+    Ok(shortest_paths(space, &aims, limits))
+}
+
+fn shortest_paths(space: StateSpace, aims: &[Resolved], limits: &Limits) -> Sought {
+    let path = |survey: &Survey, aim: &Resolved| match aim {
+        Resolved::Violation(property) => survey.violation(*property),
+        Resolved::Labels(labels) => survey.step_with(labels),
+    };
+    let enough = |survey: &Survey| aims.iter().all(|aim| path(survey, aim).is_some());
+    let mut request = Request { properties: 0, enough: &enough, ..Request::new(limits, &Silent) };
+    for aim in aims {
+        match aim {
+            Resolved::Violation(property) => request.properties |= 1 << property,
+            Resolved::Labels(_) => request.label_states = usize::MAX,
+        }
+    }
+    let survey = space.survey(&request);
+    Sought { paths: aims.iter().map(|aim| path(&survey, aim)).collect(), cut: survey.cut }
 }
 
 /// Why a stored path does not lead to its goal.

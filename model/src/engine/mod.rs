@@ -11,5 +11,6 @@ pub mod protocol;
 pub mod runs;
 pub mod search;
 pub mod simulate;
+pub mod survey;
 pub mod walks;
 pub mod world;

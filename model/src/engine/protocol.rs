@@ -8,11 +8,10 @@ use std::hash::Hash;
 
 use fencepost_fixtures::trace::TraceId;
 use fencepost_fixtures::{Document, KafkaError};
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
 
-use crate::engine::walks::Walks;
 use crate::engine::world::{ActionOf, World, WorldState};
 
 /// A state with the action taken from it; the last state of a path has none. As Stateright's `Path::into_vec`.
@@ -38,6 +37,8 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
 
     /// The protocol's name, as in a configuration's.
     const NAME: &'static str;
+    /// Descriptive names for the properties, as pairs of id and name. A property without one is shown by its id.
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
 
     /// The actors, by index.
     fn actors(&self) -> &[Self::Actor];
@@ -116,6 +117,14 @@ pub struct Claim<P: Protocol> {
     pub applies: fn(&World<P>, &WorldState<P>) -> bool,
 }
 
+impl<P: Protocol> Claim<P> {
+    /// Its descriptive name, such as `no-acked-record-lost`.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        P::PROPERTY_NAMES.iter().find(|(id, _)| *id == self.id).map_or(self.id, |(_, name)| name)
+    }
+}
+
 /// How much a configuration takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tier {
@@ -146,6 +155,18 @@ pub struct Configuration<P> {
     pub walks: Option<Walks>,
     /// The model.
     pub protocol: P,
+}
+
+/// Random walks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Walks {
+    /// The seed.
+    pub seed: u64,
+    /// How many there are.
+    pub number: u64,
+    /// How many steps each has at most.
+    pub steps: u64,
 }
 
 /// What a trace is exported for.

@@ -1,5 +1,4 @@
-//! The two kinds of run that decide a verdict, both by Stateright's checker. A configuration that can't be exhausted has
-//! [walks](crate::engine::walks) instead.
+//! The searches of `check --engine stateright`, which use Stateright's own checkers.
 //!
 //! The *count run* is exhaustive, depth first (15 bytes a state), and looks at all properties; it never ends early, so
 //! that its numbers of states can be pinned. The *shortest run* looks for one violation, breadth first, on one thread,

@@ -1,8 +1,6 @@
-//! A breadth-first pass of our own, for what Stateright's checker does not show: every step, with its labels.
+//! A breadth-first search that shows every whole state and step to a visitor.
 //!
-//! The checker keeps no edges, and a visitor of it sees one path to each state. This pass calls `actions` and
-//! `next_state` itself, so it sees every transition once, in order of depth. It keeps a fingerprint, the parent and the
-//! index of the action for each state (about 20 bytes), and the states of the frontier only.
+//! It is for tests and tools that need to see them. The checker uses the faster [`survey`](crate::engine::survey).
 
 use std::collections::HashSet;
 use std::hash::BuildHasherDefault;
@@ -10,9 +8,10 @@ use std::hash::BuildHasherDefault;
 use nohash_hasher::NoHashHasher;
 use stateright::Model;
 
-use crate::engine::limits::{Cut, Limits};
+use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Protocol;
+use crate::engine::survey::{Request, StateSpace, Survey};
 use crate::engine::world::{ActionOf, World, WorldState};
 
 /// A state by its number in the order of discovery.
@@ -161,33 +160,12 @@ pub struct Labels {
 
 /// Collects the labels of all steps among the first `bound` states.
 pub fn labels<P: Protocol>(protocol: &P, bound: usize, limits: &Limits) -> Labels {
-    struct Collect {
-        met: Vec<bool>,
-        missing: usize,
-    }
-    impl<P: Protocol> Visit<P> for Collect {
-        fn step(
-            &mut self,
-            world: &World<P>,
-            (before, action, after): (&WorldState<P>, &ActionOf<P>, &WorldState<P>),
-            _: Number,
-            _: u16,
-        ) {
-            for label in world.protocol.labels(before, action, after) {
-                if let Some(met) = self.met.get_mut(usize::from(label))
-                    && !*met
-                {
-                    *met = true;
-                    self.missing -= 1;
-                }
-            }
-        }
-        fn done(&self) -> bool {
-            self.missing == 0
-        }
-    }
-    let names = protocol.label_names().len();
-    let mut collect = Collect { met: vec![false; names], missing: names };
-    let searched = search(&World::new(protocol.clone()), bound, limits, &mut collect);
-    Labels { met: collect.met, cut: searched.cut }
+    labels_in(StateSpace::uncached(protocol), protocol.label_names().len(), bound, limits)
+}
+
+pub(crate) fn labels_in(space: StateSpace, count: usize, bound: usize, limits: &Limits) -> Labels {
+    let enough = |survey: &Survey| survey.progress.unique >= bound as u64;
+    let survey =
+        space.survey(&Request { properties: 0, label_states: bound, enough: &enough, ..Request::new(limits, &Silent) });
+    Labels { met: survey.labels(count, bound), cut: survey.cut }
 }

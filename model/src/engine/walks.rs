@@ -10,7 +10,6 @@ use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use nohash_hasher::NoHashHasher;
-use serde::{Deserialize, Serialize};
 use stateright::Model;
 
 use crate::engine::limits::{Cut, Limits, Observer, Progress};
@@ -20,17 +19,7 @@ use crate::engine::runs::{Cost, Counted, Shortest};
 use crate::engine::simulate::Random;
 use crate::engine::world::{World, WorldState};
 
-/// Random walks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Walks {
-    /// The seed.
-    pub seed: u64,
-    /// How many there are.
-    pub number: u64,
-    /// How many steps each has at most.
-    pub steps: u64,
-}
+pub use crate::engine::protocol::Walks;
 
 /// Takes the walks. `each` sees every state with the path to it, and says whether the walk goes on.
 fn take<P: Protocol>(

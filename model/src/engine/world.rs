@@ -55,7 +55,7 @@ pub struct WorldState<P: Protocol> {
 
 impl<P: Protocol> Clone for WorldState<P> {
     fn clone(&self) -> Self {
-        Self { actors: self.actors.clone(), network: self.network.clone(), violated: self.violated }
+        Self { actors: self.actors.clone(), network: Network::from_slice(&self.network), violated: self.violated }
     }
 }
 
@@ -91,6 +91,15 @@ pub enum Action<M, T> {
     Deliver(Envelope<M>),
     /// A timer runs out, or an actor does something of its own accord.
     Timeout(u8, T),
+}
+
+impl<M, T> Action<M, T> {
+    /// The actor that receives the message or owns the timer.
+    pub(crate) fn actor(&self) -> u8 {
+        let (Self::Drop(Envelope { dst: id, .. }) | Self::Deliver(Envelope { dst: id, .. }) | Self::Timeout(id, _)) =
+            self;
+        *id
+    }
 }
 
 /// A step of the protocol `P`.
@@ -151,50 +160,58 @@ impl<P: Protocol> World<P> {
         self.protocol.properties().iter().filter(|claim| !(claim.holds)(self, state))
     }
 
-    /// The actor `id` handles one event; what it sends goes into the network.
-    fn handle(
+    pub(crate) fn initial(&self) -> WorldState<P> {
+        self.init_states().remove(0)
+    }
+
+    /// Runs the handler for an event. It sees only its actor's state and the event, so its result can be cached.
+    #[inline]
+    pub(crate) fn react<'a>(
         &self,
-        state: &mut WorldState<P>,
-        id: u8,
+        local: &'a P::ActorState,
         action: &ActionOf<P>,
-        event: impl FnOnce(&P::Actor, Id, &mut Cow<'_, P::ActorState>, &mut Out<P::Actor>),
-    ) {
-        let before = self.protocol.actor_state(&state.actors, id);
-        let mut after = Cow::Borrowed(&before);
-        let mut out = Out::new();
-        event(&self.protocol.actors()[usize::from(id)], Id::from(usize::from(id)), &mut after, &mut out);
-        let unchanged = matches!(after, Cow::Borrowed(_));
-        if let Cow::Owned(after) = after {
-            self.protocol.set_actor_state(&mut state.actors, id, after);
+        mut send: impl FnMut(Envelope<P::Msg>),
+    ) -> Cow<'a, P::ActorState> {
+        let me = action.actor();
+        let (actor, id) = (&self.protocol.actors()[usize::from(me)], Id::from(usize::from(me)));
+        let (mut local, mut out) = (Cow::Borrowed(local), Out::new());
+        match action {
+            Action::Deliver(Envelope { src, msg, .. }) => {
+                actor.on_msg(id, &mut local, Id::from(usize::from(*src)), *msg, &mut out)
+            }
+            Action::Timeout(_, timer) => actor.on_timeout(id, &mut local, timer, &mut out),
+            Action::Drop(_) => unreachable!("no actor handles a lost message"),
         }
-        let mut sent = false;
-        for command in out {
+        let mut ignored = matches!(local, Cow::Borrowed(_));
+        for command in out.iter() {
             // Timers are a function of the state, and the protocols use neither random choices nor storage.
             if let Command::Send(dst, msg) = command {
-                let dst = u8::try_from(usize::from(dst)).unwrap_or(u8::MAX);
-                insert(&mut state.network, Envelope { src: id, dst, msg });
-                sent = true;
+                send(Envelope { src: me, dst: u8::try_from(usize::from(*dst)).unwrap_or(u8::MAX), msg: *msg });
+                ignored = false;
             }
         }
-        if unchanged && !sent {
+        if ignored {
             self.control.ignored.get_or_init(|| self.protocol.describe_action(action));
         }
+        local
+    }
+}
+
+impl<P: Protocol> WorldState<P> {
+    pub(crate) fn send(&mut self, envelope: Envelope<P::Msg>) {
+        insert(&mut self.network, envelope);
+    }
+
+    /// Takes the action's message, if it has one, out of the network. Returns false if that message is not in flight.
+    pub(crate) fn consume(&mut self, action: &ActionOf<P>) -> bool {
+        let (Action::Deliver(envelope) | Action::Drop(envelope)) = action else { return true };
+        self.network.binary_search(envelope).map(|at| self.network.remove(at)).is_ok()
     }
 }
 
 fn insert<M: Copy + Ord>(network: &mut Network<M>, envelope: Envelope<M>) {
     let at = network.partition_point(|other| *other <= envelope);
     network.insert(at, envelope);
-}
-
-fn remove<M: Copy + Ord>(network: &mut Network<M>, envelope: &Envelope<M>) -> bool {
-    match network.binary_search(envelope) {
-        Ok(at) => {
-            network.remove(at);
-            true
-        }
-        Err(_) => false,
-    }
 }
 
 impl<P: Protocol> Model for World<P> {
@@ -234,22 +251,13 @@ impl<P: Protocol> Model for World<P> {
 
     fn next_state(&self, state: &Self::State, action: Self::Action) -> Option<Self::State> {
         let mut next = state.clone();
-        match action {
-            Action::Drop(envelope) => {
-                if !remove(&mut next.network, &envelope) {
-                    return None;
-                }
-            }
-            Action::Deliver(envelope) => {
-                if !remove(&mut next.network, &envelope) {
-                    return None;
-                }
-                let Envelope { src, dst, msg } = envelope;
-                let src = Id::from(usize::from(src));
-                self.handle(&mut next, dst, &action, |actor, id, state, out| actor.on_msg(id, state, src, msg, out));
-            }
-            Action::Timeout(id, timer) => {
-                self.handle(&mut next, id, &action, |actor, id, state, out| actor.on_timeout(id, state, &timer, out));
+        if !next.consume(&action) {
+            return None;
+        }
+        if !matches!(action, Action::Drop(_)) {
+            let local = self.protocol.actor_state(&state.actors, action.actor());
+            if let Cow::Owned(changed) = self.react(&local, &action, |envelope| next.send(envelope)) {
+                self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
             }
         }
         if self.marks {

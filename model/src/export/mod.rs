@@ -105,7 +105,8 @@ impl Contained {
     /// A trace directory without a record of its own uses the built-in one.
     fn read(options: &Options, protocol: &str) -> Result<Self, ExportError> {
         let path = Self::file(options, protocol);
-        let embedded = crate::embedded::files(protocol).filter(|_| options.goals == options.directory);
+        let embedded =
+            crate::registry::shipped::Shipped::named(protocol).filter(|_| options.goals == options.directory);
         let Some(bytes) = directory::read(&path)?.or(embedded.map(|files| files.goals.into())) else {
             return Ok(Self::default());
         };

@@ -14,5 +14,7 @@ pub mod compaction;
 pub(crate) mod configuration_list;
 pub mod consumer;
 pub mod fencing;
+pub(crate) mod keys;
 pub mod replication;
 pub mod tla;
+pub(crate) mod tunable;

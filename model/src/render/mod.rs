@@ -1,4 +1,5 @@
 //! Presents a path of any protocol as text, as a diagram or as a trace.
 
+pub(crate) mod check;
 pub mod diagram;
 pub mod show;

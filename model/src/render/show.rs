@@ -155,7 +155,7 @@ pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Re
 
 /// The trace of a counterexample that is no goal of the exporter (yet): its id is made of the configuration's name.
 pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<String, RenderError> {
-    let name = subject.name().replace('+', "-with-").to_lowercase();
+    let name = crate::registry::names::trace_id_prefix(subject.name());
     let id =
         format!("{name}/{}", property.to_lowercase().replace('\'', "-prime")).parse().map_err(RenderError::Trace)?;
     let claim = subject.properties().into_iter().find(|claim| claim.id == property);

@@ -87,6 +87,7 @@ pub(crate) mod monitor;
 pub mod mutant;
 pub mod properties;
 pub mod reader;
+mod reads;
 pub mod recopy;
 pub mod recovery;
 pub mod round;
@@ -160,6 +161,7 @@ impl Protocol for Compaction {
     type Actors = Actors;
 
     const NAME: &'static str = "compaction";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
     fn actors(&self) -> &[Actor] {
         &self.actors

@@ -42,6 +42,37 @@ fn stamped(_: &World<Compaction>, state: &State) -> bool {
     any_batch(state, |_, batch| batch.due != 0)
 }
 
+/// The descriptive name of each property.
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("S1", "latest-value-kept"),
+    ("S2", "deleted-key-stays-deleted"),
+    ("S3", "consumer-sees-deletion"),
+    ("S3'", "deletion-visible-full-time"),
+    ("S4", "records-unaltered"),
+    ("S5", "horizon-never-changes"),
+    ("S6", "no-early-horizon"),
+    ("S7", "delete-retention-honoured"),
+    ("S8", "marker-outlives-data"),
+    ("S9", "aborted-records-indexed"),
+    ("S10", "read-committed-isolated"),
+    ("S11", "index-entry-has-marker"),
+    ("S12", "cleaner-below-lso"),
+    ("S13", "clean-keys-unique"),
+    ("S14", "superseded-before-horizon"),
+    ("S15", "swap-survives-crash"),
+    ("S16", "producer-sequence-kept"),
+    ("S16'", "producer-epoch-kept"),
+    ("S17", "follower-reaches-end"),
+    ("S18", "idle-round-changes-nothing"),
+    ("L1", "superseded-records-removed"),
+    ("L2", "tombstone-removed"),
+    ("L3", "aborted-records-removed"),
+    ("L4", "marker-removed"),
+    ("L5", "cleaner-advances"),
+    ("L6", "idle-log-drops-tombstones"),
+    ("L7", "every-record-cleaned"),
+];
+
 /// S1 to S18 and L1 to L7.
 pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {

@@ -63,6 +63,7 @@ pub mod log;
 pub mod message;
 pub mod mutant;
 pub mod properties;
+mod reads;
 pub mod rules;
 
 use std::fmt;
@@ -136,6 +137,7 @@ impl Protocol for Consumer {
     type Actors = Actors;
 
     const NAME: &'static str = "consumer";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
     fn actors(&self) -> &[Actor] {
         &self.actors[..]

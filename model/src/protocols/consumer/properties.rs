@@ -68,6 +68,23 @@ fn is_stuck(state: &State) -> bool {
         && !client.idle
 }
 
+/// The descriptive name of each property.
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("P5-java", "validated-position-exists"),
+    ("P5-told", "truncation-reported"),
+    ("P5-CL", "consumed-record-kept"),
+    ("P5-zombie", "no-zombie-read"),
+    ("P5-calm", "no-false-truncation"),
+    ("P5-range", "no-false-out-of-range"),
+    ("P5-ALO", "no-record-skipped"),
+    ("P5-exception", "truncation-throws"),
+    ("P5-errors", "epoch-errors-hidden"),
+    ("P5-state", "fetch-needs-position"),
+    ("P5-once", "committed-stays-committed"),
+    ("P5-blocked", "no-hanging-transaction"),
+    ("P7d", "validation-ends"),
+];
+
 /// The promises.
 pub static CLAIMS: &[Claim<Consumer>] = &[
     Claim {

@@ -76,6 +76,7 @@ pub mod mutant;
 pub mod partitions;
 pub mod producer;
 pub mod properties;
+mod reads;
 pub mod reconciliation;
 
 use std::fmt;
@@ -141,6 +142,7 @@ impl Protocol for Fencing {
     type Actors = Actors;
 
     const NAME: &'static str = "fencing";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
     fn actors(&self) -> &[Actor] {
         &self.actors

@@ -79,6 +79,7 @@ pub mod message;
 pub mod metadata;
 pub mod mutant;
 pub mod properties;
+mod reads;
 mod recovery;
 pub mod replica_state;
 pub mod rules;
@@ -167,6 +168,7 @@ impl Protocol for Replication {
     type Actors = Actors;
 
     const NAME: &'static str = "replication";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
     fn actors(&self) -> &[Actor] {
         &self.actors

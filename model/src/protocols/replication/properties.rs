@@ -55,6 +55,29 @@ fn right(state: &State, fault: u8) -> bool {
     state.actors.brokers().iter().all(|broker| broker.wrong & fault == 0)
 }
 
+/// The descriptive name of each property.
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("P1a", "one-commit-per-offset"),
+    ("P1b", "leader-has-committed"),
+    ("P1c", "isr-has-committed"),
+    ("P1d", "no-acked-record-lost"),
+    ("P2a", "logs-match-by-epoch"),
+    ("P2b", "isr-logs-agree"),
+    ("P3", "follower-log-is-prefix"),
+    ("P3'", "truncation-is-minimal"),
+    ("P4a", "watermark-monotonic"),
+    ("P4b", "watermark-replicated"),
+    ("P4c", "follower-watermark-bounded"),
+    ("P4d", "latest-offset-monotonic"),
+    ("P4e", "committed-not-truncated"),
+    ("P6a", "one-leader-per-epoch"),
+    ("P6b", "one-writer-per-epoch"),
+    ("P6c", "broker-epochs-monotonic"),
+    ("P7a", "replicas-catch-up"),
+    ("P7b", "truncation-ends"),
+    ("P7c", "watermark-reaches-end"),
+];
+
 /// P1 to P7.
 pub static CLAIMS: &[Claim<Replication>] = &[
     Claim {
@@ -114,12 +137,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         statement: "truncation by leader epoch keeps the prefix that the follower shares with the leader",
         assumption: "there is a leader epoch to compare",
         holds: |_, state| state.violated & bit_of::P3_EXACT == 0,
-        applies: |_, state| {
-            state.network.iter().any(|one| {
-                matches!(one.msg, Msg::FetchReply { answer: Fetched::Diverging { .. }, .. })
-                    || matches!(one.msg, Msg::EpochEndReply { answer: Ok(_), .. })
-            })
-        },
+        applies: |_, state| state.network.iter().any(|one| super::reads::may_truncate(&one.msg)),
     },
     Claim {
         id: "P4a",

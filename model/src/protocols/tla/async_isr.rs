@@ -279,6 +279,11 @@ impl Module for AsyncIsr {
     const NAME: &'static str = "tla-parity-async-isr";
     const LABELS: &'static [&'static str] = LABELS;
     const CLAIMS: &'static [Claim<Tla<Self>>] = CLAIMS;
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[
+        ("TypeOk", "async-isr-types-ok"),
+        ("TypeOkFixed", "async-isr-fixed-types-ok"),
+        ("ValidHighWatermark", "async-isr-watermark-valid"),
+    ];
 
     fn initial(&self) -> State {
         let start = Versioned::new(self.all(), 0);

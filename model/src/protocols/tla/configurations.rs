@@ -29,7 +29,7 @@ impl Variant {
 }
 
 impl Mutation {
-    const fn name(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::None => "",
             Self::UnfencedTruncation => "+unfenced-truncation",
@@ -102,6 +102,14 @@ impl Module for Replication {
     const NAME: &'static str = "tla-parity";
     const LABELS: &'static [&'static str] = variants::LABELS;
     const CLAIMS: &'static [Claim<Tla<Self>>] = invariants::CLAIMS;
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[
+        ("TypeOk", "tla-types-ok"),
+        ("WeakIsr", "tla-known-isr-has-records"),
+        ("StrongIsr", "tla-quorum-isr-has-records"),
+        ("LeaderInIsr", "tla-leader-in-isr"),
+        ("LeaderInIsrOrNone", "tla-any-leader-in-isr"),
+        ("IsrNonEmpty", "tla-isr-not-empty"),
+    ];
 
     fn initial(&self) -> State {
         State::initial(self.constants.replicas)

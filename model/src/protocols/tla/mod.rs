@@ -42,6 +42,7 @@ pub mod base;
 pub mod configurations;
 pub mod display;
 pub mod invariants;
+mod keys;
 pub mod module;
 pub mod state;
 pub mod variants;

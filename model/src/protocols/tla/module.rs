@@ -30,6 +30,8 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     const LABELS: &'static [&'static str];
     /// The invariants.
     const CLAIMS: &'static [Claim<Tla<Self>>];
+    /// See [`Protocol::PROPERTY_NAMES`].
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
 
     /// `Init`.
     fn initial(&self) -> Self::State;
@@ -104,6 +106,7 @@ impl<M: Module> Protocol for Tla<M> {
     type Actors = M::State;
 
     const NAME: &'static str = M::NAME;
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = M::PROPERTY_NAMES;
 
     fn actors(&self) -> &[Everything<M>] {
         &self.actors

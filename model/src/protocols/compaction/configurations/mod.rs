@@ -1,5 +1,6 @@
 //! The named configurations of the compaction protocol, in the order of the report.
 
+mod keys;
 pub mod mutants;
 pub mod scenarios;
 

@@ -1,5 +1,6 @@
 //! The named configurations of the consumer protocol, in the order of the report.
 
+mod keys;
 pub mod scenarios;
 
 use super::Consumer;

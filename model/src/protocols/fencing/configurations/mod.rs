@@ -1,5 +1,6 @@
 //! The named configurations of the fencing protocol, in the order of the report.
 
+mod keys;
 pub mod scenarios;
 
 use fencepost_fixtures::trace::Protocol as ProtocolName;

@@ -44,6 +44,31 @@ pub mod bit {
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 
+/// The descriptive name of each property.
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("S1", "one-owner-per-partition"),
+    ("S2", "release-before-handover"),
+    ("S3", "no-zombie-commit"),
+    ("S3'", "no-old-epoch-zombie-commit"),
+    ("S4", "owner-commit-accepted"),
+    ("S4'", "held-partition-commit-accepted"),
+    ("S5", "group-epochs-ordered"),
+    ("S6", "group-epochs-monotonic"),
+    ("S7", "no-commit-before-assignment"),
+    ("S8", "rejection-changes-nothing"),
+    ("S9", "new-owner-sees-commits"),
+    ("S10", "commits-survive-fail-over"),
+    ("S11", "removed-member-fenced"),
+    ("S12", "latest-commit-wins"),
+    ("S13", "no-implicit-release"),
+    ("L1", "group-converges"),
+    ("L2", "revocation-ends"),
+    ("L3", "release-wait-ends"),
+    ("L4", "owner-can-commit"),
+    ("L5", "fenced-client-rejoins"),
+    ("L6", "crashed-client-removed"),
+];
+
 /// S1 to S13 and L1 to L6.
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {

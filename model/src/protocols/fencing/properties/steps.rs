@@ -3,7 +3,7 @@
 use super::{State, bit, clients, now};
 use crate::engine::world::{Action, ActionOf};
 use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{Broker, COORDINATOR};
+use crate::protocols::fencing::actors::COORDINATOR;
 use crate::protocols::fencing::commit::CommitRequest;
 use crate::protocols::fencing::consumer::Life;
 use crate::protocols::fencing::coordinator::{AWAY, Coordinator};
@@ -26,7 +26,7 @@ pub fn step_violations(protocol: &Fencing, before: &State, action: &ActionOf<Fen
             if matches!(envelope.msg, Msg::Leave { .. }) {
                 violated |= removal(&old.now, &new.now);
             }
-            if *old != *new && refused(protocol, old, &envelope.msg, envelope.src, after) {
+            if *old != *new && refused(protocol, before, &envelope.msg, envelope.src, after) {
                 violated |= bit::S8;
             }
             match envelope.msg {
@@ -63,13 +63,17 @@ pub fn step_violations(protocol: &Fencing, before: &State, action: &ActionOf<Fen
 }
 
 /// Whether the coordinator refused what it was sent.
-fn refused(protocol: &Fencing, old: &Broker, msg: &Msg, src: u8, after: &State) -> bool {
+fn refused(protocol: &Fencing, before: &State, msg: &Msg, src: u8, after: &State) -> bool {
     match msg {
-        Msg::Heartbeat(heartbeat) => after.network.iter().any(|envelope| {
-            envelope.dst == src && matches!(envelope.msg, Msg::HeartbeatRefusal { seq, .. } if seq == heartbeat.seq)
-        }),
+        Msg::Heartbeat(_) => {
+            // Only a rejection that this step has sent counts, so the result does not depend on older messages.
+            let rejections = |state: &State| {
+                state.network.iter().filter(|sent| matches!(sent.msg, Msg::HeartbeatRefusal { .. })).count()
+            };
+            rejections(after) > rejections(before)
+        }
         Msg::Commit(_) | Msg::TxnCommit(_) | Msg::Leave { .. } | Msg::Fetch(_) => {
-            old.clone().receive(&protocol.setting, src, *msg).refused
+            before.actors.broker.clone().receive(&protocol.setting, src, *msg).refused
         }
         _ => false,
     }

@@ -2,6 +2,7 @@
 
 pub mod combined;
 mod formats;
+mod keys;
 mod moves;
 pub mod scenarios;
 mod simulated;

@@ -4,8 +4,10 @@ use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
 
-use super::progress::short;
-use super::verdict::{Answer, Place, Report, Verdict};
+use super::explanation::{established, unexpected};
+use crate::check::outcome::Outcome;
+use crate::check::progress::short;
+use crate::check::verdict::{Answer, Place, Report, Verdict};
 
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
@@ -31,8 +33,30 @@ pub fn text(report: &Report, program: &str) -> String {
     for verdict in report.verdicts.iter().filter(|verdict| !verdict.as_expected) {
         explain(&mut text, verdict, program);
     }
+    text + &footer(report, program)
+}
+
+/// Like [`text`], with explanations that need the configurations. Properties appear by name or, for scripts, by id.
+pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> String {
+    let mut verdicts = outcome.report.verdicts.clone();
+    let mut details = Vec::new();
+    for run in &outcome.runs {
+        for verdict in verdicts[run.verdicts.clone()].iter_mut().filter(|_| by_name) {
+            verdict.property = run.subject.property_title(&verdict.property);
+        }
+        details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
+        details.extend(run.own.then(|| established(outcome, run)));
+    }
+    details.retain(|detail| !detail.is_empty());
+    details.insert(0, table(&verdicts));
+    details.join("\n") + &footer(&outcome.report, program)
+}
+
+/// What concerns the matrix as a whole.
+pub(super) fn notices(report: &Report, program: &str) -> String {
+    let mut text = String::new();
     for stale in &report.stale {
-        let _ = writeln!(text, "\nstale: {stale}");
+        let _ = writeln!(text, "\nstale: {}", fencepost_fixtures::program::printable(stale));
     }
     if !report.stale.is_empty() {
         let _ = writeln!(text, "`{program} check --all --bless` rewrites the matrix.");
@@ -49,10 +73,13 @@ pub fn text(report: &Report, program: &str) -> String {
     if report.blessing && report.blessed.is_empty() {
         let _ = writeln!(text, "\nThe matrix is already up to date.");
     }
-    text.push('\n');
-    places(&mut text, &report.places);
-    sum(&mut text, report);
     text
+}
+
+fn footer(report: &Report, program: &str) -> String {
+    let mut text = notices(report, program) + "\n";
+    places(&mut text, &report.places);
+    text + &totals(report)
 }
 
 /// What ran where.
@@ -193,7 +220,8 @@ pub fn numbered(steps: &[String]) -> String {
     text
 }
 
-fn sum(text: &mut String, report: &Report) {
+pub(super) fn totals(report: &Report) -> String {
+    let mut text = String::new();
     let all = report.verdicts.len();
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();
     let wrong = report.verdicts.iter().filter(|verdict| !verdict.as_expected).count();
@@ -214,4 +242,5 @@ fn sum(text: &mut String, report: &Report) {
         report.seconds,
         report.expected_collisions
     );
+    text
 }

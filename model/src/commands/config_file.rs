@@ -1,0 +1,187 @@
+//! The YAML file of `--config` and `--print-config`, and its JSON Schema.
+
+use std::fmt::{self, Write};
+use std::io::Read;
+use std::path::Path;
+
+use fencepost_fixtures::yaml;
+use serde::de::{Error, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use serde_json::{Map, Value, json};
+
+use super::CliError;
+use crate::check::own::{Expected, ExpectedVerdict};
+use crate::engine::walks::Walks;
+use crate::protocols::keys::{About, text};
+use crate::registry::custom::{Custom, Question, QuestionError};
+use crate::registry::names::Name;
+use crate::registry::{Registry, Subject};
+
+const MAX_BYTES: u64 = 1 << 20;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
+pub(super) struct ConfigFile {
+    configuration: String,
+    set: Option<Entries>,
+    rules: Option<Entries>,
+    walks: Option<Walks>,
+    expect: Option<Entries>,
+}
+
+/// A mapping in the file's order. A repeated key is an error, so that no line is silently ignored.
+#[derive(Clone, Default)]
+struct Entries(Vec<(String, String)>);
+
+impl<'de> Deserialize<'de> for Entries {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self::default())
+    }
+}
+
+impl<'de> Visitor<'de> for Entries {
+    type Value = Self;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("lines of the form `key: value`")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Self, A::Error> {
+        while let Some((key, value)) = map.next_entry::<String, Value>()? {
+            if self.0.iter().any(|(known, _)| *known == key) {
+                return Err(A::Error::custom(format!("duplicate key `{key}`")));
+            }
+            self.0.push((key, if value.is_array() { format!("[{}]", text(&value)) } else { text(&value) }));
+        }
+        Ok(self)
+    }
+}
+
+impl ConfigFile {
+    pub(super) fn read(path: &Path) -> Result<Self, CliError> {
+        let mut text = String::new();
+        let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
+        if read.map_err(|source| CliError::File { path: path.to_owned(), source })? as u64 > MAX_BYTES {
+            return Err(CliError::invalid(format!("{}: the file is larger than 1 MiB", path.display())));
+        }
+        yaml::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+            let place = error.place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default();
+            CliError::invalid(format!("{}{place}: {}", path.display(), error.message))
+        })
+    }
+
+    pub(super) fn question(&self) -> Result<Question, QuestionError> {
+        let mut question = Question::parse(&self.configuration)?;
+        question.bounds.extend(self.set.clone().unwrap_or_default().0);
+        question.rules.extend(self.rules.clone().unwrap_or_default().0);
+        question.walks = self.walks.or(question.walks);
+        Ok(question)
+    }
+
+    pub(super) fn expected(&self, subject: &dyn Subject) -> Result<Expected, QuestionError> {
+        let mut expected = Expected::default();
+        for (key, value) in self.expect.iter().flat_map(|entries| &entries.0) {
+            let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
+            if key == "states" {
+                expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
+                continue;
+            }
+            let verdict =
+                ExpectedVerdict::parse(value).ok_or_else(|| invalid("holds, fails, fails in N, or not exercised"))?;
+            if expected.verdicts.insert(subject.find_property(key)?, verdict).is_some() {
+                return Err(QuestionError::Invalid(format!("expect.{key}: this property already has a verdict")));
+            }
+        }
+        Ok(expected)
+    }
+}
+
+/// A configuration as a file, with every key explained.
+pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
+    let subject = custom.subject.as_ref();
+    let base = subject.name().split(':').next().unwrap_or("");
+    let mut out = format!(
+        "# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\nconfiguration: {base}\n"
+    );
+    for (section, keys) in [("set", &custom.bounds), ("rules", &custom.rules)] {
+        if !keys.is_empty() {
+            let _ = writeln!(out, "\n{section}:");
+        }
+        for About { name, kafka_name, help, allowed, value, .. } in keys {
+            let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
+            let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}\n  {name}: {}", flow(value));
+        }
+    }
+    out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
+    let Walks { number, seed, steps } = subject.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
+    let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
+    out.push_str("\n# `PROPERTY: holds`, `fails`, `fails in N` or `not exercised`, and `states: N`. Any other violation fails the check.\nexpect:\n");
+    if let Some(states) = expected.states {
+        let _ = writeln!(out, "  states: {states}");
+    }
+    for (property, verdict) in &expected.verdicts {
+        let _ = writeln!(out, "  {}: {verdict}", subject.property_name(subject.properties()[*property].id));
+    }
+    out
+}
+
+fn flow(value: &Value) -> String {
+    match value {
+        Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
+        Value::String(word) if word.starts_with(char::is_alphabetic) && word != "off" => word.clone(),
+        other => other.to_string(),
+    }
+}
+
+/// The file's JSON Schema. The configuration's name selects the keys.
+pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
+    let verdict = json!({"type": "string", "pattern": "^(holds|fails|fails in [0-9]+|not exercised)$"});
+    let count = json!({"type": "integer", "minimum": 0});
+    let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
+    let mut protocols = Vec::new();
+    for subject in registry.protocols.iter().filter_map(|entry| entry.subjects.first()) {
+        let custom = registry.customize(&Question::parse(subject.name())?)?;
+        let names =
+            subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);
+        let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
+        protocols.push(json!({"title": custom.protocol, "properties": {
+            "configuration": {"pattern": format!("^{}/[^/]+/[^/]+$", Name::of(subject.name()).protocol)},
+            "set": mapping(key_schemas(&custom.bounds)),
+            "rules": mapping(key_schemas(&custom.rules)),
+            "expect": mapping(verdicts.chain([("states".to_owned(), count.clone())]).collect()),
+        }}));
+    }
+    Ok(json!({
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "title": "A configuration for fencepost-model",
+        "type": "object",
+        "required": ["configuration"],
+        "additionalProperties": false,
+        "properties": {
+            "configuration": {"type": "string", "description": "PROTOCOL/VARIANT[+MUTANT]/BOUNDS"},
+            "set": {"description": "Changed bounds"},
+            "rules": {"description": "Changed rules"},
+            "expect": {"description": "Expected verdicts, and the number of states"},
+            "walks": {
+                "description": "Random walks instead of an exhaustive search",
+                "type": "object",
+                "properties": {"number": count, "seed": count, "steps": count},
+                "required": ["number", "seed", "steps"],
+                "additionalProperties": false,
+            },
+        },
+        "anyOf": protocols,
+        "$defs": {"verdict": verdict},
+    }))
+}
+
+fn key_schemas(keys: &[About]) -> Map<String, Value> {
+    let mut schemas = Map::new();
+    for key in keys {
+        schemas.entry(&key.name).or_insert(key.schema.clone())["description"] = json!(key.help);
+        if let Some((name, _)) = key.kafka_name {
+            schemas.insert(name.to_owned(), json!({"description": format!("Kafka's name for {}", key.name)}));
+        }
+    }
+    schemas
+}

@@ -1,0 +1,109 @@
+//! `fencepost-model properties` and `fencepost-model variants`.
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+use clap::Args;
+
+use super::{CliError, print};
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+use crate::registry::{Entry, Registry, UnknownName};
+
+#[derive(Debug, Args)]
+pub(super) struct Arguments {
+    /// Only this protocol
+    protocol: Option<String>,
+    /// Print Markdown tables
+    #[arg(long)]
+    markdown: bool,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct VariantArguments {
+    #[command(flatten)]
+    listing: Arguments,
+    /// List the planted bugs, which a name can add as VARIANT+MUTANT
+    #[arg(long)]
+    mutants: bool,
+}
+
+type Row = [String; 3];
+
+pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
+    list(arguments, registry, "Property | Id | Statement", &|entry| {
+        let Some(subject) = entry.subjects.first() else { return Vec::new() };
+        let rows = subject.properties().into_iter().map(|property| {
+            let condition = if property.assumption.is_empty() {
+                String::new()
+            } else {
+                format!(" (condition: {})", property.assumption)
+            };
+            [
+                subject.property_name(property.id).to_owned(),
+                property.id.to_owned(),
+                format!("{}{condition}", property.statement),
+            ]
+        });
+        rows.collect()
+    })
+}
+
+pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Result<u8, CliError> {
+    list(&arguments.listing, registry, "Name | Kafka | Summary", &|entry| match Shipped::named(entry.name) {
+        Some(shipped) if arguments.mutants => (shipped.mutants)()
+            .into_iter()
+            .map(|(name, summary)| [name, String::new(), summary.replace('\n', " ")])
+            .collect(),
+        Some(shipped) => {
+            let releases = |kafka: &[&str]| match kafka {
+                [first, .., last] => format!("{first} to {last}"),
+                _ => kafka.concat(),
+            };
+            (shipped.variants)()
+                .iter()
+                .map(|variant| [variant.name.to_owned(), releases(variant.kafka), variant.summary.to_owned()])
+                .collect()
+        }
+        None => {
+            let names = entry.subjects.iter().map(|subject| Name::of(subject.name()));
+            let names: BTreeSet<_> =
+                names.filter_map(|name| if arguments.mutants { name.mutant } else { Some(name.variant) }).collect();
+            names.into_iter().map(|name| [name.to_owned(), String::new(), String::new()]).collect()
+        }
+    })
+}
+
+fn list(
+    arguments: &Arguments,
+    registry: &Registry,
+    header: &str,
+    rows: &dyn Fn(&Entry) -> Vec<Row>,
+) -> Result<u8, CliError> {
+    let wanted = |entry: &&Entry| arguments.protocol.as_ref().is_none_or(|name| name.eq_ignore_ascii_case(entry.name));
+    let mut sections = Vec::new();
+    for entry in registry.protocols.iter().filter(wanted) {
+        let rows = rows(entry);
+        let [first, second] = [0, 1].map(|column| rows.iter().map(|row| row[column].len()).max().unwrap_or(0));
+        let mut out = if arguments.markdown {
+            format!("### {}\n\n| {header} |\n| --- | --- | --- |\n", entry.name)
+        } else {
+            format!("{}\n", entry.name)
+        };
+        for [name, detail, text] in rows {
+            let _ = if arguments.markdown {
+                writeln!(out, "| `{name}` | {detail} | {text} |")
+            } else {
+                writeln!(out, "  {name:first$}  {detail:second$}  {text}")
+            };
+        }
+        sections.push(out);
+    }
+    if let Some(name) = arguments.protocol.as_ref().filter(|_| sections.is_empty()) {
+        return Err(
+            UnknownName::new("protocol", name, registry.protocols.iter().map(|entry| entry.name.to_owned())).into()
+        );
+    }
+    print(sections.join("\n"))?;
+    Ok(0)
+}

@@ -1,0 +1,90 @@
+//! The program's parser. The public argument structs cannot gain fields, so it wraps them and adds the newer flags.
+
+use std::process::ExitCode;
+
+use clap::{CommandFactory, Parser, Subcommand};
+use fencepost_fixtures::program::printable;
+
+use super::{CliError, PROGRAM, check, completions, explore, export, listings, measure, show, simulate, warn};
+use crate::registry::Registry;
+
+/// Model-checks Kafka's replication, compaction and fencing protocols, shows counterexamples and exports traces.
+#[derive(Debug, Parser)]
+#[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
+#[command(after_help = "\
+Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usage error or invalid file,
+            3 the matrix is stale, 4 a run was cut short.")]
+struct Program {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Check configurations against their expected verdicts
+    ///
+    /// Explores every state of each configuration and finds the shortest counterexample of each violated property. Fails
+    /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
+    ///
+    /// A configuration that is changed, or is not in the list, fails if any property is violated.
+    Check(Box<check::Arguments>),
+    /// Open a configuration or a counterexample in Stateright's explorer
+    ///
+    /// Finds the shortest counterexample, or reads a stored trace, and prints the URL of its last state. Serves the
+    /// explorer until Ctrl-C.
+    Explore(explore::Arguments),
+    /// Print a counterexample or a stored trace as steps, a diagram or YAML
+    Show(show::Arguments),
+    /// Write the generated traces, or check that they match the models
+    ///
+    /// Writes the shortest trace to each goal, unless it is a prefix of another trace. Removes a file only if an earlier
+    /// export wrote it, it is unchanged, and no goal produces it any more. An edited trace is saved as NAME.yaml.orig
+    /// before it is replaced. A run that is cut short writes nothing.
+    Export(export::ExportArgs),
+    /// Print random behaviours as traces
+    ///
+    /// The traces are separated by `---`. The same seed gives the same traces.
+    Simulate(simulate::Arguments),
+    /// List the properties
+    Properties(listings::Arguments),
+    /// List the variants, or the mutants
+    Variants(listings::VariantArguments),
+    /// Measure one configuration with Stateright's checker
+    #[command(hide = true)]
+    Measure(measure::MeasureArgs),
+    /// Print a shell completion script
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
+}
+
+/// The description of all commands and flags.
+#[must_use]
+pub fn command() -> clap::Command {
+    Program::command()
+}
+
+/// Runs the process's command line on these protocols, and prints any error.
+#[must_use]
+pub fn main(registry: &Registry) -> ExitCode {
+    ExitCode::from(run(Program::parse().command, registry).unwrap_or_else(|error| {
+        // The message may quote a file, whose control characters must not reach the terminal.
+        warn(&error.to_string().lines().map(printable).collect::<Vec<_>>().join("\n"));
+        error.exit_code()
+    }))
+}
+
+fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
+    match subcommand {
+        Command::Check(arguments) => arguments.run(registry),
+        Command::Explore(arguments) => arguments.run(registry),
+        Command::Show(arguments) => arguments.run(registry),
+        Command::Export(args) => export::run(&args, registry),
+        Command::Simulate(arguments) => arguments.run(registry),
+        Command::Properties(arguments) => listings::properties(&arguments, registry),
+        Command::Variants(arguments) => listings::variants(&arguments, registry),
+        Command::Measure(args) => measure::run(&args, registry),
+        Command::Completions { shell } => completions(shell, command()),
+    }
+}

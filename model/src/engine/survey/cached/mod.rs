@@ -1,0 +1,153 @@
+//! States as a few numbers: one per actor, one for the network, and the violated step properties.
+//!
+//! Millions of states are combinations of a few thousand local states, so most steps repeat a handler call. The tables
+//! here number those parts by value and are shared by all threads. Each thread has its own caches, in `expander`.
+
+mod expander;
+mod interner;
+pub(super) mod reads;
+
+use smallvec::SmallVec;
+
+use super::space::{Expand, Key, Space};
+use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+use interner::{Interner, KeyBits};
+use reads::{Reads, Scope};
+
+/// The numbers of up to six local states, then [`NETWORK`] and [`VIOLATED`].
+type Node = [u32; 8];
+const NETWORK: usize = 6;
+/// Holds [`WorldState::violated`] itself.
+const VIOLATED: usize = 7;
+const NONE: u32 = u32::MAX;
+
+/// Messages, by the numbers of the events that deliver them.
+type Messages = SmallVec<[u32; 6]>;
+
+/// What is stored with a local state or a network.
+#[derive(Clone, Copy)]
+#[repr(C, packed(4))]
+struct Part {
+    /// Its bits in a state's key.
+    code: Key,
+    /// Equal for parts that the properties cannot tell apart. [`NONE`] if the properties cannot be cached.
+    view: u32,
+}
+
+pub(super) struct Tables<P: Reads> {
+    world: World<P>,
+    bits: KeyBits<8>,
+    locals: Vec<Interner<P::ActorState, Part>>,
+    /// Each network is in the order of its envelopes.
+    networks: Interner<Messages, Part>,
+    /// With the actor that handles each event.
+    events: Interner<ActionOf<P>, (u8, Scope)>,
+    /// What a handler sends. Number 0 is nothing.
+    outputs: Interner<Messages>,
+    views: Interner<P::View>,
+}
+
+impl<P: Reads> Tables<P> {
+    pub(super) fn new(world: World<P>) -> Self {
+        let actors = world.protocol.actors().len();
+        assert!(actors <= NETWORK && !world.protocol.lossy(), "caching needs at most six actors and no message loss");
+        let tables = Self {
+            world,
+            bits: KeyBits::new(),
+            locals: (0..actors).map(|_| Interner::default()).collect(),
+            networks: Interner::default(),
+            events: Interner::default(),
+            outputs: Interner::default(),
+            views: Interner::default(),
+        };
+        // Every part of the initial state gets the number 0.
+        let initial = tables.world.initial();
+        for actor in tables.actors() {
+            tables.local(actor, tables.world.protocol.actor_state(&initial.actors, actor));
+        }
+        let messages = initial.network.iter().map(|envelope| tables.event(Action::Deliver(*envelope)));
+        tables.network(&messages.collect::<Messages>());
+        tables.outputs.intern(Messages::new());
+        tables
+    }
+
+    fn actors(&self) -> std::ops::Range<u8> {
+        0..u8::try_from(self.locals.len()).expect("there are at most six actors")
+    }
+
+    fn local(&self, actor: u8, state: P::ActorState) -> u32 {
+        self.locals[usize::from(actor)].number::<P::ActorState, _>(state, |state, number| {
+            // Odd numbers stand for whole states, even ones for views.
+            let view =
+                self.world.protocol.actor_view(&state).map_or(2 * number + 1, |view| 2 * self.views.intern(view));
+            (state, Part { code: self.bits.code(actor.into(), number), view })
+        })
+    }
+
+    #[inline]
+    fn local_state(&self, node: &Node, actor: u8) -> &P::ActorState {
+        self.locals[usize::from(actor)].value(node[usize::from(actor)])
+    }
+
+    fn network(&self, messages: &[u32]) -> u32 {
+        self.networks.number::<[u32], _>(messages, |messages, number| {
+            let view = self.world.protocol.network_view(&self.envelopes(messages));
+            let view = view.map_or(NONE, |view| self.views.intern(view));
+            (Messages::from_slice(messages), Part { code: self.bits.code(NETWORK, number), view })
+        })
+    }
+
+    fn event(&self, action: ActionOf<P>) -> u32 {
+        let entry = |action: ActionOf<P>, _| (action, (action.actor(), self.world.protocol.step_reads(&action)));
+        self.events.number::<ActionOf<P>, _>(action, entry)
+    }
+
+    fn envelope(&self, event: u32) -> &Envelope<P::Msg> {
+        let Action::Deliver(envelope) = self.events.value(event) else { unreachable!("only messages are in flight") };
+        envelope
+    }
+
+    fn envelopes(&self, messages: &[u32]) -> Network<P::Msg> {
+        messages.iter().map(|event| *self.envelope(*event)).collect()
+    }
+
+    /// Turns `state`, which is the state of the node `from`, into that of `to`.
+    fn rebuild(&self, state: &mut WorldState<P>, from: &Node, to: &Node) {
+        let mut changed = false;
+        for actor in self.actors() {
+            // Setting an earlier actor may have removed entries from the last one.
+            if from[usize::from(actor)] != to[usize::from(actor)] || changed && actor + 1 == self.actors().end {
+                self.world.protocol.set_actor_state(&mut state.actors, actor, self.local_state(to, actor).clone());
+                changed = true;
+            }
+        }
+        if from[NETWORK] != to[NETWORK] {
+            state.network.clear();
+            state.network.extend(self.networks.value(to[NETWORK]).iter().map(|event| *self.envelope(*event)));
+        }
+        state.violated = to[VIOLATED];
+    }
+}
+
+impl<P: Reads> Space for Tables<P> {
+    type Protocol = P;
+    type Node = Node;
+
+    fn world(&self) -> &World<P> {
+        &self.world
+    }
+
+    fn initial(&self) -> (Key, Node) {
+        (0, Node::default())
+    }
+
+    fn expander(&self) -> impl Expand<Node> {
+        expander::Expander::new(self)
+    }
+
+    fn state(&self, node: &Node) -> WorldState<P> {
+        let mut state = self.world.initial();
+        self.rebuild(&mut state, &Node::default(), node);
+        state
+    }
+}

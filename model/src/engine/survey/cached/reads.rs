@@ -1,0 +1,51 @@
+//! What a protocol declares so that its results can be cached.
+
+use std::hash::Hash;
+
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{ActionOf, Envelope};
+
+/// What a function reads in addition to the acting actor's state and the event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Scope {
+    /// Nothing else.
+    Own,
+    /// The state of this actor.
+    Actor(u8),
+    /// Any part of the state. The result is never cached.
+    Everything,
+}
+
+/// Declares which parts of a state the protocol's functions read.
+///
+/// Handlers need no declaration, because they receive only their cache key: the actor's state and the event. The other
+/// functions receive whole states, so a wrong declaration can hide a violation. Test it with `StateSpace::audit`.
+pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
+    /// The part of an actor's state or of the network that the properties read.
+    type View: Eq + Hash + Send + Sync;
+
+    /// The other actor whose state [`Protocol::timers`] reads for the actor `id`.
+    fn timers_read(&self, id: u8) -> Option<u8>;
+
+    /// What [`Protocol::step_violations`] and [`Protocol::labels`] read for this action.
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope;
+
+    /// What the properties read of an actor. `None` stands for its whole state.
+    fn actor_view(&self, state: &Self::ActorState) -> Option<Self::View>;
+
+    /// What the properties read of the network. `None` means that with this network they may read the whole state.
+    fn network_view(&self, network: &[Envelope<Self::Msg>]) -> Option<Self::View>;
+
+    /// If [`Protocol::set_actor_state`] removes entries from the last actor that no other actor needs: those entries, one
+    /// bit each. This is not cached.
+    fn garbage<'a>(&self, state_of: impl Fn(u8) -> &'a Self::ActorState) -> u64 {
+        let _ = state_of;
+        0
+    }
+
+    /// Removes the entries that [`Self::garbage`] selected.
+    fn remove_garbage(last_actor: &mut Self::ActorState, entries: u64) {
+        let _ = (last_actor, entries);
+    }
+}

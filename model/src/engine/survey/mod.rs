@@ -1,0 +1,189 @@
+//! One breadth-first pass that gives the counts, every shortest violation, the labels and the exercised properties.
+//!
+//! States are numbered in the order in which a sequential breadth-first search finds them, however many threads take
+//! part. So the paths are those of Stateright's checker on one thread.
+//!
+//! | module | subject |
+//! |---|---|
+//! | `pass` | the search, in batches that several threads can share |
+//! | `visited` | the set of state keys |
+//! | `space` | what the search needs from a representation of states |
+//! | `uncached` | whole states, for any protocol |
+//! | `single` | the state of the only actor |
+//! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
+//! | `audit` | compares a representation with [`World`](crate::engine::world::World) |
+
+mod audit;
+mod cached;
+mod pass;
+mod single;
+mod space;
+mod uncached;
+mod visited;
+
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::AtomicUsize;
+use std::time::Instant;
+
+pub use cached::reads::{Reads, Scope};
+
+use super::limits::{Cut, Limits, Observer, Progress};
+use super::path::Indices;
+use super::protocol::Protocol;
+use super::runs::{Cost, Counted, Shortest};
+use super::world::World;
+use space::{Space, StepAt};
+
+/// The reachable states of a configuration, in the representation that the search uses.
+#[non_exhaustive]
+pub struct StateSpace(Box<dyn Searchable>);
+
+trait Searchable {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey);
+    fn audit(&self, states: usize) -> Result<usize, String>;
+}
+
+impl<S: Space> Searchable for S {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey) {
+        pass::run(self.initial(), &|| Box::new(self.expander()), request, survey);
+        survey.ignored = self.world().control.ignored.get().cloned();
+    }
+
+    fn audit(&self, states: usize) -> Result<usize, String> {
+        audit::run(self, states)
+    }
+}
+
+impl StateSpace {
+    /// Whole states, identified by 64-bit fingerprints. Every handler runs at every step.
+    pub fn uncached<P: Protocol>(protocol: &P) -> Self {
+        Self(Box::new(uncached::Uncached(World::new(protocol.clone()))))
+    }
+
+    /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
+    ///
+    /// # Panics
+    /// If the protocol has a lossy network or more than six actors.
+    pub fn cached<P: Reads>(protocol: &P) -> Self {
+        Self(Box::new(cached::Tables::new(World::new(protocol.clone()))))
+    }
+
+    /// For a configuration with one actor, no messages and no step violations.
+    pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
+        assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
+        Self(Box::new(single::Single(World::new(protocol.clone()))))
+    }
+
+    /// Compares the successors, labels and property results of the first `states` states with the uncached ones.
+    /// Returns the number of states compared, or the first difference.
+    pub fn audit(self, states: usize) -> Result<usize, String> {
+        self.0.audit(states)
+    }
+
+    pub(crate) fn survey(self, request: &Request<'_>) -> Survey {
+        let start = Instant::now();
+        let mut survey = Survey::default();
+        if catch_unwind(AssertUnwindSafe(|| self.0.search(request, &mut survey))).is_err() {
+            survey.cut = Some(Cut::Panicked);
+        }
+        survey.cost = Cost::since(start);
+        request.observer.progress(survey.progress);
+        survey
+    }
+}
+
+/// What a pass looks for.
+pub(crate) struct Request<'a> {
+    /// The properties to check, one bit each.
+    pub(crate) properties: u64,
+    /// Labels are collected at least until this many states are known.
+    pub(crate) label_states: usize,
+    /// Ends the pass early.
+    pub(crate) enough: &'a dyn Fn(&Survey) -> bool,
+    /// The number of idle threads. The pass borrows them for one batch at a time.
+    pub(crate) spare_threads: Option<&'a AtomicUsize>,
+    pub(crate) limits: &'a Limits,
+    pub(crate) observer: &'a dyn Observer,
+}
+
+impl<'a> Request<'a> {
+    /// All states and all properties, without labels, on one thread.
+    pub(crate) fn new(limits: &'a Limits, observer: &'a dyn Observer) -> Self {
+        Self { properties: u64::MAX, label_states: 0, enough: &|_| false, spare_threads: None, limits, observer }
+    }
+}
+
+/// What a pass has found.
+#[derive(Default)]
+pub(crate) struct Survey {
+    /// Its depth is the number of levels whose states were all checked.
+    pub(crate) progress: Progress,
+    pub(crate) cut: Option<Cut>,
+    /// For each state, the number of its parent and the index of the action that leads from there.
+    parents: Vec<u32>,
+    actions: Vec<u16>,
+    /// The first state that violates each property.
+    violations: BTreeMap<usize, u32>,
+    applied: u64,
+    /// The first step with each set of labels.
+    steps: BTreeMap<Vec<u16>, StepAt>,
+    ignored: Option<String>,
+    cost: Cost,
+}
+
+impl Survey {
+    fn path(&self, mut state: u32) -> Indices {
+        let mut path = Vec::new();
+        while state != 0 {
+            path.push(self.actions[state as usize].into());
+            state = self.parents[state as usize];
+        }
+        path.push(0);
+        path.reverse();
+        Indices(path)
+    }
+
+    /// The shortest path to a violation of the property with this index.
+    pub(crate) fn violation(&self, property: usize) -> Option<Indices> {
+        self.violations.get(&property).map(|state| self.path(*state))
+    }
+
+    /// The shortest path whose last step has all these labels.
+    pub(crate) fn step_with(&self, wanted: &[u16]) -> Option<Indices> {
+        let matching = self.steps.iter().filter(|(labels, _)| wanted.iter().all(|label| labels.contains(label)));
+        let step = matching.map(|(_, step)| step).min()?;
+        let mut path = self.path(step.state);
+        path.0.push(step.action.into());
+        Some(path)
+    }
+
+    /// For each of `count` labels, whether a step had it before `bound` states were known. This does not depend on how
+    /// far the last batch went beyond the bound.
+    pub(crate) fn labels(&self, count: usize, bound: usize) -> Vec<bool> {
+        let last = self.parents.get(bound.saturating_sub(1)).copied().unwrap_or(u32::MAX);
+        let early = || self.steps.iter().filter(|(_, step)| bound > 1 && step.state <= last);
+        (0..).take(count).map(|label| early().any(|(labels, _)| labels.contains(&label))).collect()
+    }
+
+    pub(crate) fn counted(&self) -> Counted {
+        Counted {
+            progress: self.progress,
+            failed: self.violations.keys().map(|property| 1 << property).sum(),
+            applied: self.applied,
+            ignored: self.ignored.clone(),
+            cut: self.cut,
+            cost: self.cost,
+        }
+    }
+
+    pub(crate) fn shortest(&self, property: usize) -> Shortest {
+        let Some(state) = self.violations.get(&property) else {
+            return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
+        };
+        // A violation that was found before a limit is still the shortest.
+        let path = self.path(*state);
+        let progress = Progress { unique: u64::from(*state) + 1, depth: path.0.len() as u64, ..self.progress };
+        Shortest { path: Some(path), progress, cut: None, cost: self.cost }
+    }
+}

@@ -1,0 +1,275 @@
+//! The breadth-first search.
+//!
+//! It takes a batch of states from the current level and cuts it into tasks. Then it goes through three phases, each on
+//! all threads that it has:
+//!
+//! 1. Each task checks its states and generates their successors.
+//! 2. Each thread inserts the keys of its own shards, task by task. The first occurrence of a key wins, as it would in a
+//!    sequential search.
+//! 3. Each task keeps its winners, which then join the next level in the order of the tasks.
+
+use std::collections::VecDeque;
+use std::sync::Mutex;
+use std::sync::atomic::Ordering;
+
+use super::space::{Expand, Facts, Key, LabelSets, StepAt, Successors, narrow};
+use super::visited::{Mixed, SHARDS, Shard};
+use super::{Request, Survey};
+use crate::engine::limits::{Cut, Progress};
+
+/// States per task: few enough for their successors to stay in the processor's cache.
+const TASK_STATES: usize = 256;
+/// Tasks per thread in a shared batch: enough to pay for starting the threads.
+const THREAD_TASKS: usize = 32;
+/// States between two checks of the clock and the memory.
+const WATCH_STATES: u32 = 16_384;
+/// States have 32-bit numbers. This leaves room for the last batch.
+const MOST_STATES: u64 = 4_000_000_000;
+
+/// The states of one depth, in blocks that are freed as the search passes them.
+type Level<N> = VecDeque<Vec<N>>;
+
+/// What one thread keeps from batch to batch. It sees its states in ascending order.
+#[repr(align(128))]
+struct Worker<'a, N> {
+    expander: Box<dyn Expand<N> + 'a>,
+    /// What this thread has not found yet.
+    open: Facts,
+    labels: LabelSets,
+    /// How many sets of labels it has found the first step of.
+    labels_placed: u32,
+    new_facts: Vec<(u32, Facts)>,
+    new_labels: Vec<(u32, StepAt)>,
+}
+
+/// Consecutive states of a level, and later the new states that they lead to.
+#[repr(align(128))]
+struct Task<N> {
+    first: u32,
+    blocks: Vec<Vec<N>>,
+    next: Successors<N>,
+    /// The step that leads to each successor.
+    steps: Vec<StepAt>,
+    /// For each thread, the keys in its shards with their positions among the successors.
+    lanes: Vec<Vec<(Mixed, u32)>>,
+}
+
+pub(super) fn run<'a, N: Send>(
+    (key, initial): (Key, N),
+    expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
+    request: &Request<'_>,
+    survey: &mut Survey,
+) {
+    let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new()).collect();
+    shards[Mixed::of(key).shard()].insert(Mixed::of(key));
+    survey.parents.push(0);
+    survey.actions.push(0);
+    survey.progress = Progress { unique: 1, generated: 1, depth: 0 };
+    let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());
+    let (mut workers, mut tasks) = (Vec::<Worker<N>>::new(), Vec::<Task<N>>::new());
+    let (mut expanded, mut watch_at) = (0, 0);
+    while !level.is_empty() && !(request.enough)(survey) {
+        if expanded >= watch_at {
+            watch_at = expanded + WATCH_STATES;
+            request.observer.progress(survey.progress);
+            let too_many = (survey.progress.unique > MOST_STATES).then_some(Cut::States);
+            survey.cut = request.limits.reached(survey.progress.unique).or(too_many);
+        }
+        survey.cut = survey.cut.or(request.limits.exceeded(survey.progress.unique));
+        if survey.cut.is_some() {
+            return;
+        }
+        let spare = request.spare_threads.filter(|_| level.len() >= THREAD_TASKS / 4);
+        let borrowed = spare.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
+        let threads = (1 + borrowed).min(SHARDS);
+        workers.resize_with(workers.len().max(threads), || Worker::new(expander(), request.properties));
+        for worker in &mut workers {
+            worker.labels.wanted = survey.parents.len() < request.label_states;
+        }
+        let batch = take_batch(&mut level, &mut tasks, &mut expanded, threads);
+        survey.progress.generated += process(batch, &mut workers[..threads], &mut shards);
+        if let Some(spare) = spare {
+            spare.fetch_add(borrowed, Ordering::Relaxed);
+        }
+        for task in batch {
+            deeper.extend(task.blocks.drain(..));
+            survey.parents.extend(task.steps.iter().map(|step| step.state));
+            survey.actions.extend(task.steps.drain(..).map(|step| step.action));
+        }
+        for worker in &mut workers {
+            worker.report(survey);
+        }
+        survey.progress.unique = survey.parents.len() as u64;
+        if level.is_empty() {
+            std::mem::swap(&mut level, &mut deeper);
+            survey.progress.depth += 1;
+        }
+    }
+}
+
+/// Moves states from the front of the level into tasks, whose buffers are reused.
+fn take_batch<'t, N>(
+    level: &mut Level<N>,
+    tasks: &'t mut Vec<Task<N>>,
+    expanded: &mut u32,
+    threads: usize,
+) -> &'t mut [Task<N>] {
+    let most = if threads == 1 { 1 } else { threads * THREAD_TASKS };
+    let mut count = 0;
+    while count < most && !level.is_empty() {
+        if count == tasks.len() {
+            let next = Successors::default();
+            tasks.push(Task { first: 0, blocks: Vec::new(), next, steps: Vec::new(), lanes: Vec::new() });
+        }
+        let task = &mut tasks[count];
+        task.first = *expanded;
+        while *expanded - task.first < narrow(TASK_STATES)
+            && let Some(block) = level.pop_front()
+        {
+            *expanded += narrow(block.len());
+            task.blocks.push(block);
+        }
+        count += 1;
+    }
+    &mut tasks[..count]
+}
+
+/// Runs the three phases, and returns the number of successors.
+fn process<N: Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards: &mut [Shard]) -> u64 {
+    let per_lane = SHARDS.div_ceil(workers.len());
+    let lane_of: [usize; SHARDS] = std::array::from_fn(|shard| shard / per_lane);
+    share(workers, batch, &|worker, task| worker.expand(task, &lane_of));
+    let generated = batch.iter().map(|task| task.steps.len() as u64).sum();
+
+    let owned = shards.chunks_mut(per_lane).enumerate();
+    let mut lanes: Vec<_> = owned.map(|(lane, shards)| (lane * per_lane, shards, Vec::new())).collect();
+    for task in batch.iter_mut() {
+        for ((_, _, inputs), keys) in lanes.iter_mut().zip(&mut task.lanes) {
+            inputs.push(keys);
+        }
+    }
+    share(workers, &mut lanes, &|_, (first, shards, inputs)| {
+        for keys in inputs {
+            retain_new(keys, shards, *first);
+        }
+    });
+
+    share(workers, batch, &|_, task| task.keep_winners());
+    generated
+}
+
+fn retain_new(keys: &mut Vec<(Mixed, u32)>, shards: &mut [Shard], first_shard: usize) {
+    // These loads are independent, so their cache misses overlap.
+    std::hint::black_box(keys.iter().fold(0, |sum, (key, _)| sum ^ shards[key.shard() - first_shard].load(*key)));
+    let mut kept = 0;
+    for at in 0..keys.len() {
+        let (key, _) = keys[at];
+        keys[kept] = keys[at];
+        kept += usize::from(shards[key.shard() - first_shard].insert(key));
+    }
+    keys.truncate(kept);
+}
+
+/// Hands the items out in order to one thread per worker.
+fn share<W: Send, T: Send>(workers: &mut [W], items: &mut [T], work: &(dyn Fn(&mut W, &mut T) + Sync)) {
+    let items = Mutex::new(items.iter_mut());
+    let next = || items.lock().expect("taking an item does not panic").next();
+    let jobs = workers
+        .iter_mut()
+        .map(|worker| -> Job<'_> { Box::new(move || std::iter::from_fn(next).for_each(|item| work(worker, item))) });
+    run_together(jobs.collect());
+}
+
+type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
+
+fn run_together(mut jobs: Vec<Job<'_>>) {
+    let own = jobs.remove(0);
+    std::thread::scope(|scope| {
+        for job in jobs {
+            scope.spawn(job);
+        }
+        own();
+    });
+}
+
+impl<'a, N> Worker<'a, N> {
+    fn new(expander: Box<dyn Expand<N> + 'a>, properties: u64) -> Self {
+        Self {
+            expander,
+            open: Facts { failed: properties, applied: properties },
+            labels: LabelSets::default(),
+            labels_placed: 0,
+            new_facts: Vec::new(),
+            new_labels: Vec::new(),
+        }
+    }
+
+    fn expand(&mut self, task: &mut Task<N>, lane_of: &[usize; SHARDS]) {
+        for (state, node) in (task.first..).zip(task.blocks.iter().flatten()) {
+            let facts = self.expander.expand(node, self.open, &mut self.labels, &mut task.next);
+            if facts != Facts::default() {
+                self.open.failed &= !facts.failed;
+                self.open.applied &= !facts.applied;
+                self.new_facts.push((state, facts));
+            }
+            let actions = task.next.keys.len() - task.steps.len();
+            let actions = u16::try_from(actions).expect("a state has fewer than 65,536 actions");
+            task.steps.extend((0..actions).map(|action| StepAt { state, action }));
+        }
+        task.blocks.clear();
+        if self.labels.sets.len() > self.labels_placed as usize {
+            // Sets are numbered in the order of their first steps.
+            for (set, step) in task.next.labels.iter().zip(&task.steps) {
+                if *set == self.labels_placed {
+                    self.new_labels.push((*set, *step));
+                    self.labels_placed += 1;
+                }
+            }
+            assert_eq!(self.labels.sets.len(), self.labels_placed as usize, "every set of labels has a step");
+        }
+        task.next.labels.clear();
+        task.lanes.resize_with(lane_of[SHARDS - 1] + 1, Vec::new);
+        for (position, key) in (0..).zip(task.next.keys.drain(..).map(Mixed::of)) {
+            task.lanes[lane_of[key.shard()]].push((key, position));
+        }
+    }
+
+    fn report(&mut self, survey: &mut Survey) {
+        for (state, facts) in self.new_facts.drain(..) {
+            survey.applied |= facts.applied;
+            for property in (0..64).filter(|property| facts.failed >> property & 1 == 1) {
+                let first = survey.violations.entry(property).or_insert(state);
+                *first = state.min(*first);
+            }
+        }
+        for (set, step) in self.new_labels.drain(..) {
+            let first = survey.steps.entry(self.labels.sets[set as usize].clone()).or_insert(step);
+            *first = step.min(*first);
+        }
+    }
+}
+
+impl<N> Task<N> {
+    fn keep_winners(&mut self) {
+        let mut won = vec![0_u64; self.steps.len().div_ceil(64)];
+        for (_, position) in self.lanes.iter_mut().flat_map(|lane| lane.drain(..)) {
+            won[position as usize / 64] |= 1 << (position % 64);
+        }
+        let mut kept = 0;
+        for (word, mut bits) in won.into_iter().enumerate() {
+            while bits != 0 {
+                let position = word * 64 + bits.trailing_zeros() as usize;
+                self.next.nodes.swap(kept, position);
+                self.steps[kept] = self.steps[position];
+                kept += 1;
+                bits &= bits - 1;
+            }
+        }
+        self.steps.truncate(kept);
+        self.next.nodes.truncate(kept);
+        let mut winners = self.next.nodes.drain(..);
+        while winners.len() > 0 {
+            self.blocks.push(winners.by_ref().take(TASK_STATES).collect());
+        }
+    }
+}

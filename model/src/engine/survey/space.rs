@@ -1,0 +1,119 @@
+//! What the search needs from a representation of states.
+
+use std::hash::Hash;
+
+use foldhash::HashMap;
+
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{World, WorldState};
+
+/// Identifies a state: either exactly, or by a fingerprint in the lower half.
+pub(super) type Key = u128;
+
+pub(super) fn fingerprint(state: &impl Hash) -> Key {
+    const HASHER: ahash::RandomState =
+        ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
+    HASHER.hash_one(state).into()
+}
+
+/// A representation of one configuration's states, shared by all threads.
+pub(super) trait Space: Sync {
+    type Protocol: Protocol;
+    /// A state as it waits in the queue.
+    type Node: Send;
+
+    fn world(&self) -> &World<Self::Protocol>;
+    fn initial(&self) -> (Key, Self::Node);
+    fn expander(&self) -> impl Expand<Self::Node>;
+    /// The whole state that a node stands for.
+    fn state(&self, node: &Self::Node) -> WorldState<Self::Protocol>;
+}
+
+/// One thread's access to a [`Space`].
+pub(super) trait Expand<N>: Send {
+    /// Appends the successors of `node` in the order of its actions, and returns which of the `open` facts are true of
+    /// it. From one call to the next, `open` never grows and `labels` never resumes.
+    fn expand(&mut self, node: &N, open: Facts, labels: &mut LabelSets, next: &mut Successors<N>) -> Facts;
+}
+
+/// The states that some steps lead to.
+pub(super) struct Successors<N> {
+    pub(super) keys: Vec<Key>,
+    pub(super) nodes: Vec<N>,
+    /// The labels of each step, as numbered by [`LabelSets`].
+    pub(super) labels: Vec<u32>,
+}
+
+impl<N> Default for Successors<N> {
+    fn default() -> Self {
+        Self { keys: Vec::new(), nodes: Vec::new(), labels: Vec::new() }
+    }
+}
+
+impl<N> Successors<N> {
+    #[inline]
+    pub(super) fn push(&mut self, key: Key, node: N, labels: u32) {
+        self.keys.push(key);
+        self.nodes.push(node);
+        self.labels.push(labels);
+    }
+}
+
+/// A step, by the number of the state that it leaves and the index of its action.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct StepAt {
+    pub(super) state: u32,
+    pub(super) action: u16,
+}
+
+/// The properties that a state violates and the antecedents that it meets, one bit each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Facts {
+    pub(super) failed: u64,
+    pub(super) applied: u64,
+}
+
+impl Facts {
+    /// Those of these facts that are true of a state.
+    pub(super) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
+        let mut found = Self::default();
+        for (index, claim) in world.protocol.properties().iter().enumerate() {
+            let bit = 1 << index;
+            if self.failed & bit != 0 && !(claim.holds)(world, state) {
+                found.failed |= bit;
+            }
+            if self.applied & bit != 0 && (claim.applies)(world, state) {
+                found.applied |= bit;
+            }
+        }
+        found
+    }
+}
+
+/// Numbers the sets of labels that one thread sees.
+#[derive(Default)]
+pub(super) struct LabelSets {
+    pub(super) wanted: bool,
+    pub(super) sets: Vec<Vec<u16>>,
+    numbers: HashMap<Vec<u16>, u32>,
+}
+
+impl LabelSets {
+    /// Returns 0, without calling `labels`, once labels are no longer wanted.
+    #[inline]
+    pub(super) fn number(&mut self, labels: impl FnOnce() -> Vec<u16>) -> u32 {
+        if self.wanted { self.insert(labels()) } else { 0 }
+    }
+
+    fn insert(&mut self, labels: Vec<u16>) -> u32 {
+        *self.numbers.entry(labels).or_insert_with_key(|labels| {
+            self.sets.push(labels.clone());
+            narrow(self.sets.len() - 1)
+        })
+    }
+}
+
+#[inline]
+pub(super) fn narrow(index: usize) -> u32 {
+    u32::try_from(index).expect("the search stops before a table has 2^32 entries")
+}

@@ -1,0 +1,54 @@
+//! Whole states, stepped by [`World`] exactly as Stateright steps them.
+
+use stateright::Model;
+
+use super::space::{Expand, Facts, Key, LabelSets, Space, Successors, fingerprint};
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{ActionOf, World, WorldState};
+
+pub(super) struct Uncached<P: Protocol>(pub(super) World<P>);
+
+impl<P: Protocol> Space for Uncached<P> {
+    type Protocol = P;
+    type Node = WorldState<P>;
+
+    fn world(&self) -> &World<P> {
+        &self.0
+    }
+
+    fn initial(&self) -> (Key, WorldState<P>) {
+        let state = self.0.initial();
+        (fingerprint(&state), state)
+    }
+
+    fn expander(&self) -> impl Expand<WorldState<P>> {
+        Expander { world: &self.0, actions: Vec::new() }
+    }
+
+    fn state(&self, node: &WorldState<P>) -> WorldState<P> {
+        node.clone()
+    }
+}
+
+struct Expander<'a, P: Protocol> {
+    world: &'a World<P>,
+    actions: Vec<ActionOf<P>>,
+}
+
+impl<P: Protocol> Expand<WorldState<P>> for Expander<'_, P> {
+    fn expand(
+        &mut self,
+        state: &WorldState<P>,
+        open: Facts,
+        labels: &mut LabelSets,
+        next: &mut Successors<WorldState<P>>,
+    ) -> Facts {
+        self.world.actions(state, &mut self.actions);
+        for action in self.actions.drain(..) {
+            let after = self.world.next_state(state, action).expect("a listed action can be taken");
+            let labels = labels.number(|| self.world.protocol.labels(state, &action, &after));
+            next.push(fingerprint(&after), after, labels);
+        }
+        open.of(self.world, state)
+    }
+}

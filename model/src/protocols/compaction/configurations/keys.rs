@@ -1,0 +1,128 @@
+//! The compaction bounds that users can change, and their limits.
+
+use fencepost_fixtures::trace::Protocol;
+use fencepost_fixtures::variants::CompactionRules;
+
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
+use crate::protocols::compaction::mutant::Mutant;
+use crate::protocols::keys::{Key, require, within};
+use crate::protocols::tunable::{Tunable, Variant, mutants};
+
+/// The sum of three times must fit a byte.
+const TICKS: u8 = 60;
+const GRAINS: [(&str, Grain); 2] = [("atomic", Grain::Atomic), ("steps", Grain::Steps)];
+const READERS: [(&str, Option<Isolation>); 3] = [
+    ("none", None),
+    ("read_uncommitted", Some(Isolation::ReadUncommitted)),
+    ("read_committed", Some(Isolation::ReadCommitted)),
+];
+
+impl Tunable for Compaction {
+    type Bounds = Bounds;
+    type Mutant = Mutant;
+    type Rules = CompactionRules;
+
+    const FIXED: &'static str = super::ORACLE;
+
+    fn variants() -> Vec<Variant> {
+        Variant::all_of(Protocol::Compaction)
+    }
+
+    fn mutants() -> Vec<(Mutant, String, &'static str)> {
+        mutants()
+    }
+
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
+    }
+
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        vec![
+            Key::number("offsets", &mut bounds.offsets, 0..=16, "Maximum log end offset"),
+            Key::number("keys", &mut bounds.keys, 1..=3, "Distinct keys"),
+            Key::number("deletable", &mut bounds.deletable, 0..=3, "Keys that can get a tombstone"),
+            Key::flag("values", &mut bounds.values, "Values are written, not only tombstones"),
+            Key::flag("plain", &mut bounds.plain, "A producer without an id writes"),
+            Key::number("producers", &mut bounds.producers, 0..=2, "Producers with an id"),
+            Key::flag("idempotent", &mut bounds.idempotent, "Those producers use no transactions"),
+            Key::flag("empty_transactions", &mut bounds.empty_transactions, "A transaction can end without data"),
+            Key::number("protocol", &mut bounds.protocol, 1..=2, "Version of the transaction protocol")
+                .kafka("transaction.version"),
+            Key::flag("pairs", &mut bounds.pairs, "A batch can have two records"),
+            Key::flag("unkeyed", &mut bounds.unkeyed, "Records without a key are written"),
+            Key::flag("client_horizons", &mut bounds.client_horizons, "A client can write its own delete horizon"),
+            Key::number("rolls", &mut bounds.rolls, 0..=16, "Segment rolls"),
+            Key::flag("lagging", &mut bounds.lagging, "The high watermark rises in a separate step"),
+            Key::number("clock", &mut bounds.clock, 1..=TICKS, "Last tick of the clock, which starts at 1"),
+            Key::number("retention", &mut bounds.retention, 0..=TICKS, "Tombstone retention, in ticks")
+                .kafka("delete.retention.ms"),
+            Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that the retention can change to"),
+            Key::number("min_lag", &mut bounds.min_lag, 0..=TICKS, "Minimum compaction lag, in ticks")
+                .kafka("min.compaction.lag.ms"),
+            Key::optional("max_lag", &mut bounds.max_lag, 0..=TICKS, "Maximum compaction lag, in ticks")
+                .kafka("max.compaction.lag.ms"),
+            Key::number("dirty_percent", &mut bounds.dirty_percent, 0..=100, "Minimum dirty ratio, in per cent")
+                .kafka_as("min.cleanable.dirty.ratio", |ratio, _| percent(ratio)),
+            Key::number("other", &mut bounds.other, 0..=16, "Maximum dirty batches in a second log"),
+            Key::optional("other_writes", &mut bounds.other_writes, 0..=16, "Limit on writes to the second log"),
+            Key::optional("patience", &mut bounds.patience, 0..=TICKS, "Ticks until a record must be cleaned"),
+            Key::number("map_least", &mut bounds.map_least, 1..=16, "Smallest offset map, in keys"),
+            Key::number("map_most", &mut bounds.map_most, 1..=16, "Largest offset map, in keys"),
+            Key::number("capacity", &mut bounds.capacity, 1..=16, "Batches per merged segment"),
+            Key::flag("indexed", &mut bounds.indexed, "Every batch has an offset index entry"),
+            Key::choice("grain", &mut bounds.grain, GRAINS, "Whether a cleaning round is one step or several"),
+            Key::flag("aborts", &mut bounds.aborts, "A cleaning round can be aborted"),
+            Key::flag("crashes", &mut bounds.crashes, "The broker can crash"),
+            Key::flag("replays", &mut bounds.replays, "A crash can lose the producer snapshots"),
+            Key::number("truncations", &mut bounds.truncations, 0..=7, "Log truncations"),
+            Key::number("losses", &mut bounds.losses, 0..=7, "Crashes that lose the end of the log"),
+            Key::number("policies", &mut bounds.policies, 0..=15, "Switches between compact and delete"),
+            Key::number("forgets", &mut bounds.forgets, 0..=15, "Losses of the cleaner's checkpoint"),
+            Key::optional("expiry", &mut bounds.expiry, 0..=TICKS, "Ticks until an idle producer expires")
+                .kafka("producer.id.expiration.ms"),
+            Key::flag("deletes", &mut bounds.deletes, "Retention can delete the oldest segment")
+                .kafka_as("cleanup.policy", |policy, _| deletes(policy).to_owned()),
+            Key::flag("deletes_records", &mut bounds.deletes_records, "DeleteRecords can move the log start"),
+            Key::choice("reader", &mut bounds.reader, READERS, "The consumer's isolation level, if there is one")
+                .kafka("isolation.level"),
+            Key::number("replicas", &mut bounds.replicas, 1..=2, "Replicas").kafka("replication.factor"),
+            Key::flag("follower_cleans", &mut bounds.follower_cleans, "The follower runs its own cleaner"),
+            Key::flag("elects", &mut bounds.elects, "The follower can become the leader"),
+            Key::flag("watch", &mut bounds.watch, "Check that tombstones and markers are eventually removed"),
+            Key::flag("idempotence", &mut bounds.idempotence, "Check that an idle cleaning round changes nothing"),
+        ]
+    }
+
+    fn validate(bounds: &Bounds) -> Result<(), String> {
+        within("deletable", bounds.deletable, 0..=bounds.keys)?;
+        within("map_least", bounds.map_least, 1..=bounds.map_most)?;
+        require(!bounds.pairs || bounds.keys > 1, "pairs requires at least 2 keys")?;
+        // Without these checks, the fault would never happen and the run would pass.
+        let stepwise = bounds.grain == Grain::Steps;
+        require(!bounds.aborts || stepwise, "aborts requires grain=steps")?;
+        require(!bounds.crashes || stepwise || bounds.replays, "crashes requires grain=steps or replays=true")?;
+        require(!bounds.elects || bounds.replicas == 2, "elects requires replicas=2")?;
+        // This model's follower has neither leader epochs nor its leader's timestamps.
+        require(
+            bounds.replicas == 1 || !bounds.asks_for_times() && bounds.truncations + bounds.losses == 0,
+            "max_lag, patience, truncations and losses require replicas=1",
+        )
+    }
+
+    fn rebuilt(&self, _: &'static str, rules: CompactionRules, mutant: Mutant, bounds: Bounds) -> Self {
+        Self::new(Setting { rules, mutant, bounds })
+    }
+}
+
+fn percent(ratio: &str) -> String {
+    ratio.parse::<f64>().map_or_else(|_| ratio.to_owned(), |ratio| format!("{:.0}", ratio * 100.0))
+}
+
+fn deletes(policy: &str) -> &str {
+    match policy.trim_matches(['[', ']']) {
+        "compact" => "false",
+        "compact,delete" | "delete,compact" => "true",
+        other => other,
+    }
+}

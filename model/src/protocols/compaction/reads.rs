@@ -1,0 +1,40 @@
+//! What the timers and properties read, so that the search can cache their results.
+
+use super::Compaction;
+use super::actors::ActorState;
+use super::bounds::MAX_KEYS;
+use super::message::Msg;
+use crate::engine::survey::{Reads, Scope, StateSpace};
+use crate::engine::world::{Action, ActionOf, Envelope};
+
+impl Compaction {
+    pub(crate) fn state_space(&self) -> StateSpace {
+        if self.actors.len() == 1 { StateSpace::single(self) } else { StateSpace::cached(self) }
+    }
+}
+
+impl Reads for Compaction {
+    /// For each key whose value the consumer has read, the consumer's position. The antecedent of S3 reads this.
+    type View = [Option<u8>; MAX_KEYS];
+
+    fn timers_read(&self, _: u8) -> Option<u8> {
+        None
+    }
+
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
+        match action {
+            // S3 compares the response with what the consumer has read.
+            Action::Deliver(fetch) if matches!(fetch.msg, Msg::Fetch { .. }) => Scope::Actor(fetch.src),
+            _ => Scope::Own,
+        }
+    }
+
+    fn actor_view(&self, state: &ActorState) -> Option<Self::View> {
+        let ActorState::Reader(reader) = state else { return None };
+        Some(reader.view.map(|read| (read.offset != 0).then_some(reader.at)))
+    }
+
+    fn network_view(&self, _: &[Envelope<Msg>]) -> Option<Self::View> {
+        Some([None; MAX_KEYS])
+    }
+}

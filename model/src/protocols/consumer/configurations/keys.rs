@@ -1,0 +1,132 @@
+//! The consumer bounds that users can change, and their limits.
+
+use fencepost_fixtures::trace::Protocol;
+use fencepost_fixtures::variants::ConsumerRules;
+
+use crate::protocols::consumer::Consumer;
+use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
+use crate::protocols::consumer::message::{NOBODY, Spec, Target};
+use crate::protocols::consumer::mutant::Mutant;
+use crate::protocols::keys::{Key, require, within};
+use crate::protocols::tunable::{Tunable, Variant, mutants};
+
+const RESETS: [(&str, Option<Spec>); 3] =
+    [("earliest", Some(Spec::Earliest)), ("latest", Some(Spec::Latest)), ("none", None)];
+const FOLLOWERS: [(&str, u8); 3] = [("none", NOBODY), ("B", 1), ("C", 2)];
+const COMMITS: [(&str, Commits); 2] = [("offset-and-epoch", Commits::Pair), ("offset", Commits::OffsetAlone)];
+
+impl Tunable for Consumer {
+    type Bounds = Bounds;
+    type Mutant = Mutant;
+    type Rules = ConsumerRules;
+
+    const FIXED: &'static str = super::ORACLE;
+
+    fn variants() -> Vec<Variant> {
+        Variant::all_of(Protocol::Consumer)
+    }
+
+    fn mutants() -> Vec<(Mutant, String, &'static str)> {
+        mutants()
+    }
+
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
+    }
+
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        vec![
+            Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers").kafka("replication.factor"),
+            Key::choice("start.epoch", &mut bounds.start.epoch, (0..=6).zip(0..), "The first leader epoch"),
+            Key::per_broker("start.ends", &mut bounds.start.ends, 8, "Log end offsets at the start, when A leads"),
+            Key::flag("start.alone", &mut bounds.start.alone, "A starts as the only ISR member"),
+            Key::number("start.high", &mut bounds.start.high, 0..=8, "The high watermark at the start, otherwise"),
+            Key::number("start.read", &mut bounds.start.read, 0..=8, "Records that the consumer has already read"),
+            position("start.committed", &mut bounds.start.committed, "The group's committed position"),
+            position("start.stored", &mut bounds.start.stored, "A position that is stored outside Kafka"),
+            Key::choice("reset", &mut bounds.reset, RESETS, "The reset policy").kafka("auto.offset.reset"),
+            Key::flag("read_committed", &mut bounds.read_committed, "The consumer reads only committed records")
+                .kafka_as("isolation.level", |level, _| {
+                    level.replace("read_committed", "true").replace("read_uncommitted", "false")
+                }),
+            Key::flag("old_format", &mut bounds.old_format, "Records have no leader epoch"),
+            Key::flag("old_brokers", &mut bounds.old_brokers, "Brokers lack OffsetsForLeaderEpoch version 3"),
+            Key::choice("preferred", &mut bounds.preferred, FOLLOWERS, "The preferred read replica"),
+            Key::number("clean", &mut bounds.clean, 0..=6, "Clean elections"),
+            Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections")
+                .kafka_switch("unclean.leader.election.enable"),
+            Key::set("elected", &mut bounds.elected, &["A", "B", "C"], "Brokers that can win an unclean election"),
+            Key::flag("late_hearing", &mut bounds.late_hearing, "A broker learns of its election in a later step"),
+            Key::per_broker("follows", &mut bounds.follows, 7, "Times that each broker catches up with the leader"),
+            Key::per_broker("appends", &mut bounds.appends, 15, "Batches that each broker appends"),
+            Key::number("batch", &mut bounds.batch, 1..=8, "Records per batch"),
+            Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset"),
+            Key::number("recreations", &mut bounds.recreations, 0..=1, "Times that the topic is recreated"),
+            Key::number("transactions", &mut bounds.transactions, 0..=1, "Transactions"),
+            Key::number("metadata", &mut bounds.metadata, 0..=15, "Metadata responses"),
+            Key::number("stale", &mut bounds.stale, 0..=15, "How many of those can be stale"),
+            Key::number("elapses", &mut bounds.elapses, 0..=15, "Times that a back-off ends"),
+            Key::number("fails", &mut bounds.fails, 0..=7, "Lost connections"),
+            Key::number("seeks", &mut bounds.seeks, 0..=7, "Seeks by the application"),
+            targets("targets", &mut bounds.targets, "Where it can seek to"),
+            Key::number("commits", &mut bounds.commits, 0..=15, "Times that it commits or stores its position"),
+            Key::choice("committed", &mut bounds.committed, COMMITS, "What it commits"),
+            Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application"),
+        ]
+    }
+
+    fn validate(bounds: &Bounds) -> Result<(), String> {
+        let start = bounds.start;
+        // With a second topic, each gets half of the bits that record what was read.
+        let last = if bounds.recreations > 0 { 3 } else { 6 };
+        within("start.epoch + clean + unclean", start.epoch.cast_unsigned() + bounds.clean + bounds.unclean, 0..=last)?;
+        within("the longest follower log in start.ends", start.ends[1].max(start.ends[2]), 0..=start.ends[0])?;
+        if !start.alone {
+            within("start.high", start.high, 0..=start.ends[0])?;
+        }
+        within("start.read", start.read, 0..=if start.alone { start.ends[0] } else { start.high })?;
+        require(bounds.preferred == NOBODY || bounds.preferred < bounds.brokers, "preferred=C requires brokers=3")?;
+        require(bounds.seeks == 0 || !bounds.targets.is_empty(), "seeks requires targets")
+    }
+
+    fn rebuilt(&self, variant: &'static str, rules: ConsumerRules, mutant: Mutant, bounds: Bounds) -> Self {
+        Self::new(Setting { variant, rules: rules.into(), mutant, bounds })
+    }
+}
+
+fn positions() -> impl Iterator<Item = (String, (i8, i8))> {
+    let name = |offset: i8, epoch| {
+        if epoch < 0 { format!("offset-{offset}") } else { format!("offset-{offset}-epoch-{epoch}") }
+    };
+    (0..=8).flat_map(move |offset| (-1..=6).map(move |epoch| (name(offset, epoch), (offset, epoch))))
+}
+
+const POSITIONS: &str = "offset-N, offset-N-epoch-E (N up to 8, E up to 6)";
+
+fn position<'a>(name: &str, field: &'a mut Option<(i8, i8)>, help: &str) -> Key<'a> {
+    let options = positions().map(|(name, position)| (name, Some(position))).chain([("none".to_owned(), None)]);
+    Key::choice(name, field, options, help).allowing(&format!("none, {POSITIONS}"))
+}
+
+fn targets<'a>(name: &str, field: &'a mut &'static [Target], help: &str) -> Key<'a> {
+    const NAMED: [(&str, Target); 8] = [
+        ("beginning", Target::Beginning),
+        ("end", Target::End),
+        ("divergence", Target::Divergence),
+        ("divergence-offset", Target::DivergenceOffset),
+        ("stored", Target::Stored),
+        ("stored-offset", Target::StoredOffset),
+        ("found", Target::Found),
+        ("nearest", Target::Nearest),
+    ];
+    let target = |(offset, epoch)| if epoch < 0 { Target::Offset(offset) } else { Target::Pair(offset, epoch) };
+    let numbered = positions().map(|(name, position)| (target(position), name));
+    let mut options: Vec<_> = numbered.chain(NAMED.map(|(name, target)| (target, name.to_owned()))).collect();
+    // Timers must be listed in ascending order.
+    options.sort();
+    let (all, names): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+    let chosen: Vec<_> = (0..all.len()).filter(|at| field.contains(&all[*at])).collect();
+    let store = move |chosen: &[usize]| *field = chosen.iter().map(|at| all[*at]).collect::<Vec<_>>().leak();
+    let allowed = format!("a list of {}, {POSITIONS}", NAMED.map(|(name, _)| name).join(", "));
+    Key::subset(name, &chosen, names, help, store).allowing(&allowed)
+}

@@ -1,0 +1,29 @@
+//! What the timers and properties read, so that the search can cache their results.
+
+use super::Consumer;
+use super::actors::ActorState;
+use super::message::{CLUSTER, CONSUMER, Msg};
+use crate::engine::survey::{Reads, Scope};
+use crate::engine::world::{ActionOf, Envelope};
+
+impl Reads for Consumer {
+    /// The properties read both actors, but not the network.
+    type View = ();
+
+    fn timers_read(&self, id: u8) -> Option<u8> {
+        // The consumer can receive the metadata of any past election.
+        (id == CONSUMER).then_some(CLUSTER)
+    }
+
+    fn step_reads(&self, _: &ActionOf<Self>) -> Scope {
+        Scope::Own
+    }
+
+    fn actor_view(&self, _: &ActorState) -> Option<()> {
+        None
+    }
+
+    fn network_view(&self, _: &[Envelope<Msg>]) -> Option<()> {
+        Some(())
+    }
+}

@@ -1,0 +1,104 @@
+//! The fencing bounds that users can change, and their limits.
+
+use fencepost_fixtures::trace::Protocol;
+use fencepost_fixtures::variants::{FencingRules, Release};
+
+use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::bounds::{Bounds, Setting};
+use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::keys::{Key, positive, require, within};
+use crate::protocols::tunable::{Tunable, Variant, mutants};
+
+const RELEASES: [(&str, Option<Release>); 5] = [
+    ("none", None),
+    ("4.0", Some(Release::V4_0)),
+    ("4.2", Some(Release::V4_2)),
+    ("4.3", Some(Release::V4_3)),
+    ("4.4", Some(Release::V4_4)),
+];
+
+impl Tunable for Fencing {
+    type Bounds = Bounds;
+    type Mutant = Mutant;
+    type Rules = FencingRules;
+
+    const FIXED: &'static str = crate::protocols::fencing::export::ORACLE;
+
+    fn variants() -> Vec<Variant> {
+        Variant::all_of(Protocol::Fencing)
+    }
+
+    fn mutants() -> Vec<(Mutant, String, &'static str)> {
+        mutants()
+    }
+
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
+    }
+
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        vec![
+            Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
+            Key::number("partitions", &mut bounds.topics.t, 1..=4, "Partitions of topic t"),
+            Key::number("other_partitions", &mut bounds.topics.u, 0..=3, "Partitions of a second topic, u"),
+            Key::number("targets", &mut bounds.targets, 0..=7, "Changes of the target assignment"),
+            Key::number("commits", &mut bounds.commits, 0..=15, "Offset commits per member"),
+            Key::flag("wide_commits", &mut bounds.wide_commits, "A commit covers all of the member's partitions"),
+            Key::flag("answers", &mut bounds.answers, "Commits get responses"),
+            Key::number("give_ups", &mut bounds.give_ups, 0..=15, "Heartbeat timeouts per member"),
+            Key::number("commit_give_ups", &mut bounds.commit_give_ups, 0..=15, "Commit timeouts per member"),
+            Key::flag("assign_step", &mut bounds.assign_step, "Taking a new partition is a separate step"),
+            Key::number("fetches", &mut bounds.fetches, 0..=15, "Offset fetches per member"),
+            Key::number("transactions", &mut bounds.transactions, 0..=15, "Transactions of member a"),
+            Key::number("fail_overs", &mut bounds.fail_overs, 0..=15, "Coordinator fail-overs"),
+            Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts"),
+            Key::number("rebalances", &mut bounds.rebalances, 0..=6, "Rebalance timeouts"),
+            Key::number("leaves", &mut bounds.leaves, 0..=6, "Leaves per member"),
+            Key::number("returns", &mut bounds.returns, 0..=6, "Rejoins per member after a leave"),
+            Key::number("crashes", &mut bounds.crashes, 0..=1, "Crashes of member a"),
+            Key::number("restarts", &mut bounds.restarts, 0..=3, "Restarts per static member, with a new id"),
+            Key::number("subscriptions", &mut bounds.subscriptions, 0..=13, "Subscription changes of member a"),
+            Key::flag("interval", &mut bounds.interval, "A new target waits for the assignment interval")
+                .kafka_as("group.consumer.assignment.interval.ms", positive),
+            Key::set("statics", &mut bounds.statics, &["a", "b", "c"], "The static members"),
+            Key::number("outside", &mut bounds.outside, 0..=2, "Members that have not joined at the start"),
+            Key::flag("stuck", &mut bounds.stuck, "Member a never revokes a partition"),
+            Key::choice("other", &mut bounds.other, RELEASES, "A second release that the coordinator can fail over to"),
+            Key::number("max_size", &mut bounds.max_size, 0..=4, "Maximum group size, or 0 for no limit")
+                .kafka("group.consumer.max.size"),
+            Key::flag("grip", &mut bounds.grip, "Track which partitions a client has owned without a break"),
+        ]
+    }
+
+    fn validate(bounds: &Bounds) -> Result<(), String> {
+        let Bounds { members, targets, leaves, subscriptions, give_ups, .. } = *bounds;
+        within("partitions + other_partitions", bounds.topics.count(), 1..=4)?;
+        within("the number of member ids, members * (1 + restarts),", bounds.slots(), 1..=4)?;
+        within("outside", bounds.outside, 0..=members - 1)?;
+        require(bounds.statics >> members == 0, "statics names a member that does not exist")?;
+        if bounds.max_size > 0 {
+            within("max_size", bounds.max_size, members - bounds.outside..=4)?;
+        }
+        require(subscriptions == 0 || bounds.topics.u > 0, "subscriptions requires other_partitions of at least 1")?;
+        let removals = bounds.sessions + bounds.rebalances;
+        // A late heartbeat can undo a leave or a subscription change, and a full heartbeat can redo the latter.
+        let late = if leaves + subscriptions > 0 { 2 * give_ups } else { 0 };
+        let per_member = 1 + leaves + bounds.returns + bounds.restarts + late;
+        within(
+            "the highest group epoch, which rises with each target, join, leave, timeout and subscription change,",
+            members * per_member + targets + 2 * removals + subscriptions,
+            1..=MISSING.cast_unsigned() - 1,
+        )?;
+        let losses = targets.div_ceil(2) + removals + leaves + subscriptions + give_ups + bounds.fail_overs;
+        within(
+            "with grip, the number of times that a member can lose a partition",
+            losses * u8::from(bounds.grip),
+            0..=3,
+        )
+    }
+
+    fn rebuilt(&self, _: &'static str, rules: FencingRules, mutant: Mutant, bounds: Bounds) -> Self {
+        Self::new(Setting { rules, mutant, bounds })
+    }
+}

@@ -1,0 +1,46 @@
+//! What the timers and properties read, so that the search can cache their results.
+
+use super::Fencing;
+use super::actors::ActorState;
+use super::coordinator::Coordinator;
+use super::message::{Msg, Timer};
+use crate::engine::survey::{Reads, Scope};
+use crate::engine::world::{Action, ActionOf, Envelope};
+
+/// What the properties read while a message is in flight.
+#[derive(PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum View {
+    Nothing,
+    Coordinator(Coordinator),
+    Commits(Vec<Msg>),
+}
+
+impl Reads for Fencing {
+    type View = View;
+
+    fn timers_read(&self, _: u8) -> Option<u8> {
+        None
+    }
+
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
+        // S10 compares the loaded state with the epochs that the clients know.
+        if matches!(action, Action::Timeout(_, Timer::FailOver { .. })) { Scope::Everything } else { Scope::Own }
+    }
+
+    fn actor_view(&self, state: &ActorState) -> Option<View> {
+        match state {
+            ActorState::Broker(broker) => Some(View::Coordinator(broker.now)),
+            // S4' asks whether the client has kept the partition.
+            ActorState::Consumer(_) if self.setting.bounds.grip => None,
+            _ => Some(View::Nothing),
+        }
+    }
+
+    fn network_view(&self, network: &[Envelope<Msg>]) -> Option<View> {
+        let messages = network.iter().map(|envelope| envelope.msg);
+        let commits = messages.filter(|msg| matches!(msg, Msg::Commit(_) | Msg::TxnCommit(_)));
+        // With an empty network, the test for quiescence reads every actor.
+        (!network.is_empty()).then(|| View::Commits(commits.collect()))
+    }
+}

@@ -1,0 +1,180 @@
+//! The bounds that users can change, as named keys with their allowed values.
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+
+use serde_json::{Value, json};
+
+/// Turns the value of a Kafka setting into the key's, given the key's current value.
+type Translate = fn(&str, &Value) -> String;
+/// Stores a value. Returns `None`, and changes nothing, if the value is not allowed.
+type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
+
+/// A key, with the field that it stands for.
+pub(crate) struct Key<'a> {
+    pub(crate) about: About,
+    pub(crate) store: Store<'a>,
+}
+
+/// The description of a key.
+#[derive(Clone)]
+pub(crate) struct About {
+    pub(crate) name: String,
+    pub(crate) kafka_name: Option<(&'static str, Translate)>,
+    pub(crate) help: String,
+    pub(crate) allowed: String,
+    pub(crate) schema: Value,
+    /// The field's value when the key was made.
+    pub(crate) value: Value,
+}
+
+/// A value as it is written on the command line.
+pub(crate) fn text(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Array(items) if !items.is_empty() => items.iter().map(text).collect::<Vec<_>>().join(","),
+        Value::Array(_) | Value::Null => "none".to_owned(),
+        other => other.to_string(),
+    }
+}
+
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
+    list.split(',').map(str::trim).filter(move |_| !matches!(list, "" | "none"))
+}
+
+fn position(names: &[impl AsRef<str>], text: &str) -> Option<usize> {
+    names.iter().position(|name| name.as_ref().eq_ignore_ascii_case(text))
+}
+
+fn integers(range: &RangeInclusive<u8>) -> (String, Value) {
+    let (least, most) = (range.start(), range.end());
+    (format!("{least} to {most}"), json!({"type": "integer", "minimum": least, "maximum": most}))
+}
+
+impl<'a> Key<'a> {
+    fn new(name: &str, help: &str, (allowed, schema): (String, Value), value: Value, store: Store<'a>) -> Self {
+        let (name, help) = (name.to_owned(), help.to_owned());
+        Self { about: About { name, kafka_name: None, help, allowed, schema, value }, store }
+    }
+
+    pub(crate) fn number(name: &str, field: &'a mut u8, range: RangeInclusive<u8>, help: &str) -> Self {
+        let (allowed, value) = (integers(&range), json!(*field));
+        let store = move |text: &str| text.parse().ok().filter(|new| range.contains(new)).map(|new| *field = new);
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    pub(crate) fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {
+        let (allowed, schema) = integers(&range);
+        let numbers = range.map(|number| (json!(number), Some(number)));
+        let mut key = Self::choice(name, field, numbers.chain([(json!("none"), None)]), help);
+        key.about.allowed = format!("{allowed}, or none");
+        key.about.schema = json!({"anyOf": [schema, {"enum": ["none", null]}]});
+        key
+    }
+
+    pub(crate) fn flag(name: &str, field: &'a mut bool, help: &str) -> Self {
+        Self::choice(name, field, [(true, true), (false, false)], help)
+    }
+
+    pub(crate) fn choice<T: Clone + PartialEq + 'a>(
+        name: &str,
+        field: &'a mut T,
+        options: impl IntoIterator<Item = (impl Into<Value>, T)>,
+        help: &str,
+    ) -> Self {
+        let (shown, values): (Vec<Value>, Vec<T>) =
+            options.into_iter().map(|(shown, value)| (shown.into(), value)).unzip();
+        let names: Vec<String> = shown.iter().map(text).collect();
+        let current = values.iter().position(|value| value == field).expect("the current value is an option");
+        let allowed = (names.join(", "), json!({"enum": shown}));
+        let store = move |text: &str| position(&names, text).map(|at| *field = values[at].clone());
+        Self::new(name, help, allowed, shown[current].clone(), Box::new(store))
+    }
+
+    /// A set of names, stored as one bit each.
+    pub(crate) fn set(name: &str, field: &'a mut u8, members: &'static [&str], help: &str) -> Self {
+        let chosen = (0..members.len()).filter(|at| *field >> at & 1 == 1).collect::<Vec<_>>();
+        let members = members.iter().map(ToString::to_string).collect();
+        Self::subset(name, &chosen, members, help, |chosen| *field = chosen.iter().map(|at| 1 << at).sum())
+    }
+
+    /// A set of names. `store` receives their positions in ascending order.
+    pub(crate) fn subset(
+        name: &str,
+        chosen: &[usize],
+        members: Vec<String>,
+        help: &str,
+        mut store: impl FnMut(&[usize]) + 'a,
+    ) -> Self {
+        let value = chosen.iter().map(|at| members[*at].clone()).collect();
+        let allowed =
+            (format!("a list of {}", members.join(", ")), json!({"type": "array", "items": {"enum": members}}));
+        let store = move |text: &str| {
+            let mut chosen = items(text).map(|item| position(&members, item)).collect::<Option<Vec<_>>>()?;
+            chosen.sort_unstable();
+            chosen.dedup();
+            store(&chosen);
+            Some(())
+        };
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    /// One number per broker. A single number applies to all; a longer list is padded with zeros.
+    pub(crate) fn per_broker(name: &str, field: &'a mut [u8], most: u8, help: &str) -> Self {
+        let ((range, number), value) = (integers(&(0..=most)), json!(field));
+        let list = json!({"type": "array", "items": number, "minItems": 1, "maxItems": field.len()});
+        let allowed = (
+            format!("{range} for every broker, or a list of up to {} that starts with A's", field.len()),
+            json!({"anyOf": [number, list]}),
+        );
+        let store = move |text: &str| {
+            let numbers = items(text).map(|item| item.parse().ok().filter(|number| *number <= most));
+            let numbers =
+                numbers.collect::<Option<Vec<u8>>>().filter(|list| (1..=field.len()).contains(&list.len()))?;
+            field.fill(if numbers.len() == 1 && !text.starts_with('[') { numbers[0] } else { 0 });
+            field[..numbers.len()].copy_from_slice(&numbers);
+            Some(())
+        };
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    /// Replaces a long list of allowed values by a description.
+    pub(crate) fn allowing(mut self, allowed: &str) -> Self {
+        allowed.clone_into(&mut self.about.allowed);
+        self
+    }
+
+    /// Adds the name of the Kafka setting that has the same meaning.
+    pub(crate) fn kafka(self, name: &'static str) -> Self {
+        self.kafka_as(name, |value, _| value.to_owned())
+    }
+
+    pub(crate) fn kafka_as(mut self, name: &'static str, translate: Translate) -> Self {
+        self.about.kafka_name = Some((name, translate));
+        self
+    }
+
+    /// Adds the name of a Kafka setting that enables the events that this key counts.
+    pub(crate) fn kafka_switch(self, name: &'static str) -> Self {
+        self.kafka_as(name, |value, budget| match value.to_ascii_lowercase().as_str() {
+            "true" => budget.as_u64().unwrap_or(0).max(1).to_string(),
+            "false" => "0".to_owned(),
+            _ => value.to_owned(),
+        })
+    }
+}
+
+/// Checks a limit that involves several keys.
+pub(crate) fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
+    require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", integers(&range).0))
+}
+
+pub(crate) fn require(condition: bool, problem: impl Display) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(problem.to_string()) }
+}
+
+/// Translates a Kafka setting that turns a feature off with 0.
+pub(crate) fn positive(value: &str, _: &Value) -> String {
+    value.parse::<u64>().map_or_else(|_| value.to_owned(), |number| (number > 0).to_string())
+}

@@ -1,0 +1,118 @@
+//! The replication bounds that users can change, and their limits.
+
+use fencepost_fixtures::trace::Protocol;
+use fencepost_fixtures::variants::ReplicationRules;
+
+use crate::protocols::keys::{Key, positive, require, within};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::bounds::{Bounds, Setting};
+use crate::protocols::replication::mutant::Mutant;
+use crate::protocols::tunable::{Tunable, Variant, mutants};
+
+const BROKERS: &[&str] = &["A", "B", "C", "D"];
+
+impl Tunable for Replication {
+    type Bounds = Bounds;
+    type Mutant = Mutant;
+    type Rules = ReplicationRules;
+
+    const FIXED: &'static str = super::ORACLE;
+
+    fn variants() -> Vec<Variant> {
+        Variant::all_of(Protocol::Replication)
+    }
+
+    fn mutants() -> Vec<(Mutant, String, &'static str)> {
+        mutants()
+    }
+
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
+    }
+
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        vec![
+            Key::number(
+                "brokers",
+                &mut bounds.brokers,
+                1..=4,
+                "Brokers; those outside start.isr start without the partition",
+            )
+            .kafka("replication.factor"),
+            Key::number("min_isr", &mut bounds.min_isr, 1..=4, "Minimum ISR size").kafka("min.insync.replicas"),
+            Key::flag("elr", &mut bounds.elr, "The controller keeps eligible leader replicas (KIP-966)")
+                .kafka_as("eligible.leader.replicas.version", positive),
+            Key::choice("start.leader", &mut bounds.start.leader, BROKERS.iter().copied().zip(0..), "The first leader"),
+            Key::number("start.records", &mut bounds.start.records, 0..=4, "Committed records at the start"),
+            Key::set("start.isr", &mut bounds.start.isr, BROKERS, "The ISR at the start"),
+            Key::flag("start.checkpointed", &mut bounds.start.checkpointed, "High watermarks start checkpointed"),
+            Key::per_broker("writes", &mut bounds.writes, 4, "Records that each broker appends as the leader"),
+            Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset"),
+            Key::number(
+                "epochs",
+                &mut bounds.epochs,
+                0..=6,
+                "Leader epoch after which the controller starts no election",
+            ),
+            Key::number("preferred", &mut bounds.preferred, 0..=6, "Preferred leader elections"),
+            Key::number("chosen", &mut bounds.chosen, 0..=6, "Elections of any ISR member"),
+            Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections, when there is no leader")
+                .kafka_switch("unclean.leader.election.enable"),
+            Key::number("fences", &mut bounds.fences, 0..=6, "Times that the controller fences a broker"),
+            Key::set("fenced", &mut bounds.fenced, BROKERS, "Brokers that can be fenced"),
+            Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that it unfences a broker"),
+            Key::number("shutdowns", &mut bounds.shutdowns, 0..=4, "Controlled shutdowns")
+                .kafka_switch("controlled.shutdown.enable"),
+            Key::per_broker("crashes", &mut bounds.crashes, 6, "Crashes of each broker"),
+            Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead"),
+            Key::set("damages", &mut bounds.damages, BROKERS, "Brokers whose epoch checkpoint can be damaged"),
+            Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts"),
+            Key::set("lossy", &mut bounds.lossy, BROKERS, "Brokers that can lose unflushed records in a crash"),
+            Key::number("flushed", &mut bounds.flushed, 0..=8, "Offset below which records survive a crash"),
+            Key::per_broker("fails", &mut bounds.fails, 7, "Request timeouts of each broker"),
+            Key::number("shrinks", &mut bounds.shrinks, 0..=4, "Times that the lag time passes at each leader"),
+            Key::flag("expires", &mut bounds.expires, "A waiting fetch can time out"),
+            Key::flag("checkpoints", &mut bounds.checkpoints, "Running brokers checkpoint the high watermark"),
+            Key::number("batch", &mut bounds.batch, 1..=255, "Metadata records that a broker applies at once"),
+            Key::set("pairs", &mut bounds.pairs, BROKERS, "Brokers that append batches of two records"),
+            Key::set("old_formats", &mut bounds.old_formats, BROKERS, "Brokers whose records have no leader epoch"),
+            Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk"),
+            Key::number("outages", &mut bounds.outages, 0..=15, "Outages of that disk"),
+        ]
+    }
+
+    fn validate(bounds: &Bounds) -> Result<(), String> {
+        let start = bounds.start;
+        require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
+        require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
+        let mut restarts = 0;
+        for (id, name) in (0..bounds.brokers).zip(BROKERS) {
+            let (writes, crashes) = (bounds.writes[usize::from(id)], bounds.crashes[usize::from(id)]);
+            // A record's id has two bits per writer. The old format reserves one value.
+            let records = writes + if id == start.leader { start.records } else { 0 };
+            let what = format!("the number of records that {name} appends, writes + start.records,");
+            within(what, records, 0..=4 - (bounds.old_formats >> id & 1))?;
+            require(
+                bounds.moves >> id & 1 == 0 || crashes == 0,
+                format_args!("{name} is in moves, so it cannot crash"),
+            )?;
+            restarts += if bounds.restarts { crashes } else { 0 };
+        }
+        let elections =
+            bounds.preferred + bounds.chosen + bounds.unclean + bounds.fences + bounds.unfences + bounds.shutdowns;
+        within(
+            "the highest leader epoch, one per election up to `epochs` and one per restart,",
+            elections.min(bounds.epochs) + restarts,
+            0..=6,
+        )
+    }
+
+    fn rebuilt(&self, _: &'static str, rules: ReplicationRules, mutant: Mutant, bounds: Bounds) -> Self {
+        let mut setting = Setting { mutant, bounds, ..self.setting };
+        // In a cluster of mixed versions, the brokers of the other version keep their rules.
+        for (own, _) in setting.rules.iter_mut().zip(setting.others).filter(|(_, other)| other.is_none()) {
+            *own = rules.into();
+        }
+        Self::new(setting)
+    }
+}

@@ -1,0 +1,109 @@
+//! What the timers and properties read, so that the search can cache their results.
+
+use super::Replication;
+use super::actors::ActorState;
+use super::broker::Role;
+use super::controller::Image;
+use super::enabled::can_apply;
+use super::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
+use super::message::{Fetched, Msg};
+use crate::engine::survey::{Reads, Scope};
+use crate::engine::world::{Action, ActionOf, Envelope};
+
+/// What the properties read while a message is in flight.
+#[derive(PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum View {
+    Broker {
+        logs: [(Log, Offset); 2],
+        process: (bool, u8),
+        leadership: (Role, Epoch, Offset, u8),
+        ghosts: ([Record; MAX_OFFSETS], u8, bool, u8),
+    },
+    Controller {
+        now: Image,
+        unclean: bool,
+        beyond: bool,
+    },
+    Network {
+        /// The leader epochs of the fetches to each broker, one bit each.
+        fetch_epochs: [u16; MAX_BROKERS],
+        may_truncate: bool,
+    },
+}
+
+/// True for a response that can make a follower truncate by leader epoch.
+pub(super) fn may_truncate(msg: &Msg) -> bool {
+    matches!(msg, Msg::FetchReply { answer: Fetched::Diverging { .. }, .. } | Msg::EpochEndReply { answer: Ok(_), .. })
+}
+
+impl Reads for Replication {
+    type View = View;
+
+    fn timers_read(&self, id: u8) -> Option<u8> {
+        // A broker applies records from the controller's log.
+        let controller = self.setting.bounds.brokers;
+        (id != controller).then_some(controller)
+    }
+
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
+        match action {
+            // P3' compares the truncated log with the leader's.
+            Action::Deliver(response) if may_truncate(&response.msg) => Scope::Actor(response.src),
+            _ => Scope::Own,
+        }
+    }
+
+    fn actor_view(&self, state: &ActorState) -> Option<View> {
+        Some(match state {
+            ActorState::Broker(broker) => View::Broker {
+                logs: [(broker.log, broker.high), (broker.future.log, broker.future.high)],
+                process: (broker.up, broker.broker_epoch),
+                leadership: (broker.role, broker.leader_epoch, broker.epoch_start, broker.maximal_isr()),
+                ghosts: (broker.committed, broker.acked, broker.lost, broker.wrong),
+            },
+            ActorState::Controller(controller) => {
+                View::Controller { now: controller.now, unclean: controller.unclean, beyond: controller.beyond }
+            }
+        })
+    }
+
+    fn network_view(&self, network: &[Envelope<Msg>]) -> Option<View> {
+        let mut fetch_epochs = [0; MAX_BROKERS];
+        for envelope in network {
+            if let Msg::Fetch { sent, .. } = envelope.msg {
+                fetch_epochs[usize::from(envelope.dst)] |= 1 << (sent.epoch + 1);
+            }
+        }
+        let may_truncate = network.iter().any(|envelope| may_truncate(&envelope.msg));
+        // With an empty network, the test for quiescence reads every actor.
+        (!network.is_empty()).then_some(View::Network { fetch_epochs, may_truncate })
+    }
+
+    #[inline]
+    fn garbage<'a>(&self, state_of: impl Fn(u8) -> &'a ActorState) -> u64 {
+        let brokers = self.setting.bounds.brokers;
+        let ActorState::Controller(controller) = state_of(brokers) else { unreachable!("the controller is last") };
+        assert!(controller.log.len() < 64, "each unapplied record has a bit");
+        let mut unneeded = (1 << controller.log.len()) - 1;
+        for id in 0..brokers {
+            if unneeded == 0 {
+                break;
+            }
+            let ActorState::Broker(broker) = state_of(id) else { unreachable!("the brokers are first") };
+            for (at, image) in controller.log.iter().enumerate() {
+                unneeded &= !(u64::from(can_apply(id, broker, image)) << at);
+            }
+        }
+        unneeded
+    }
+
+    fn remove_garbage(last_actor: &mut ActorState, mut entries: u64) {
+        let ActorState::Controller(controller) = last_actor else { unreachable!("the controller is last") };
+        controller.log.retain(|_| {
+            let needed = entries & 1 == 0;
+            entries >>= 1;
+            needed
+        });
+    }
+}

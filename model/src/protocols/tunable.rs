@@ -1,0 +1,60 @@
+//! What a protocol provides so that users can combine its variants, mutants and bounds freely.
+
+use fencepost_fixtures::trace::Protocol as TraceProtocol;
+use fencepost_fixtures::variants::{self, Rules};
+use schemars::JsonSchema;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use super::keys::Key;
+use crate::engine::protocol::Exported;
+
+pub(crate) trait Tunable: Exported {
+    type Bounds;
+    type Mutant: Copy;
+    /// A struct of flags and enums. Its schema gives the keys of `--rule`.
+    type Rules: DeserializeOwned + JsonSchema;
+
+    /// The variant with all known fixes.
+    const FIXED: &'static str;
+
+    fn variants() -> Vec<Variant>;
+    /// Each with its name and summary. The first is "no mutant".
+    fn mutants() -> Vec<(Self::Mutant, String, &'static str)>;
+    fn bounds(&self) -> Self::Bounds;
+    /// Each key allows only what the packed state can hold.
+    fn keys(bounds: &mut Self::Bounds) -> Vec<Key<'_>>;
+    /// Checks the limits that involve several keys.
+    fn validate(bounds: &Self::Bounds) -> Result<(), String>;
+    /// Returns this configuration with other parts.
+    fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
+}
+
+/// A variant of any protocol.
+pub(crate) struct Variant {
+    pub(crate) name: &'static str,
+    pub(crate) summary: &'static str,
+    /// The Kafka releases that have it.
+    pub(crate) kafka: &'static [&'static str],
+    pub(crate) rules: Value,
+}
+
+impl Variant {
+    pub(crate) fn all_of(protocol: TraceProtocol) -> Vec<Self> {
+        let convert = |variant: &variants::Variant| {
+            let rules = match variant.rules {
+                Rules::Fencing(rules) => json!(rules),
+                Rules::Compaction(rules) => json!(rules),
+                Rules::Replication(rules) => json!(rules),
+                Rules::Consumer(rules) => json!(rules),
+            };
+            Self { name: variant.name, summary: variant.summary, kafka: variant.kafka, rules }
+        };
+        variants::of(protocol).map(convert).collect()
+    }
+}
+
+pub(crate) fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)>
+{
+    M::VARIANTS.iter().map(|mutant| (*mutant, mutant.to_string(), mutant.get_documentation().unwrap_or(""))).collect()
+}

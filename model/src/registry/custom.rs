@@ -1,0 +1,228 @@
+//! Configurations that users put together.
+//!
+//! A name says everything about such a configuration, so it can travel in a trace or to another machine:
+//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:walks=NUMBER,SEED,STEPS]`.
+
+use std::fmt::Write;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use super::names::Name;
+use super::shipped::Shipped;
+use super::typed::Typed;
+use super::{Entry, Registry, Subject, UnknownName};
+use crate::engine::protocol::{Configuration, Tier};
+use crate::engine::survey::StateSpace;
+use crate::engine::walks::Walks;
+use crate::protocols::keys::{About, Key, text};
+use crate::protocols::tunable::{Tunable, Variant};
+
+/// A configuration's name with changes. A later value replaces an earlier one.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Question {
+    pub(crate) base: String,
+    pub(crate) bounds: Vec<(String, String)>,
+    pub(crate) rules: Vec<(String, String)>,
+    /// Zero walks ask for an exhaustive search.
+    pub(crate) walks: Option<Walks>,
+}
+
+/// The configuration that a question describes.
+pub(crate) struct Custom {
+    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) protocol: &'static str,
+    pub(crate) bounds: Vec<About>,
+    pub(crate) rules: Vec<About>,
+}
+
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum QuestionError {
+    #[error(transparent)]
+    Unknown(#[from] UnknownName),
+    #[error("{0}")]
+    Invalid(String),
+}
+
+pub(crate) fn key_and_value(text: &str) -> Result<(String, String), String> {
+    let (key, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not KEY=VALUE"))?;
+    Ok((key.trim().to_owned(), value.trim().to_owned()))
+}
+
+impl Question {
+    pub(crate) fn parse(name: &str) -> Result<Self, QuestionError> {
+        let mut parts = name.split(':');
+        let mut question = Self { base: parts.next().unwrap_or("").to_owned(), ..Self::default() };
+        for part in parts {
+            let (key, value) = key_and_value(part).map_err(QuestionError::Invalid)?;
+            if let Some(rule) = key.strip_prefix("rule.") {
+                question.rules.push((rule.to_owned(), value));
+            } else if key == "walks" {
+                let [Ok(number), Ok(seed), Ok(steps)] = value.split(',').map(str::parse).collect::<Vec<_>>()[..] else {
+                    return Err(QuestionError::Invalid(format!("`{part}` is not walks=NUMBER,SEED,STEPS")));
+                };
+                question.walks = Some(Walks { seed, number, steps });
+            } else {
+                question.bounds.push((key, value));
+            }
+        }
+        Ok(question)
+    }
+}
+
+impl Registry {
+    /// The configuration of this name, registered or not.
+    pub(crate) fn resolve(&self, name: &str) -> Result<Arc<dyn Subject>, QuestionError> {
+        match self.subjects().find(|subject| subject.name() == name) {
+            Some(subject) => Ok(Arc::clone(subject)),
+            None => Ok(self.customize(&Question::parse(name)?)?.subject),
+        }
+    }
+
+    pub(crate) fn customize(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let mut custom = self.with_changes(question)?;
+        if let Some(walks @ Walks { seed, number, steps }) = question.walks
+            && let wanted = (number > 0).then_some(walks)
+            && wanted != custom.subject.walks()
+        {
+            let name = format!("{}:walks={number},{seed},{steps}", custom.subject.name());
+            let refused = || QuestionError::Invalid(format!("{} does not support --walks", question.base));
+            custom.subject = custom.subject.with_walks(name, wanted).ok_or_else(refused)?;
+        }
+        Ok(custom)
+    }
+
+    fn with_changes(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let name = Name::of(&question.base);
+        let having = |test: &dyn Fn(Name<'_>) -> bool| -> Option<&Entry> {
+            let fits = |other: Name<'_>| other.protocol == name.protocol && test(other);
+            self.protocols.iter().find(|entry| entry.subjects.iter().any(|subject| fits(Name::of(subject.name()))))
+        };
+        // The TLA+ modules share a prefix, so the variant decides between them.
+        let entry = having(&|other| other.variant == name.variant).or_else(|| having(&|_| true));
+        if let Some(shipped) = entry.and_then(|entry| Shipped::named(entry.name)) {
+            return (shipped.customize)(question);
+        }
+        let subject = Arc::clone(self.find(&question.base)?);
+        if !question.bounds.is_empty() || !question.rules.is_empty() {
+            return Err(QuestionError::Invalid(format!("{} has no keys for --set or --rule", question.base)));
+        }
+        let protocol = entry.expect("a registered configuration has a protocol").name;
+        Ok(Custom { subject, protocol, bounds: Vec::new(), rules: Vec::new() })
+    }
+}
+
+pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace) -> Result<Custom, QuestionError> {
+    let mut name = Name::of(&question.base);
+    let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::configurations());
+    let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
+    let variant = find_variant(&variants, name.variant, P::FIXED)?;
+    name.variant = variant.name;
+    let mutant = name.mutant.map_or(Ok(&mutants[0]), |wanted| {
+        let unknown = || UnknownName::new("mutant", wanted, mutants[1..].iter().map(|mutant| mutant.1.clone()));
+        mutants[1..].iter().find(|mutant| mutant.1 == wanted).ok_or_else(unknown)
+    })?;
+    let schema = schemars::schema_for!(P::Rules).to_value();
+    let mut bounds = configurations[template(&registered, name)?].protocol.bounds();
+    let mut rules = variant.rules.clone();
+    apply(question, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
+    P::validate(&bounds).map_err(QuestionError::Invalid)?;
+
+    // Rules that equal another variant's take its name, so that the reference can replay the traces.
+    let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
+    name.variant = variant.name;
+    let template = &configurations[template(&registered, name)?];
+    let described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    let mut name = name.to_string();
+    append_changes(&mut name, "", &P::keys(&mut template.protocol.bounds()), &described.0);
+    append_changes(&mut name, "rule.", &rule_keys(&schema, &mut variant.rules.clone()), &described.1);
+    let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
+    let protocol = template.protocol.rebuilt(variant.name, rules, mutant.0, bounds);
+    let configuration =
+        Configuration { name, tier: Tier::Full, reason: template.reason, walks: template.walks, protocol };
+    Ok(Custom {
+        subject: Arc::new(Typed(configuration, space)),
+        protocol: P::NAME,
+        bounds: described.0,
+        rules: described.1,
+    })
+}
+
+/// Also accepts `fixed`, and `kafka-X.Y` for any release that a variant lists.
+fn find_variant<'a>(variants: &'a [Variant], name: &str, fixed: &str) -> Result<&'a Variant, UnknownName> {
+    let name = if name == "fixed" { fixed } else { name };
+    let released = |release| variants.iter().find(|variant| variant.kafka.contains(&release));
+    let found = variants.iter().find(|variant| variant.name == name).or_else(|| released(name.strip_prefix("kafka-")?));
+    found.ok_or_else(|| UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())))
+}
+
+/// The registered configuration that defines the named bounds. Some names stand for several bounds, so the closest wins.
+fn template(registered: &[Name<'_>], name: Name<'_>) -> Result<usize, UnknownName> {
+    let same_bounds = registered.iter().enumerate().filter(|(_, other)| other.bounds == name.bounds);
+    let closest = same_bounds
+        .min_by_key(|(_, other)| (other.mutant != name.mutant, other.mutant.is_some(), other.variant != name.variant));
+    closest.map(|(at, _)| at).ok_or_else(|| {
+        let mut unknown =
+            UnknownName::new("configuration", name.bounds, registered.iter().map(|other| other.bounds.to_owned()));
+        for bounds in unknown.nearest.iter_mut().chain([&mut unknown.name]) {
+            *bounds = Name { bounds, ..name }.to_string();
+        }
+        unknown
+    })
+}
+
+fn rule_keys<'a>(schema: &Value, rules: &'a mut Value) -> Vec<Key<'a>> {
+    let key = |(name, value): (&String, &'a mut Value)| {
+        let field = &schema["properties"][name];
+        let definition = field["$ref"].as_str().and_then(|reference| schema.pointer(&reference[1..]));
+        let options = match definition.and_then(|definition| definition["oneOf"].as_array()) {
+            Some(options) => options.iter().map(|option| option["const"].clone()).collect(),
+            None => vec![json!(true), json!(false)],
+        };
+        let help = field["description"].as_str().unwrap_or("").trim_end_matches('.');
+        Key::choice(name, value, options.into_iter().map(|option| (option.clone(), option)), help)
+    };
+    rules.as_object_mut().expect("rules are a struct").iter_mut().map(key).collect()
+}
+
+fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>]) -> Result<(), QuestionError> {
+    let changes = question.bounds.iter().map(|change| (change, false));
+    for ((name, value), is_rule) in changes.chain(question.rules.iter().map(|change| (change, true))) {
+        let plain = name.to_ascii_lowercase().replace('-', "_");
+        let is_kafka = |key: &Key<'_>| key.about.kafka_name.is_some_and(|(kafka, _)| kafka == plain);
+        // A Kafka setting works with either flag.
+        let is_rule = is_rule && !bounds.iter().any(is_kafka);
+        let (keys, others) = if is_rule { (&mut *rules, &*bounds) } else { (&mut *bounds, &*rules) };
+        let Some(key) = keys.iter_mut().find(|key| key.about.name == plain || is_kafka(key)) else {
+            let (kind, other) = if is_rule { ("rule", "a bound; use --set") } else { ("bound", "a rule; use --rule") };
+            if others.iter().any(|key| key.about.name == plain) {
+                return Err(QuestionError::Invalid(format!("`{name}` is {other}")));
+            }
+            let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));
+            let unknown = UnknownName::new(kind, name, keys.iter().map(|key| key.about.name.clone()).chain(kafka));
+            return Err(QuestionError::Invalid(format!(
+                "{unknown}\n`check {} --print-config` lists the keys",
+                question.base
+            )));
+        };
+        let translated =
+            key.about.kafka_name.filter(|_| is_kafka(key)).map(|(_, translate)| translate(value, &key.about.value));
+        if (key.store)(translated.as_ref().unwrap_or(value)).is_none() {
+            let About { name: own, help, allowed, .. } = &key.about;
+            return Err(QuestionError::Invalid(format!(
+                "{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}"
+            )));
+        }
+    }
+    Ok(())
+}
+
+fn about(keys: Vec<Key<'_>>) -> Vec<About> {
+    keys.into_iter().map(|key| key.about).collect()
+}
+
+fn append_changes(name: &mut String, prefix: &str, before: &[Key<'_>], after: &[About]) {
+    for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.about.value != after.value) {
+        let _ = write!(name, ":{prefix}{}={}", changed.name, text(&changed.value));
+    }
+}

@@ -1,0 +1,106 @@
+//! All protocols and configurations behind one type, so that the commands know no protocol.
+
+pub(crate) mod custom;
+pub(crate) mod names;
+pub(crate) mod shipped;
+mod subject;
+mod typed;
+
+use std::sync::Arc;
+
+use fencepost_fixtures::KafkaError;
+
+pub use self::names::{UnknownName, matches};
+pub use self::subject::{Property, RenderError, Subject};
+use self::typed::Typed;
+use crate::engine::protocol::{Exported, Goal};
+use crate::engine::survey::{Reads, StateSpace};
+
+/// A protocol with its configurations, in the order of the report.
+pub struct Entry {
+    /// Its name.
+    pub name: &'static str,
+    /// Its configurations.
+    pub subjects: Vec<Arc<dyn Subject>>,
+    /// The goals of the exporter.
+    pub goals: Vec<Goal>,
+    /// The errors that its requests can be refused with.
+    pub errors: &'static [KafkaError],
+    /// Why no trace has a label, or names an error, where that is meant.
+    pub unreached: fn(&str) -> Option<&'static str>,
+}
+
+impl Entry {
+    /// The configuration of this name.
+    #[must_use]
+    pub fn subject(&self, name: &str) -> Option<&Arc<dyn Subject>> {
+        self.subjects.iter().find(|subject| subject.name() == name)
+    }
+}
+
+/// What there is to run.
+#[derive(Default)]
+pub struct Registry {
+    /// The protocols, in the order of the report.
+    pub protocols: Vec<Entry>,
+}
+
+impl Registry {
+    /// Everything that fencepost models.
+    #[must_use]
+    pub fn shipped() -> Self {
+        shipped::SHIPPED.iter().fold(Self::default(), |registry, protocol| (protocol.register)(registry))
+    }
+
+    /// Adds a protocol.
+    #[must_use]
+    pub fn with<P: Exported>(self) -> Self {
+        self.with_space(StateSpace::uncached::<P>)
+    }
+
+    /// Adds a protocol whose handlers and properties can be cached; see [`StateSpace::cached`].
+    #[must_use]
+    pub fn with_cached<P: Exported + Reads>(self) -> Self {
+        self.with_space(StateSpace::cached::<P>)
+    }
+
+    fn with_space<P: Exported>(mut self, space: fn(&P) -> StateSpace) -> Self {
+        let subjects = P::configurations().into_iter().map(|configuration| {
+            let subject: Arc<dyn Subject> = Arc::new(Typed(configuration, space));
+            subject
+        });
+        self.protocols.push(Entry {
+            name: P::NAME,
+            subjects: subjects.collect(),
+            goals: P::goals(),
+            errors: P::errors(),
+            unreached: P::unreached,
+        });
+        self
+    }
+
+    /// Every configuration.
+    pub fn subjects(&self) -> impl Iterator<Item = &Arc<dyn Subject>> {
+        self.protocols.iter().flat_map(|entry| &entry.subjects)
+    }
+
+    /// The configuration of this name.
+    pub fn find(&self, name: &str) -> Result<&Arc<dyn Subject>, UnknownName> {
+        self.subjects().find(|subject| subject.name() == name).ok_or_else(|| {
+            UnknownName::new("configuration", name, self.subjects().map(|subject| subject.name().to_owned()))
+        })
+    }
+
+    /// The configurations that match one of the globs, or all where there is none. A glob that matches nothing is an
+    /// error.
+    pub fn select(&self, globs: &[String]) -> Result<Vec<Arc<dyn Subject>>, UnknownName> {
+        for glob in globs {
+            if !self.subjects().any(|subject| matches(glob, subject.name())) {
+                let names = self.subjects().map(|subject| subject.name().to_owned());
+                return Err(UnknownName::new("configuration", glob, names));
+            }
+        }
+        let chosen = |name: &str| globs.is_empty() || globs.iter().any(|glob| matches(glob, name));
+        Ok(self.subjects().filter(|subject| chosen(subject.name())).cloned().collect())
+    }
+}

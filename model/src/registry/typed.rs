@@ -1,0 +1,220 @@
+//! Makes a [`Subject`] of any protocol's configuration.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use fencepost_fixtures::Document;
+use fencepost_fixtures::trace::Origin;
+use stateright::{Model, Property as Always};
+use timely::worker::Worker;
+
+use super::names::trace_id_prefix;
+use super::subject::{Property, RenderError, Subject};
+use crate::engine::distributed;
+use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
+use crate::engine::distributed::live::{Live, Stopped};
+use crate::engine::distributed::settle::Explored;
+use crate::engine::goals::{self, AimError, MissError, Sought};
+use crate::engine::limits::{Limits, Observer};
+use crate::engine::path::{Indices, PathError, States, walk};
+use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use crate::engine::runs::{self, Counted, Order, Shortest};
+use crate::engine::search::{self, Labels, Number, Visit};
+use crate::engine::simulate::random_path;
+use crate::engine::survey::{Request, StateSpace, Survey};
+use crate::engine::walks::{self, Walks};
+use crate::engine::world::{World, WorldState};
+use crate::render::diagram;
+
+/// Of how many states the identity of a configuration is taken.
+const FIRST_STATES: usize = 300;
+
+/// A configuration with the representation of states that its protocol allows.
+pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) fn(&P) -> StateSpace);
+
+impl<P: Protocol> Typed<P> {
+    fn walked(&self, path: &Indices) -> Result<(World<P>, States<P>), PathError> {
+        let world = World::new(self.0.protocol.clone());
+        let states = walk(&world, path)?;
+        Ok((world, states))
+    }
+}
+
+impl<P: Exported> Subject for Typed<P> {
+    fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    fn tier(&self) -> Tier {
+        self.0.tier
+    }
+
+    fn reason(&self) -> &'static str {
+        self.0.reason
+    }
+
+    fn walks(&self) -> Option<Walks> {
+        self.0.walks
+    }
+
+    fn properties(&self) -> Vec<Property> {
+        self.0.protocol.properties().iter().map(Property::of).collect()
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        self.0.protocol.label_names()
+    }
+
+    fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted {
+        match self.0.walks {
+            Some(taken) => walks::count(&self.0.protocol, taken, limits, observer),
+            None => runs::count(&self.0.protocol, order, threads, limits, observer),
+        }
+    }
+
+    fn property_name(&self, id: &'static str) -> &'static str {
+        self.0.protocol.properties().iter().find(|claim| claim.id == id).map_or(id, Claim::name)
+    }
+
+    fn state_space(&self) -> Option<StateSpace> {
+        self.0.walks.is_none().then(|| self.1(&self.0.protocol))
+    }
+
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
+        Some(Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1)))
+    }
+
+    fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
+        let Some(space) = self.state_space() else { return self.shortest_by_stateright(property, limits, observer) };
+        let enough = |survey: &Survey| survey.violation(property).is_some();
+        let request = Request { properties: 1 << property, enough: &enough, ..Request::new(limits, observer) };
+        space.survey(&request).shortest(property)
+    }
+
+    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
+        let claim = &self.0.protocol.properties()[property];
+        match self.0.walks {
+            Some(taken) => walks::shortest(&self.0.protocol, taken, claim, limits, observer),
+            None => runs::shortest(&self.0.protocol, claim, limits, observer),
+        }
+    }
+
+    fn labels(&self, bound: usize, limits: &Limits) -> Labels {
+        search::labels_in(self.1(&self.0.protocol), self.label_names().len(), bound, limits)
+    }
+
+    fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError> {
+        let (world, states) = self.walked(path)?;
+        let steps = states.windows(2).filter_map(|pair| {
+            let (before, action) = &pair[0];
+            Some(world.protocol.describe_step(before, action.as_ref()?, &pair[1].0))
+        });
+        Ok(steps.collect())
+    }
+
+    fn violated(&self, path: &Indices) -> Result<Vec<Property>, PathError> {
+        let (world, states) = self.walked(path)?;
+        let last = states.last().map(|(state, _)| state);
+        Ok(last.map_or_else(Vec::new, |state| world.violations(state).map(Property::of).collect()))
+    }
+
+    fn svg(&self, path: &Indices) -> Result<Option<String>, PathError> {
+        let (world, states) = self.walked(path)?;
+        Ok(world.protocol.diagram(&states))
+    }
+
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
+        let (world, states) = self.walked(path)?;
+        Ok(diagram::mermaid(&world.protocol, &states))
+    }
+
+    fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
+        goals::seek_in(self.1(&self.0.protocol), &self.0.protocol, aims, limits)
+    }
+
+    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
+        goals::met_at(&self.0.protocol, aim, path)
+    }
+
+    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError> {
+        let names = self.0.protocol.label_names();
+        let labels = goals::labels_on(&self.0.protocol, path)?;
+        Ok(labels.into_iter().filter_map(|label| names.get(usize::from(label)).copied()).collect())
+    }
+
+    fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
+        let (world, states) = self.walked(path)?;
+        let mut document = P::trace(goal, &world, &states).map_err(RenderError::Trace)?;
+        let configuration = self.0.name.clone();
+        let path = path.to_string();
+        let header = document.header_mut();
+        header.twin.clone_from(&goal.twin);
+        header.origin = match &goal.aim {
+            Aim::Violation(property) => {
+                Origin::Counterexample { property: (*property).to_owned(), configuration, path }
+            }
+            Aim::Label(labels) => Origin::Coverage { goal: labels.join(" + "), configuration, path },
+        };
+        let holds_for = P::holds_for(&document);
+        document.header_mut().holds_for = holds_for;
+        Ok(document)
+    }
+
+    fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
+        let (world, states) = self.walked(path)?;
+        let mut document = P::twin(goal, &world, &states).map_err(RenderError::Trace)?;
+        let holds_for = P::holds_for(&document);
+        document.header_mut().holds_for = holds_for;
+        Ok(document)
+    }
+
+    fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {
+        let path = random_path(&self.0.protocol, seed, number, depth);
+        let (world, states) = self.walked(&path)?;
+        let name = trace_id_prefix(&self.0.name);
+        let id = format!("{name}/seed-{seed}/behaviour-{number}").parse().map_err(RenderError::Trace)?;
+        let mut document = P::behaviour(id, &self.0.name, seed, number, &world, &states).map_err(RenderError::Trace)?;
+        document.header_mut().origin =
+            Origin::Simulation { configuration: self.0.name.clone(), seed, behaviour: number, path: path.to_string() };
+        let holds_for = P::holds_for(&document);
+        document.header_mut().holds_for = holds_for;
+        Ok(document)
+    }
+
+    fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
+        let mut world = World::new(self.0.protocol.clone());
+        let claims = || self.0.protocol.properties().iter();
+        // First what must hold always, then the antecedents: each must hold somewhere.
+        let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
+        let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
+        world.properties = hold.chain(apply).collect();
+        let control = Arc::clone(&world.control);
+        distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())
+    }
+
+    fn identity(&self) -> u64 {
+        struct First(Vec<u8>, Encoder);
+        impl<P: Protocol> Visit<P> for First {
+            fn state(&mut self, _: &World<P>, state: &WorldState<P>, _: Number) {
+                // A state that can't be encoded makes the search itself fail, with a reason.
+                self.0.extend_from_slice(self.1.encode(state).unwrap_or_default());
+            }
+            fn done(&self) -> bool {
+                false
+            }
+        }
+        let ids = self.0.protocol.properties().iter().map(|claim| claim.id).collect::<Vec<_>>();
+        let mut first =
+            First(format!("{} {:?} {ids:?}", self.0.name, self.0.protocol).into_bytes(), Encoder::default());
+        search::search(&World::new(self.0.protocol.clone()), FIRST_STATES, &Limits::default(), &mut first);
+        <u64 as Fingerprint>::of(&first.0)
+    }
+
+    fn serve(&self, address: SocketAddr) {
+        let mut world = World::new(self.0.protocol.clone());
+        let claims = self.0.protocol.properties().iter();
+        // By their ids alone: longer names would push the state and its diagram, which say it all, below the list.
+        world.properties = claims.map(|claim| Always::always(claim.id, claim.holds)).collect();
+        world.checker().serve(address);
+    }
+}

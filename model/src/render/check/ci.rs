@@ -1,0 +1,80 @@
+//! The reports that CI systems display.
+
+use std::fmt::Write;
+use std::time::Duration;
+
+use fencepost_fixtures::program::printable;
+use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+
+use super::explanation::{established, headline, unexpected};
+use super::summary;
+use super::table::notices;
+use crate::check::outcome::Outcome;
+
+/// Keeps the Markdown well below the 1 MiB that GitHub accepts for a job summary.
+const MARKDOWN_BYTES: usize = 500_000;
+
+/// One suite per protocol and one test per configuration.
+pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
+    let mut report = Report::new(program);
+    for runs in outcome.runs.chunk_by(|a, b| a.protocol == b.protocol) {
+        let mut suite = TestSuite::new(runs[0].protocol);
+        for run in runs {
+            let mut status = TestCaseStatus::success();
+            if let Some(first) = outcome.unexpected(run).next() {
+                let kind = if run.unviolated.is_none() { NonSuccessKind::Error } else { NonSuccessKind::Failure };
+                let details: String =
+                    outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
+                status = TestCaseStatus::non_success(kind);
+                status.set_message(headline(run, first)).set_description(details);
+            }
+            let mut case = TestCase::new(run.subject.name(), status);
+            case.set_classname(run.protocol).set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
+            case.set_system_out(established(outcome, run));
+            suite.add_test_case(case);
+        }
+        report.add_test_suite(suite);
+    }
+    // A stale matrix or an unreached label fails the check although every configuration may pass.
+    if outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
+        let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
+        status.set_message(result(outcome)).set_description(notices(&outcome.report, program));
+        let mut suite = TestSuite::new("check");
+        suite.add_test_case(TestCase::new("the run as a whole", status));
+        report.add_test_suite(suite);
+    }
+    report.to_string().expect("writing XML to a string cannot fail")
+}
+
+/// The summary, then the counterexamples that it leaves out.
+pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
+    let mut out = format!("## Model check: {}\n\n", result(outcome));
+    code_block(&mut out, &summary::text(outcome, program));
+    for run in outcome.runs.iter().filter(|run| !run.own && outcome.runs.len() > 1) {
+        let details: String = outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
+        if out.len() + details.len() > MARKDOWN_BYTES {
+            return out + "\nMore results are in the JSON report.\n";
+        }
+        if !details.is_empty() {
+            out.push_str("\n### Unexpected result\n\n");
+            code_block(&mut out, &details);
+        }
+    }
+    out
+}
+
+/// No text can end an indented block, as it could end a fenced one.
+fn code_block(out: &mut String, text: &str) {
+    for line in text.lines() {
+        let _ = writeln!(out, "    {}", printable(line));
+    }
+}
+
+fn result(outcome: &Outcome) -> &'static str {
+    match outcome.report.exit_code() {
+        0 => "passed",
+        3 => "FAILED, the matrix is stale",
+        4 => "FAILED, cut short",
+        _ => "FAILED",
+    }
+}

@@ -1,0 +1,27 @@
+//! The result of `check` in each of its formats.
+
+pub(crate) mod ci;
+mod explanation;
+pub(crate) mod summary;
+pub mod table;
+
+/// The width of wrapped text.
+const COLUMNS: usize = 100;
+
+/// Lists `items` after `start`, and continues on lines that are indented by `indent`.
+fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {
+    let (mut text, mut width) = (start.to_owned(), start.len());
+    for (index, item) in items.into_iter().enumerate() {
+        if index > 0 {
+            text.push(',');
+            width += 1;
+        }
+        if width + item.len() + 2 > COLUMNS {
+            width = indent - 1;
+            text = format!("{text}\n{:width$}", "");
+        }
+        width += 1 + item.len();
+        text = format!("{text} {item}");
+    }
+    text + "\n"
+}

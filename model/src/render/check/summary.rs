@@ -1,0 +1,193 @@
+//! What a check found, on one screen.
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+use super::explanation::{established, headline, unexpected};
+use super::table::{notices, totals};
+use super::{COLUMNS, wrapped};
+use crate::check::outcome::{Outcome, Run};
+use crate::check::verdict::{Answer, Verdict};
+use crate::findings::FINDINGS;
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+
+const LINES: usize = 50;
+/// The latest release that is modelled.
+const KAFKA: &str = "4.4";
+
+pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
+    // A user who names one configuration, or changes one, gets its whole result.
+    let (detailed, runs): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.own || outcome.runs.len() == 1);
+    let mut details = Vec::new();
+    for run in detailed {
+        details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
+        details.push(established(outcome, run));
+    }
+    details.retain(|detail| !detail.is_empty());
+    let problems = problems(outcome, &runs, program);
+    let protocols: String =
+        runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs)).collect();
+    let end = totals(&outcome.report) + &next_steps(outcome, program);
+    let room = LINES - problems.lines().count() - end.lines().count();
+    format!("{problems}{}{}{end}", details.join("\n"), fit(&protocols, room))
+}
+
+/// Cuts text to the screen's width and to `lines` lines.
+fn fit(text: &str, lines: usize) -> String {
+    let all = text.lines().count();
+    let shown = if all > lines { lines - 1 } else { all };
+    let mut out = String::new();
+    for line in text.lines().take(shown) {
+        let _ = if line.chars().count() > COLUMNS {
+            writeln!(out, "{line:.0$}...", COLUMNS - 3)
+        } else {
+            writeln!(out, "{line}")
+        };
+    }
+    if shown < all {
+        let _ = writeln!(out, "  ({} more lines; --format table shows everything)", all - shown);
+    }
+    out
+}
+
+fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
+    let mut out = String::new();
+    let (started, waiting): (Vec<&Run>, _) =
+        runs.iter().partition(|run| run.unviolated.is_some() || outcome.verdicts(run)[0].unique > 1);
+    for run in started.into_iter().filter(|run| outcome.unexpected(run).next().is_some()) {
+        let _ = writeln!(out, "UNEXPECTED {}", run.subject.name());
+        for verdict in outcome.unexpected(run) {
+            let _ = writeln!(out, "  {}", headline(run, verdict));
+        }
+    }
+    if !waiting.is_empty() {
+        let _ = writeln!(out, "NOT STARTED: {} configurations", waiting.len());
+    }
+    fit(&out, LINES / 3) + &fit(notices(&outcome.report, program).replace("\n\n", "\n").trim(), LINES / 6)
+}
+
+fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
+    let shipped = Shipped::named(runs[0].protocol);
+    let variants = shipped.map(|shipped| (shipped.variants)()).unwrap_or_default();
+    let kafka = variants.iter().find(|variant| variant.kafka.contains(&KAFKA)).map(|variant| variant.name);
+    // The TLA+ ports model no release, so they have no fixed release either.
+    let fixed = kafka.and(shipped).map(|shipped| shipped.fixed);
+    let [mut released, mut repaired, mut designs, mut mutants] = <[Vec<&Run>; 4]>::default();
+    for run in runs {
+        let name = Name::of(run.subject.name());
+        let is_finding = FINDINGS.iter().any(|finding| finding.shows_in(run.subject.name()));
+        match Some(name.variant) {
+            _ if name.mutant.is_some() => mutants.push(run),
+            variant if variant == kafka || is_finding => released.push(run),
+            variant if variant == fixed => repaired.push(run),
+            _ => designs.push(run),
+        }
+    }
+    let groups = [(&designs, "other designs"), (&mutants, "mutants")];
+    let caught: Vec<_> = groups.into_iter().filter_map(|(runs, what)| caught(outcome, runs, what)).collect();
+    let mut out = format!("{}: {} configurations", runs[0].protocol, runs.len());
+    let _ =
+        if caught.is_empty() { writeln!(out) } else { writeln!(out, "; {} fail as expected", caught.join(" and ")) };
+    out.push_str(&released_violations(outcome, &released));
+    out.push_str(&fixed_variant(outcome, &repaired));
+    let sampled = runs.iter().filter(|run| run.subject.walks().is_some());
+    let sampled: BTreeSet<_> = sampled.map(|run| Name::of(run.subject.name()).bounds.to_owned()).collect();
+    if !sampled.is_empty() {
+        out.push_str(&wrapped("  Only sampled:", 4, sampled));
+    }
+    out
+}
+
+/// How many of the designs or mutants that should fail did so in every configuration.
+fn caught(outcome: &Outcome, runs: &[&Run], what: &str) -> Option<String> {
+    let (mut should, mut missed) = (BTreeSet::new(), BTreeSet::new());
+    for verdict in runs
+        .iter()
+        .flat_map(|run| outcome.verdicts(run))
+        .filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_)))
+    {
+        let name = Name::of(&verdict.configuration);
+        let name = name.mutant.unwrap_or(name.variant);
+        should.insert(name);
+        missed.extend((!verdict.as_expected).then_some(name));
+    }
+    (!should.is_empty()).then(|| format!("{} of {} {what}", should.len() - missed.len(), should.len()))
+}
+
+fn violations<'a>(outcome: &'a Outcome, run: &Run) -> impl Iterator<Item = (&'a Verdict, u64)> + use<'a> {
+    outcome.verdicts(run).iter().filter_map(|verdict| match verdict.found {
+        Answer::FailsIn(steps) => Some((verdict, steps)),
+        _ => None,
+    })
+}
+
+/// One entry per finding, then the remaining violated properties with the bounds that show them.
+fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
+    let found: Vec<_> = runs.iter().flat_map(|run| violations(outcome, run)).collect();
+    let mut listed = BTreeSet::new();
+    let mut out = String::new();
+    let item = |(verdict, steps): &(&Verdict, u64)| format!("{} ({steps})", runs[0].property_name(&verdict.property));
+    for finding in FINDINGS {
+        let shown = finding.properties.iter().filter_map(|id| {
+            found.iter().find(|(verdict, _)| verdict.property == *id && finding.shows_in(&verdict.configuration))
+        });
+        // A property appears once, unless it is a finding's main one.
+        let shown = shown.enumerate().filter(|(index, (verdict, _))| listed.insert(&verdict.property) || *index == 0);
+        let items: Vec<_> = shown.map(|(_, violation)| item(violation)).collect();
+        if !items.is_empty() {
+            out.push_str(&wrapped(&format!("  Kafka bug {}:", finding.name), 6, items));
+        }
+    }
+    let rest = found.iter().filter(|(verdict, _)| listed.insert(&verdict.property));
+    let rest: Vec<_> = rest
+        .map(|violation| format!("{} in {}", item(violation), Name::of(&violation.0.configuration).bounds))
+        .collect();
+    if !rest.is_empty() {
+        out.push_str(&wrapped(&format!("  Kafka {KAFKA}:"), 6, rest));
+    }
+    out
+}
+
+fn fixed_variant(outcome: &Outcome, runs: &[&Run]) -> String {
+    let Some(first) = runs.first() else { return String::new() };
+    let failing: BTreeSet<_> =
+        runs.iter().flat_map(|run| violations(outcome, run)).map(|(verdict, _)| verdict.property.as_str()).collect();
+    let exhausted = runs.iter().filter(|run| run.subject.walks().is_none()).filter_map(|run| run.unviolated.as_ref());
+    let holding: BTreeSet<_> =
+        exhausted.flat_map(|rest| &rest.exercised).filter(|id| !failing.contains(**id)).collect();
+    let clean = runs.iter().filter(|run| run.unviolated.is_some() && violations(outcome, run).next().is_none()).count();
+    let all = first.subject.properties().len();
+    format!(
+        "  Fixed variant: {} of {all} properties hold throughout; {clean} of {} configurations have no violation\n",
+        holding.len(),
+        runs.len()
+    )
+}
+
+fn next_steps(outcome: &Outcome, program: &str) -> String {
+    let ran = |finding: &&crate::findings::Finding| outcome.runs.iter().any(|run| finding.shows_in(run.subject.name()));
+    let mut steps = Vec::new();
+    if outcome.runs.len() > 1 && outcome.report.cut {
+        steps.push("check NAME --walks 10000 --seed 1".to_owned());
+    } else if outcome.runs.len() > 1 && outcome.report.exit_code() != 0 {
+        steps.push("check NAME".to_owned());
+    }
+    steps.extend(FINDINGS.iter().find(ran).map(|finding| format!("show {}", finding.name)));
+    if outcome.runs.len() > 1 {
+        steps.push("explore".to_owned());
+    }
+    if !outcome.not_run.is_empty() {
+        steps.push("check --all".to_owned());
+    }
+    let legend = if outcome.runs.len() > 1 {
+        "Numbers in parentheses are the steps of the shortest counterexample.\n"
+    } else {
+        ""
+    };
+    if steps.is_empty() {
+        String::new()
+    } else {
+        legend.to_owned() + &wrapped("Next:", 6, steps.iter().map(|step| format!("`{program} {step}`")))
+    }
+}
