@@ -1,6 +1,6 @@
 //! Holds a protocol under [`World`] against the same actors under Stateright's `ActorModel`.
 //!
-//! Each protocol has a test that calls [`compare`] at a small bound: both models go side by side through every state
+//! [`compare`] is for actors that set their own timers. At a small bound, both models go side by side through every state
 //! that can be reached, and must agree on the initial state, the actions in their order, and where each leads. So a path
 //! of indices means the same in both, and their counts are equal. `ActorModel` drops steps that do nothing, silently;
 //! here such a step is an error that names the event.

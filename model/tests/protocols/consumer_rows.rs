@@ -1,29 +1,12 @@
-//! The rows of the consumer's matrix: which slips they show, and what the rules that are right promise.
+//! What the consumer matrix says about the fixed variants.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use fencepost_model::matrix::Matrix;
-use fencepost_model::protocols::consumer::mutant::Mutant;
 
 fn matrix() -> Matrix {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");
     Matrix::read(&directory, "consumer").expect("the matrix")
-}
-
-#[test]
-fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {
-    let matrix = matrix();
-    let broken: BTreeSet<_> = matrix
-        .rows
-        .iter()
-        .filter(|row| !row.fails.is_empty())
-        .filter_map(|row| Some(row.configuration.split('/').nth(1)?.split_once('+')?.1))
-        .collect();
-    for mutant in Mutant::ALL {
-        let shows = broken.contains(mutant.name());
-        assert_ne!(shows, mutant.unseen().is_some(), "{mutant}: {:?}", mutant.unseen());
-    }
 }
 
 #[test]

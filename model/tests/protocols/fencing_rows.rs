@@ -1,6 +1,5 @@
-//! The rows of the fencing matrix: which slips they show, and which traces show what they expect to fail.
+//! Every expected violation of the fencing matrix has a trace.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use fencepost_fixtures::corpus;
@@ -9,22 +8,6 @@ use fencepost_model::matrix::Matrix;
 use fencepost_model::protocols::fencing::Fencing;
 use fencepost_model::protocols::fencing::export::ORACLE;
 use fencepost_model::protocols::fencing::mutant::Mutant;
-
-#[test]
-fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");
-    let matrix = Matrix::read(&directory, "fencing").expect("the matrix");
-    let broken: BTreeSet<_> = matrix
-        .rows
-        .iter()
-        .filter(|row| !row.fails.is_empty())
-        .filter_map(|row| Some(row.configuration.split('/').nth(1)?.split_once('+')?.1))
-        .collect();
-    for mutant in Mutant::ALL {
-        let shows = broken.contains(mutant.name());
-        assert_ne!(shows, mutant.unseen().is_some(), "{mutant}: {:?}", mutant.unseen());
-    }
-}
 
 /// The variant, with the slip if any, and the bounds.
 fn parts(configuration: &str) -> (&str, &str) {

@@ -1,20 +1,17 @@
 //! Tests of the protocol models.
 
 mod compaction_findings;
-mod compaction_parity;
-mod compaction_rows;
 mod compaction_states;
 mod consumer_budgets;
-mod consumer_parity;
 mod consumer_rows;
 mod consumer_states;
-mod fencing_parity;
 mod fencing_rows;
 mod fencing_states;
 mod findings;
 mod matrix;
+mod mutants;
+mod parity;
 mod replication_moves;
-mod replication_parity;
 mod replication_rows;
 mod replication_states;
 mod replication_tables;

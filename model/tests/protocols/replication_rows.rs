@@ -1,26 +1,8 @@
-//! The rows of the replication matrix: which slips they show.
+//! What the replication matrix says about the fixed variants.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use fencepost_model::matrix::Matrix;
-use fencepost_model::protocols::replication::mutant::Mutant;
-
-#[test]
-fn every_slip_breaks_a_property_in_some_row_or_says_why_it_breaks_none() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");
-    let matrix = Matrix::read(&directory, "replication").expect("the matrix");
-    let broken: BTreeSet<_> = matrix
-        .rows
-        .iter()
-        .filter(|row| !row.fails.is_empty())
-        .filter_map(|row| Some(row.configuration.split('/').nth(1)?.split_once('+')?.1))
-        .collect();
-    for mutant in Mutant::ALL {
-        let shows = broken.contains(mutant.name());
-        assert_ne!(shows, mutant.unseen().is_some(), "{mutant}: {:?}", mutant.unseen());
-    }
-}
 
 #[test]
 fn what_is_claimed_of_the_oracle_holds_in_every_row_of_it() {

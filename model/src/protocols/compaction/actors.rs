@@ -82,7 +82,7 @@ fn to(dst: u8) -> Id {
 }
 
 /// Which timers are set is a pure function of the state, so no handler sets or cancels one: the shared world asks
-/// [`ActorState::timers`]. (`tests/protocols/compaction_parity.rs` wraps this actor in one that does, for Stateright's own model.)
+/// [`ActorState::timers`]. (`tests/protocols/parity.rs` wraps this actor in one that does, for Stateright's own model.)
 impl StaterightActor for Actor {
     type Msg = Msg;
     type State = ActorState;
