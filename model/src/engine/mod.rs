@@ -8,6 +8,7 @@ pub mod limits;
 pub mod parity;
 pub mod path;
 pub mod protocol;
+pub(crate) mod repeat;
 pub mod runs;
 pub mod search;
 pub mod simulate;

@@ -222,6 +222,14 @@ pub trait Exported: Catalogue {
         let _ = (goal, world, walk);
         Err(format!("the protocol {} does not export traces", Self::NAME))
     }
+    /// The name of the fixed variant, and this configuration under it.
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        None
+    }
+    /// True if two actions under different rules stand for the same choice, such as delivering the next fetch response.
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        one == other
+    }
     /// The variants that meet every expectation of the trace.
     #[must_use]
     fn holds_for(document: &Document) -> Vec<String> {

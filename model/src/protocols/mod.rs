@@ -13,7 +13,9 @@
 pub mod compaction;
 pub(crate) mod configuration_list;
 pub mod consumer;
+mod exporter;
 pub mod fencing;
+mod goal_list;
 pub(crate) mod keys;
 pub mod replication;
 pub mod tla;

@@ -3,10 +3,10 @@
 //! The handlers mark rows on a [`Trail`] as they decide. A label that no configuration reaches is reported by `check`. So
 //! rows that the model has no word for have none: other control types (A8), old formats (B8), errors of files (2.7).
 
-use strum::{IntoStaticStr, VariantNames};
+use strum::{EnumString, IntoStaticStr, VariantNames};
 
 /// A row of a decision table, or a change of state. Append new labels, and never reword one: trace ids derive from them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr, VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
 pub enum Label {

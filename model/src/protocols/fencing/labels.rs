@@ -4,10 +4,10 @@
 //! rows that no client of the model can meet have none: requests that are malformed, of an older version, of no member,
 //! or to a group that does not exist. Traces in `fixtures/written` cover those.
 
-use strum::{IntoStaticStr, VariantNames};
+use strum::{EnumString, IntoStaticStr, VariantNames};
 
 /// A row of a decision table, or a change of state. Append new labels, and never reword one: trace ids derive from them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr, VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
 pub enum Label {

@@ -10,33 +10,26 @@ pub mod replica;
 pub mod steps;
 
 use fencepost_fixtures::compaction::{Compaction as Vocabulary, State};
-use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as ProtocolName, Step, Trace, TraceId};
-use fencepost_fixtures::variants::{self, CompactionRules, Rules};
+use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
+use fencepost_fixtures::variants::{CompactionRules, Rules, Variant};
 use fencepost_fixtures::{Document, KafkaError};
-use stateright::Model;
 
 use self::interpreter::{Interpreter, Reply};
 use self::plan::Planned;
 use self::steps::{Rendering, configure};
 use super::Compaction;
 use super::bounds::Setting;
-use super::configurations::ORACLE;
+use super::configurations::{ORACLE, rules};
 use super::message::{Msg, Timer};
 use super::mutant::Mutant;
-use crate::engine::protocol::{Aim, Exported, Goal, Walk};
+use crate::engine::path::States;
+use crate::engine::protocol::{Aim, Goal, Walk};
+use crate::engine::repeat::Repetition;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::protocols::exporter::{Exporter, Rendered};
 
 /// The steps of a trace.
 pub type Behaved = Behaviour<Vocabulary>;
-type Path = Vec<(WorldState<Compaction>, Option<ActionOf<Compaction>>)>;
-
-/// The variant's name of a rule set.
-fn variant_name(rules: &CompactionRules) -> Result<&'static str, String> {
-    variants::of(ProtocolName::Compaction)
-        .find(|variant| variant.rules == Rules::Compaction(*rules))
-        .map(|variant| variant.name)
-        .ok_or_else(|| "the rules are no variant's".to_owned())
-}
 
 /// Renders a path in the first size of segments in which the cleaner merges what the model merges.
 fn render(world: &World<Compaction>, walk: &Walk<Compaction>, harm: &[Planned]) -> Result<Behaved, String> {
@@ -78,39 +71,6 @@ fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved
     }
 }
 
-fn document(
-    id: TraceId,
-    title: String,
-    setting: &Setting,
-    rests_on: Vec<String>,
-    origin: Origin,
-    behaviour: Behaved,
-) -> Result<Document, String> {
-    let header = Header {
-        id,
-        title,
-        protocol: ProtocolName::Compaction,
-        variant: variant_name(&setting.rules)?.to_owned(),
-        mutant: (setting.mutant != Mutant::None).then(|| setting.mutant.name().to_owned()),
-        holds_for: Vec::new(),
-        origin,
-        twin: None,
-        rests_on,
-        decisive: Some(behaviour.steps.len()),
-    };
-    Ok(Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) }))
-}
-
-/// An origin that the exporter replaces.
-fn to_be_set(configuration: &str) -> Origin {
-    Origin::Written { source: configuration.to_owned() }
-}
-
-/// The configuration's bounds: the last word of its name.
-fn bounds_name(configuration: &str) -> &str {
-    configuration.rsplit('/').next().unwrap_or(configuration)
-}
-
 /// What shows the harm, where the last step of the path does not show it itself.
 fn harm(goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
     let (Aim::Violation(property), Some((state, _))) = (&goal.aim, walk.last()) else { return Vec::new() };
@@ -129,52 +89,9 @@ fn cleaned_last(walk: &Walk<Compaction>) -> bool {
     matches!(last, Some(Action::Timeout(_, Timer::Clean { .. } | Timer::CleanGroup | Timer::FinishRound)))
 }
 
-/// Repeats a path's choices under other rules. A choice that does not exist there is left out. A follower that has all
-/// that the leader has gets all of it there too.
-fn repeat(world: &World<Compaction>, walk: &Walk<Compaction>) -> Path {
-    let mut repeated = Vec::new();
-    let Some(mut state) = world.init_states().into_iter().next() else { return repeated };
-    for pair in walk.windows(2) {
-        let [(_, Some(action)), (after, _)] = pair else { continue };
-        let Some(same) = enabled(world, &state).into_iter().find(|other| same_choice(action, other)) else { continue };
-        let Some(next) = world.next_state(&state, same) else { continue };
-        repeated.push((std::mem::replace(&mut state, next), Some(same)));
-        let copies = matches!(action, Action::Deliver(envelope) if matches!(envelope.msg, Msg::Replicated { .. }));
-        while copies && is_behind(&state) && !is_behind(after) {
-            let copy = |other: &ActionOf<Compaction>| {
-                matches!(other, Action::Deliver(envelope)
-                    if matches!(envelope.msg, Msg::Replicate { .. } | Msg::Replicated { .. }))
-            };
-            let Some(copy) = enabled(world, &state).into_iter().find(copy) else { break };
-            let Some(next) = world.next_state(&state, copy) else { break };
-            repeated.push((std::mem::replace(&mut state, next), Some(copy)));
-        }
-    }
-    repeated.push((state, None));
-    repeated
-}
-
-fn enabled(world: &World<Compaction>, state: &WorldState<Compaction>) -> Vec<ActionOf<Compaction>> {
-    let mut enabled = Vec::new();
-    world.actions(state, &mut enabled);
-    enabled
-}
-
 /// Whether the second replica does not have all that the first has.
 fn is_behind(state: &WorldState<Compaction>) -> bool {
     state.actors.other.as_ref().is_some_and(|other| other.log.end < state.actors.broker.log.end)
-}
-
-/// Whether two steps are the same choice: the same event, or a message of the same kind on the same way.
-fn same_choice(one: &ActionOf<Compaction>, other: &ActionOf<Compaction>) -> bool {
-    match (one, other) {
-        (Action::Timeout(id, timer), Action::Timeout(other_id, other_timer)) => id == other_id && timer == other_timer,
-        (Action::Deliver(one), Action::Deliver(other)) | (Action::Drop(one), Action::Drop(other)) => {
-            (one.src, one.dst) == (other.src, other.dst)
-                && std::mem::discriminant(&one.msg) == std::mem::discriminant(&other.msg)
-        }
-        _ => false,
-    }
 }
 
 /// Whether a rule set meets every expectation of a behaviour.
@@ -228,64 +145,62 @@ fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.state.clone())
 }
 
-impl Exported for Compaction {
-    fn errors() -> &'static [KafkaError] {
-        &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber]
-    }
-
-    fn unreached(label: &str) -> Option<&'static str> {
-        self::goals::unreached(label)
-    }
-
-    fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        let behaviour = render(world, walk, &harm(goal, walk))?;
-        let origin = to_be_set(&goal.configuration);
-        let setting = &world.protocol.setting;
-        document(goal.id.clone(), goal.title.clone(), setting, goal.rests_on.clone(), origin, behaviour)
-    }
-
-    fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        let id = goal.twin.clone().ok_or("the goal has no twin")?;
-        let rules = super::configurations::rules(ORACLE).ok_or("there is no oracle")?;
-        let setting = Setting { rules, mutant: Mutant::None, ..world.protocol.setting };
-        let right = World::new(Compaction::new(setting));
-        let behaviour = render(&right, &repeat(&right, walk), &harm(goal, walk))?;
-        // A twin that does the same would claim a repair that is none.
-        if let Document::Compaction(Trace { body: Body::Behaviour(broken), .. }) = Self::trace(goal, world, walk)?
-            && broken.steps.iter().map(outcome).eq(behaviour.steps.iter().map(outcome))
-        {
-            return Err("the oracle does the same, so that there is nothing for a twin to show".to_owned());
+/// Repeats a path's choices. A follower that caught up also catches up here, where more batches may remain.
+fn repeat(world: &World<Compaction>, walk: &Walk<Compaction>) -> States<Compaction> {
+    let message =
+        |action: &ActionOf<Compaction>| if let Action::Deliver(envelope) = action { Some(envelope.msg) } else { None };
+    let replicates = |action: &_| matches!(message(action), Some(Msg::Replicate { .. } | Msg::Replicated { .. }));
+    let mut repetition = Repetition::new(world);
+    for pair in walk.windows(2) {
+        let [(_, Some(action)), (after, _)] = pair else { continue };
+        if repetition.repeat(action) && matches!(message(action), Some(Msg::Replicated { .. })) && !is_behind(after) {
+            while is_behind(repetition.state()) && repetition.take_first(&replicates) {}
         }
-        let configuration = format!("compaction/{ORACLE}/{}", bounds_name(&goal.configuration));
-        let title = format!("{}: the same choices under the right rules", goal.title);
-        let origin = Origin::Twin { of: goal.id.clone(), configuration };
-        document(id, title, &setting, goal.rests_on.clone(), origin, behaviour)
+    }
+    repetition.walk
+}
+
+impl Exporter for Compaction {
+    type Vocabulary = Vocabulary;
+    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Compaction;
+    const KIP: &'static str = "KIP-534";
+    const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
+
+    fn has_rules_of(&self, variant: &Variant) -> bool {
+        variant.rules == Rules::Compaction(self.setting.rules)
     }
 
-    fn holds_for(document: &Document) -> Vec<String> {
-        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return Vec::new() };
-        let mut names = Vec::new();
-        for variant in variants::of(ProtocolName::Compaction) {
-            if let Rules::Compaction(rules) = variant.rules
-                && meets(behaviour, rules, Mutant::None) == Ok(true)
-            {
-                names.push(variant.name.to_owned());
-            }
-        }
-        names
+    fn mutant_name(&self) -> Option<&'static str> {
+        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name())
     }
 
-    fn behaviour(
-        id: TraceId,
-        configuration: &str,
-        seed: u64,
-        number: u64,
+    fn with_fix(&self) -> (&'static str, Self) {
+        let rules = rules(ORACLE).expect("the fixed variant exists");
+        (ORACLE, Self::new(Setting { rules, mutant: Mutant::None, ..self.setting }))
+    }
+
+    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+        goal.map_or_else(|| longest(world, walk), |goal| render(world, walk, &harm(goal, walk))).map(Rendered::new)
+    }
+
+    fn render_twin(
+        goal: &Goal,
         world: &World<Self>,
         walk: &Walk<Self>,
-    ) -> Result<Document, String> {
-        let behaviour = longest(world, walk)?;
-        let title = format!("Behaviour {number} of seed {seed}");
-        let rests_on = vec!["KIP-534".to_owned()];
-        document(id, title, &world.protocol.setting, rests_on, to_be_set(configuration), behaviour)
+        fixed: &World<Self>,
+    ) -> Result<Option<Rendered<Self>>, String> {
+        let harm = harm(goal, walk);
+        let twin = render(fixed, &repeat(fixed, walk), &harm)?;
+        let differs = render(world, walk, &harm)?.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome));
+        Ok(differs.then(|| Rendered::new(twin)))
+    }
+
+    fn passes(variant: &Variant, document: &Document) -> bool {
+        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
+        matches!(variant.rules, Rules::Compaction(rules) if meets(behaviour, rules, Mutant::None) == Ok(true))
+    }
+
+    fn excuse(label: &str) -> Option<&'static str> {
+        goals::unreached(label)
     }
 }

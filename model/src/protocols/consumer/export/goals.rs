@@ -2,6 +2,8 @@
 //! the tables of `docs/consumers.md`.
 
 use crate::engine::protocol::{Aim, Goal};
+use crate::protocols::consumer::labels::Label;
+use crate::protocols::goal_list::{Coverage, GoalList, folder};
 
 /// The violations: configuration, what happens there, its properties, what they rest on, and whether there is a twin.
 type Broken = (&'static str, &'static str, &'static [&'static str], &'static [&'static str], bool);
@@ -265,78 +267,41 @@ const BROKEN: &[Broken] = &[
 ];
 
 /// The rows: a configuration, and what is looked for there.
-const ROWS: &[(&str, &[&str])] = &[
+const ROWS: &Coverage<Label> = &[
     (
         "strict/late-hearing",
         &[
-            "4 the request's epoch is newer",
-            "4 a connection is lost",
-            "3 the waits run out",
-            "3 an error: asked again",
-            "4 an answer for another position is dropped",
-            "4 a fetch without records",
-            "2 metadata is passed over",
+            Label::Unknown,
+            Label::ConnectionLost,
+            Label::Elapses,
+            Label::ValidationRefused,
+            Label::FetchDropped,
+            Label::NoRecords,
+            Label::MetadataPassedOver,
         ],
     ),
     (
         "strict/lost-suffix-no-policy",
-        &[
-            "2 the application seeks to an offset",
-            "2 the application seeks with an epoch",
-            "3 the end is below the position",
-            "7 who led before appends",
-        ],
+        &[Label::SeeksOffset, Label::SeeksPair, Label::ValidationBelow, Label::ZombieAppends],
     ),
-    ("strict/replaced-record-no-policy", &["3 another epoch was answered"]),
-    ("strict/preferred-replica", &["4 the consumer goes to the replica", "4 the high watermark rises"]),
-    (
-        "strict/replaced-record",
-        &["4 the request's epoch is older", "4 an error that asks for metadata", "4 an answer without records"],
-    ),
-    ("no-epoch/clean-elections", &["4 not the leader"]),
-    ("strict/preferred-replica-lags", &["4 out of range at a replica"]),
-    ("strict/replaced-record-no-policy", &["2 the application seeks to an edge"]),
-    ("strict/answer-after-a-seek", &["3 an answer for another position is dropped"]),
-    (
-        "strict/clean-elections",
-        &[
-            "7 a clean election",
-            "7 who led before follows",
-            "7 a follower takes over what the leader has",
-            "7 a follower truncates",
-        ],
-    ),
-    ("strict/committed-with-epoch", &[]),
+    ("strict/replaced-record-no-policy", &[Label::ValidationOtherEpoch]),
+    ("strict/preferred-replica", &[Label::PrefersReplica, Label::HighRises]),
+    ("strict/replaced-record", &[Label::Fenced, Label::FetchAsksMetadata, Label::NothingNew]),
+    ("no-epoch/clean-elections", &[Label::NotLeader]),
+    ("strict/preferred-replica-lags", &[Label::FetchLeavesReplica]),
+    ("strict/replaced-record-no-policy", &[Label::SeeksEdge]),
+    ("strict/answer-after-a-seek", &[Label::ValidationDropped]),
+    ("strict/clean-elections", &[Label::ElectedClean, Label::ZombieFollows, Label::Follows, Label::Truncates]),
     (
         "kip-320/committed-without-epoch",
-        &[
-            "4 a fetch above the log's end",
-            "4 out of range",
-            "1 an offset is looked for",
-            "2 the earliest offset",
-            "2 the position is reset",
-        ],
+        &[Label::OutOfRange, Label::FetchRange, Label::AwaitsReset, Label::ListEarliest, Label::ResetDone],
     ),
-    ("strict/restart", &["5 the application commits", "5 the application restarts"]),
-    (
-        "leader-detects/seek-to-offset",
-        &["7a a larger epoch starts below the offset", "7a the leader tells of a truncation"],
-    ),
-    ("find-offsets/look-up-then-seek", &["7e the application looks an offset up", "7e an offset is looked up"]),
-    ("history-kept/replaced-record", &["7c the walk finds the epoch"]),
-    (
-        "strict/topic-created-anew",
-        &[
-            "8 the topic is created anew",
-            "8 a fetch for another topic",
-            "8 metadata of another topic is accepted",
-            "8 the position's topic is no more",
-        ],
-    ),
-    (
-        "strict/marker-and-clean-elections",
-        &["9 a record of a transaction", "9 a marker", "9 a marker or an aborted record is passed over"],
-    ),
+    ("strict/restart", &[Label::Commits, Label::Restarts]),
+    ("leader-detects/seek-to-offset", &[Label::LeaderDetects, Label::FetchTruncated]),
+    ("find-offsets/look-up-then-seek", &[Label::LooksUp, Label::Found]),
+    ("history-kept/replaced-record", &[Label::WalkFound]),
+    ("strict/topic-created-anew", &[Label::Recreated, Label::OtherTopic, Label::MetadataOtherTopic, Label::TopicLost]),
+    ("strict/marker-and-clean-elections", &[Label::Transaction, Label::Marker, Label::PassedOver]),
 ];
 
 /// What a property forbids, in a title.
@@ -352,60 +317,19 @@ fn harm(property: &str) -> &'static str {
         "P5-once" => "what was read as committed is not",
         "P5-blocked" => "a transaction that has ended keeps readers waiting",
         "P7d" => "a validation does not end",
-        _ => "what was promised does not hold",
+        _ => panic!("property {property} has no title"),
     }
 }
 
-fn texts(all: &[&str]) -> Vec<String> {
-    all.iter().map(|text| (*text).to_owned()).collect()
-}
-
-/// `scenario/rules`, for the name of a trace: the slip's where there is one.
-fn place(configuration: &str) -> String {
-    let (rules, scenario) = configuration.split_once('/').expect("VARIANT/BOUNDS");
-    let (_, slip) = rules.split_once('+').unwrap_or(("", rules));
-    format!("{scenario}/{slip}")
-}
-
-/// A label's words as part of a name.
-fn slug(label: &str) -> String {
-    let plain: String = label
-        .to_lowercase()
-        .chars()
-        .filter(|letter| letter.is_ascii_alphanumeric() || matches!(letter, ' ' | '.' | '-'))
-        .collect();
-    plain.split_whitespace().collect::<Vec<_>>().join("-")
-}
-
-fn row(configuration: &str, label: &'static str) -> Goal {
-    let (section, words) = label.split_once(' ').expect("a label starts with its section");
-    let mut letters = words.chars();
-    let title = letters.next().map(|first| first.to_uppercase().chain(letters).collect()).expect("a label has text");
-    Goal {
-        id: format!("consumer/{}/{}", place(configuration), slug(label)).parse().expect("a valid trace id"),
-        title,
-        configuration: format!("consumer/{configuration}"),
-        aim: Aim::Label(vec![label]),
-        rests_on: vec![format!("docs/consumers.md {section}")],
-        twin: None,
-    }
-}
-
-/// The goals.
 pub(crate) fn goals() -> Vec<Goal> {
-    let broken = BROKEN.iter().flat_map(|(configuration, what, properties, rests_on, twin)| {
-        properties.iter().map(move |property| {
-            let id = format!("consumer/{}/violates-{}", place(configuration), property.to_lowercase());
-            Goal {
-                id: id.parse().expect("a valid trace id"),
-                title: format!("{what}: {}", harm(property)),
-                configuration: format!("consumer/{configuration}"),
-                aim: Aim::Violation(property),
-                rests_on: texts(rests_on),
-                twin: if *twin { Some(format!("{id}-twin").parse().expect("a valid trace id")) } else { None },
-            }
-        })
-    });
-    let rows = ROWS.iter().flat_map(|(configuration, labels)| labels.iter().map(|label| row(configuration, label)));
-    broken.chain(rows).collect()
+    let mut list = GoalList::new("consumer");
+    for (configuration, what, properties, rests_on, twin) in BROKEN {
+        for property in *properties {
+            let id = format!("{}/violates-{}", folder(configuration), property.to_lowercase());
+            let title = format!("{what}: {}", harm(property));
+            list.add(&id, &title, configuration, Aim::Violation(property), rests_on, twin.then_some("-twin"));
+        }
+    }
+    list.cover_scenarios(ROWS, "docs/consumers.md");
+    list.goals
 }

@@ -7,26 +7,21 @@ pub mod goals;
 pub mod steps;
 
 use fencepost_fixtures::consumer::{Consumer as Vocabulary, State};
-use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as ProtocolName, Step, Trace, TraceId};
-use fencepost_fixtures::variants;
+use fencepost_fixtures::trace::{Behaviour, Step, Trace};
+use fencepost_fixtures::variants::{self, Variant};
 use fencepost_fixtures::{Document, KafkaError};
-use stateright::Model;
 
 use self::steps::{Choice, Rendering};
 use super::Consumer;
 use super::bounds::Setting;
+use super::display::text::place;
+use super::message::{Target, Timer};
 use super::mutant::Mutant;
 use super::rules::{Detection, History, ORACLE, Rules, rules};
-use crate::engine::protocol::{Exported, Goal, Walk};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
-
-type Path = Vec<(WorldState<Consumer>, Option<ActionOf<Consumer>>)>;
-
-/// A trace's body in the making: choices, and what they came to.
-struct Rendered {
-    behaviour: Behaviour<Vocabulary>,
-    choices: Vec<Choice>,
-}
+use crate::engine::protocol::{Goal, Walk};
+use crate::engine::repeat::{Repetition, same_kind};
+use crate::engine::world::{Action, ActionOf, World};
+use crate::protocols::exporter::{Exporter, Rendered};
 
 fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
     let mut rendering = Rendering::new(world)?;
@@ -36,17 +31,17 @@ fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary
     Ok((rendering, Behaviour { configure, setup, start, steps: Vec::new() }))
 }
 
-fn render(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<Rendered, String> {
+fn render(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<(Behaviour<Vocabulary>, Vec<Choice>), String> {
     let (mut rendering, behaviour) = begin(world)?;
     for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
         rendering.take(action)?;
     }
-    Ok(Rendered { behaviour: Behaviour { steps: rendering.steps, ..behaviour }, choices: rendering.choices })
+    Ok((Behaviour { steps: rendering.steps, ..behaviour }, rendering.choices))
 }
 
-/// A setting under another variant, without a slip.
-fn under(setting: &Setting, variant: &'static str) -> Option<Setting> {
-    Some(Setting { variant, rules: rules(variant)?, mutant: Mutant::None, bounds: setting.bounds })
+/// The same bounds under another variant, without a mutant.
+fn under(setting: &Setting, variant: &'static str) -> Setting {
+    Setting { variant, rules: rules(variant).expect("every variant has rules"), mutant: Mutant::None, ..*setting }
 }
 
 /// Whether what is said of the consumer's memory differs: variants that remember nothing say nothing of it.
@@ -67,25 +62,31 @@ fn same(one: &Step<Vocabulary>, other: &Step<Vocabulary>, remembers: bool) -> bo
             == (&other.at, &other.operation, &other.answer, &other.sends)
 }
 
-/// Whether a variant makes of the same choices what the trace says.
-fn meets(rendered: &Rendered, theirs: Setting) -> Result<bool, String> {
+/// True if `variant`, without a mutant, turns the same choices into the same steps.
+fn meets(
+    trace: &Behaviour<Vocabulary>,
+    choices: &[Choice],
+    setting: &Setting,
+    variant: &'static str,
+) -> Result<bool, String> {
+    let theirs = with_application(under(setting, variant), setting.rules);
     let world = World::new(Consumer::new(theirs));
     let (mut rendering, behaviour) = begin(&world)?;
     let remembers = |state: &State| state.consumer.as_ref().is_some_and(|consumer| consumer.history.is_some());
-    let told = remembers(&rendered.behaviour.start);
-    if plain(Some(&behaviour.start)) != plain(Some(&rendered.behaviour.start)) || told && !remembers(&behaviour.start) {
+    let told = remembers(&trace.start);
+    if plain(Some(&behaviour.start)) != plain(Some(&trace.start)) || told && !remembers(&behaviour.start) {
         return Ok(false);
     }
-    for choice in &rendered.choices {
+    for choice in choices {
         let Some(action) = rendering.action(choice) else { return Ok(false) };
         rendering.take(&action)?;
         let made = rendering.steps.len();
-        let Some(said) = rendered.behaviour.steps.get(..made) else { return Ok(false) };
+        let Some(said) = trace.steps.get(..made) else { return Ok(false) };
         if !said.iter().zip(&rendering.steps).all(|(one, other)| same(one, other, told)) {
             return Ok(false);
         }
     }
-    Ok(rendering.steps.len() == rendered.behaviour.steps.len())
+    Ok(rendering.steps.len() == trace.steps.len())
 }
 
 /// Another variant's client under the application of this trace, which may not use that client's optional calls.
@@ -97,47 +98,8 @@ fn with_application(mut client: Setting, application: Rules) -> Setting {
     client
 }
 
-fn met_by(rendered: &Rendered, setting: &Setting) -> Result<Vec<String>, String> {
-    let mut names = Vec::new();
-    for variant in variants::of(ProtocolName::Consumer) {
-        let theirs = under(setting, variant.name).expect("every variant has rules");
-        if meets(rendered, with_application(theirs, setting.rules))? {
-            names.push(variant.name.to_owned());
-        }
-    }
-    Ok(names)
-}
-
-fn document(
-    id: TraceId,
-    title: String,
-    setting: &Setting,
-    rests_on: Vec<String>,
-    origin: Origin,
-    rendered: Rendered,
-) -> Result<Document, String> {
-    let header = Header {
-        id,
-        title,
-        protocol: ProtocolName::Consumer,
-        variant: setting.variant.to_owned(),
-        mutant: (setting.mutant != Mutant::None).then(|| setting.mutant.name().to_owned()),
-        holds_for: met_by(&rendered, setting)?,
-        origin,
-        twin: None,
-        rests_on,
-        decisive: Some(rendered.behaviour.steps.len()),
-    };
-    Ok(Document::Consumer(Trace { header, body: Body::Behaviour(rendered.behaviour) }))
-}
-
-/// An origin that the exporter replaces.
-fn to_be_set(configuration: &str) -> Origin {
-    Origin::Written { source: configuration.to_owned() }
-}
-
 /// The variant of a counterexample's twin. The fixed variant cannot repair what needs more than one epoch and offset.
-fn right(setting: &Setting) -> &'static str {
+fn fixed_variant(setting: &Setting) -> &'static str {
     let broken = setting.rules;
     let repaired = match broken.detection {
         _ if setting.mutant != Mutant::None => return setting.variant,
@@ -151,94 +113,59 @@ fn right(setting: &Setting) -> &'static str {
         }
         _ => return ORACLE,
     };
-    let mut names = variants::of(ProtocolName::Consumer).map(|variant| variant.name);
+    let mut names = variants::of(fencepost_fixtures::Protocol::Consumer).map(|variant| variant.name);
     names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
 }
 
-/// Repeats a path's choices under other rules. A choice that does not exist there is left out.
-fn repeat(world: &World<Consumer>, walk: &Walk<Consumer>) -> Path {
-    let mut repeated = Vec::new();
-    let Some(mut state) = world.init_states().into_iter().next() else { return repeated };
-    for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
-        let mut enabled = Vec::new();
-        world.actions(&state, &mut enabled);
-        let same = enabled.iter().find(|other| *other == action);
-        let Some(same) = same.or_else(|| enabled.iter().find(|other| same_choice(action, other))).copied() else {
-            continue;
-        };
-        let Some(next) = world.next_state(&state, same) else { continue };
-        repeated.push((std::mem::replace(&mut state, next), Some(same)));
-    }
-    repeated.push((state, None));
-    repeated
-}
+impl Exporter for Consumer {
+    type Vocabulary = Vocabulary;
+    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Consumer;
+    const KIP: &'static str = "KIP-320";
+    const ERRORS: &'static [KafkaError] = &[
+        KafkaError::FencedLeaderEpoch,
+        KafkaError::UnknownLeaderEpoch,
+        KafkaError::NotLeaderOrFollower,
+        KafkaError::OffsetOutOfRange,
+        KafkaError::UnknownTopicId,
+        KafkaError::LogTruncation,
+        KafkaError::OffsetNotAvailable,
+    ];
 
-/// Whether two steps are the same choice: the same event, or a message of the same kind on the same way.
-fn same_choice(one: &ActionOf<Consumer>, other: &ActionOf<Consumer>) -> bool {
-    use super::message::{Target, Timer};
-    match (one, other) {
-        (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
-        (Action::Timeout(id, timer), Action::Timeout(other_id, other_timer)) => id == other_id && timer == other_timer,
-        (Action::Deliver(one), Action::Deliver(other)) => {
-            one.dst == other.dst
-                && super::display::text::place(&one.msg) == super::display::text::place(&other.msg)
-                && std::mem::discriminant(&one.msg) == std::mem::discriminant(&other.msg)
-        }
-        _ => false,
-    }
-}
-
-impl Exported for Consumer {
-    fn errors() -> &'static [KafkaError] {
-        &[
-            KafkaError::FencedLeaderEpoch,
-            KafkaError::UnknownLeaderEpoch,
-            KafkaError::NotLeaderOrFollower,
-            KafkaError::OffsetOutOfRange,
-            KafkaError::UnknownTopicId,
-            KafkaError::LogTruncation,
-            KafkaError::OffsetNotAvailable,
-        ]
+    fn has_rules_of(&self, variant: &Variant) -> bool {
+        rules(variant.name) == Some(self.setting.rules)
     }
 
-    fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        let origin = to_be_set(&goal.configuration);
-        let setting = &world.protocol.setting;
-        document(goal.id.clone(), goal.title.clone(), setting, goal.rests_on.clone(), origin, render(world, walk)?)
+    fn mutant_name(&self) -> Option<&'static str> {
+        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name())
     }
 
-    fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        let id = goal.twin.clone().ok_or("the goal has no twin")?;
-        let repair = right(&world.protocol.setting);
-        let setting = under(&world.protocol.setting, repair).ok_or("there is no such variant")?;
-        let right = World::new(Consumer::new(setting));
-        let rendered = render(&right, &repeat(&right, walk))?;
-        // A twin that does the same would claim a repair that is none.
-        let broken = render(world, walk)?.behaviour;
-        if broken.steps == rendered.behaviour.steps {
-            return Err("the right rules do the same, so that there is nothing for a twin to show".to_owned());
-        }
-        let bounds = goal.configuration.rsplit('/').next().unwrap_or(&goal.configuration);
-        let configuration = format!("consumer/{repair}/{bounds}");
-        let title = format!("{}: the same choices under the right rules", goal.title);
-        let origin = Origin::Twin { of: goal.id.clone(), configuration };
-        document(id, title, &setting, goal.rests_on.clone(), origin, rendered)
+    fn with_fix(&self) -> (&'static str, Self) {
+        let variant = fixed_variant(&self.setting);
+        (variant, Self::new(under(&self.setting, variant)))
     }
 
-    fn holds_for(document: &Document) -> Vec<String> {
-        document.header().holds_for.clone()
+    fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+        let (behaviour, choices) = render(world, walk)?;
+        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol.setting, variant))
     }
 
-    fn behaviour(
-        id: TraceId,
-        configuration: &str,
-        seed: u64,
-        number: u64,
+    fn render_twin(
+        _: &Goal,
         world: &World<Self>,
         walk: &Walk<Self>,
-    ) -> Result<Document, String> {
-        let title = format!("Behaviour {number} of seed {seed}");
-        let rests_on = vec!["KIP-320".to_owned()];
-        document(id, title, &world.protocol.setting, rests_on, to_be_set(configuration), render(world, walk)?)
+        fixed: &World<Self>,
+    ) -> Result<Option<Rendered<Self>>, String> {
+        let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
+        let (broken, _) = render(world, walk)?;
+        Ok((broken.steps != twin.behaviour.steps).then_some(twin))
+    }
+
+    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
+            // All brokers are one actor, so the envelope does not tell them apart.
+            (Action::Deliver(one), Action::Deliver(other)) if place(&one.msg) != place(&other.msg) => false,
+            _ => same_kind(one, other),
+        }
     }
 }

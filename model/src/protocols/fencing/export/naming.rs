@@ -10,8 +10,8 @@ use fencepost_fixtures::names::{
     Epoch, InstanceName, MemberName, MessageName, ProducerName, TopicName, TopicPartition,
 };
 use fencepost_fixtures::variants::Release;
+use fencepost_fixtures::variants::{self, FencingRules, Rules};
 
-use super::variant_name;
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::{COORDINATOR, instance_of};
@@ -243,4 +243,10 @@ pub(super) fn setup_operations(setting: &Setting, number: &mut u32) -> Result<Ve
         operations.push(Operation::Replicate(Replicate { through: None }));
     }
     Ok(operations)
+}
+
+/// The variant that a fail-over step names.
+fn variant_name(rules: &FencingRules) -> Result<&'static str, String> {
+    let variant = variants::all().find(|variant| variant.rules == Rules::Fencing(*rules));
+    Ok(variant.ok_or("a fail-over between releases needs rules that match a variant")?.name)
 }

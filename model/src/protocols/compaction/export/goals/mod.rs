@@ -1,14 +1,13 @@
 //! What is exported: each expected violation, and each row of the tables that the model can reach.
 //!
-//! Of the rows of the matrix that show the same violation of the same rules, the smallest has the goal. Slips and
-//! coverage have lists of their own, `slips` and `coverage`.
+//! Of the rows of the matrix that show the same violation of the same rules, the smallest has the goal. Mutants and
+//! coverage have lists of their own, `mutants` and `coverage`.
 
 mod coverage;
 mod mutants;
 
-use fencepost_fixtures::trace::TraceId;
-
 use crate::engine::protocol::{Aim, Goal};
+use crate::protocols::goal_list::GoalList;
 
 /// A violation: configuration, property, id, title, and what it rests on.
 type Violation = (&'static str, &'static str, &'static str, &'static str, &'static [&'static str]);
@@ -308,38 +307,20 @@ const REPAIRS: &[Violation] = &[
 /// The violations that the oracle has as well, and one whose replicas have clocks that differ under the oracle.
 const SHARED: &[&str] = &["nothing-goes-from-an-idle-log", "checkpoint-list-another-replica-begins-anew"];
 
-/// Adds a violation. Where the oracle does the same, there is nothing that a twin could show.
-fn violation(goals: &mut Vec<Goal>, (configuration, property, id, title, rests_on): &Violation) {
-    let shared = SHARED.contains(id) || configuration.starts_with("delete-horizon-repaired/");
-    let twin = if shared { None } else { Some(trace_id(&format!("{id}-repaired"))) };
-    let id = trace_id(id);
-    goals.push(Goal {
-        id,
-        title: (*title).to_owned(),
-        configuration: format!("compaction/{configuration}"),
-        aim: Aim::Violation(property),
-        rests_on: rests_on.iter().map(|text| (*text).to_owned()).collect(),
-        twin,
-    });
-}
-
 /// The goals of the exporter.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
-    let mut goals = Vec::new();
-    for list in [FINDINGS, DESIGNS, REPAIRS] {
-        for one in list {
-            violation(&mut goals, one);
-        }
+    let mut list = GoalList::new("compaction");
+    for (configuration, property, id, title, rests_on) in [FINDINGS, DESIGNS, REPAIRS].concat() {
+        // A twin would show nothing if the fixed variant behaves the same.
+        let shared = SHARED.contains(&id) || configuration.starts_with("delete-horizon-repaired/");
+        list.add(id, title, configuration, Aim::Violation(property), rests_on, (!shared).then_some("-repaired"));
     }
-    mutants::goals(&mut goals);
-    coverage::goals(&mut goals);
-    goals
+    mutants::goals(&mut list);
+    for (configuration, labels) in coverage::COVERAGE {
+        list.cover_rows(configuration, labels, &["KIP-534"]);
+    }
+    list.goals
 }
 
 pub use coverage::unreached;
-
-/// The id of a generated trace. The names come from our own tables, so an invalid one panics.
-fn trace_id(name: &str) -> TraceId {
-    format!("compaction/{name}").parse().unwrap_or_else(|error| panic!("goal {name} has an invalid id: {error}"))
-}

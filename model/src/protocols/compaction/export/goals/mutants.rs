@@ -1,13 +1,14 @@
 //! What each slip breaks: a goal for every property that fails in the slip's row of the matrix.
 //!
-//! A slip has one row, the smallest bounds that show it (`slips.rs` of the model), so that its shortest counterexamples are
+//! A slip has one row, the smallest bounds that show it, so that its shortest counterexamples are
 //! there. Its twin is the same under the right rules.
 //!
 //! Left out: `markers-by-key`, since a trace's keys are words and a marker's key is none.
 
-use crate::engine::protocol::{Aim, Catalogue as _, Goal};
+use crate::engine::protocol::{Aim, Catalogue as _};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::mutant::Mutant;
+use crate::protocols::goal_list::GoalList;
 
 /// A slip, and each property that it breaks with what is seen to go wrong.
 type Broken = (Mutant, &'static [(&'static str, &'static str)]);
@@ -156,28 +157,16 @@ const BROKEN: &[Broken] = &[
 /// What the oracle does as well, or what no trace can show.
 const ALIKE: &[(Mutant, &str)] = &[(Mutant::StaysAtHorizon, "L6")];
 
-pub(super) fn goals(goals: &mut Vec<Goal>) {
-    let configurations: Vec<_> = Compaction::configurations().into_iter().map(|one| one.name).collect();
+pub(super) fn goals(list: &mut GoalList) {
+    let configurations = Compaction::configurations();
     for (mutant, properties) in BROKEN {
-        let of = |name: &&String| name.split('/').nth(1).is_some_and(|rules| rules.ends_with(&format!("+{mutant}")));
-        let configuration =
-            configurations.iter().find(of).unwrap_or_else(|| panic!("mutant {mutant} has goals but no configuration"));
+        let found = configurations.iter().find(|configuration| configuration.protocol.setting.mutant == *mutant);
+        let found = found.unwrap_or_else(|| panic!("mutant {mutant} has goals but no configuration"));
+        let configuration = found.name.trim_start_matches("compaction/");
         for (property, title) in *properties {
-            let text = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
-            let twin = if ALIKE.contains(&(*mutant, property)) {
-                None
-            } else {
-                Some(super::trace_id(&format!("{text}/repaired")))
-            };
-            let id = super::trace_id(&text);
-            goals.push(Goal {
-                id,
-                title: (*title).to_owned(),
-                configuration: configuration.clone(),
-                aim: Aim::Violation(property),
-                rests_on: vec!["KIP-534".to_owned()],
-                twin,
-            });
+            let id = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
+            let twin = (!ALIKE.contains(&(*mutant, property))).then_some("/repaired");
+            list.add(&id, title, configuration, Aim::Violation(property), &["KIP-534"], twin);
         }
     }
 }

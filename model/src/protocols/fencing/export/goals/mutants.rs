@@ -1,11 +1,12 @@
 //! What each slip breaks: a goal for every property that fails in the slip's row of the matrix.
 //!
-//! A slip has one row, the smallest bounds that show it (`rows.rs`), so that its shortest counterexamples are there. What
+//! A slip has one row, the smallest bounds that show it, so that its shortest counterexamples are there. What
 //! the oracle fails in the same bounds is not the slip's. [`Mutant::untraced`] says which slips no trace can show.
 
-use crate::engine::protocol::{Catalogue as _, Goal};
+use crate::engine::protocol::Catalogue as _;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::goal_list::GoalList;
 
 /// A slip, and each property that it breaks with what is seen to go wrong.
 type Broken = (Mutant, &'static [(&'static str, &'static str)]);
@@ -189,7 +190,7 @@ const BROKEN: &[Broken] = &[
 ];
 
 /// A goal for each slip and each property that it breaks.
-pub(super) fn goals(goals: &mut Vec<Goal>) {
+pub(super) fn goals(list: &mut GoalList) {
     let configurations = Fencing::configurations();
     for (mutant, properties) in BROKEN {
         let row = configurations.iter().find(|configuration| configuration.protocol.setting.mutant == *mutant);
@@ -201,7 +202,7 @@ pub(super) fn goals(goals: &mut Vec<Goal>) {
                 other => other.to_lowercase(),
             };
             let id = format!("slip/{mutant}/{name}");
-            super::violation(goals, &row.name, property, &id, title, &rests_on);
+            super::violation(list, row.name.trim_start_matches("fencing/"), property, &id, title, &rests_on);
         }
     }
 }

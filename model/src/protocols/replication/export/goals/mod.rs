@@ -6,6 +6,7 @@
 mod coverage;
 
 use crate::engine::protocol::{Aim, Goal};
+use crate::protocols::goal_list::{GoalList, folder};
 
 /// The findings: id, title, configuration, property, and what they rest on.
 const FINDINGS: &[(&str, &str, &str, &str, &[&str])] = &[
@@ -248,47 +249,25 @@ fn harm(property: &str) -> &'static str {
         "P4d" => "the latest offset that clients are told falls",
         "P4e" => "a replica truncates below its own high watermark",
         "P7b" => "the search for where the logs part does not end",
-        _ => "what was promised does not hold",
+        _ => panic!("property {property} has no title"),
     }
 }
 
-fn texts(all: &[&str]) -> Vec<String> {
-    all.iter().map(|text| (*text).to_owned()).collect()
-}
-
-/// `scenario/rules`, for the name of a trace: the slip's where there is one.
-fn place(configuration: &str) -> String {
-    let (rules, scenario) = configuration.split_once('/').expect("VARIANT/BOUNDS");
-    let (_, slip) = rules.split_once('+').unwrap_or(("", rules));
-    format!("{scenario}/{slip}")
-}
-
-fn violation(id: &str, title: String, configuration: &str, property: &'static str, rests_on: &[&str]) -> Goal {
-    Goal {
-        id: format!("replication/{id}").parse().expect("a valid trace id"),
-        title,
-        configuration: format!("replication/{configuration}"),
-        aim: Aim::Violation(property),
-        rests_on: texts(rests_on),
-        twin: Some(format!("replication/{id}-twin").parse().expect("a valid trace id")),
-    }
-}
-
-fn each(broken: &'static [Broken]) -> impl Iterator<Item = Goal> {
-    broken.iter().flat_map(|(configuration, what, properties, rests_on)| {
-        properties.iter().map(move |property| {
-            let name = property.to_lowercase().replace('\'', "-exactly");
-            let id = format!("{}/violates-{name}", place(configuration));
-            violation(&id, format!("{what}: {}", harm(property)), configuration, property, rests_on)
-        })
-    })
-}
-
-/// The goals.
 pub(crate) fn goals() -> Vec<Goal> {
-    let findings = FINDINGS.iter().map(|(id, title, configuration, property, rests_on)| {
-        violation(id, (*title).to_owned(), configuration, property, rests_on)
-    });
-    let unrepaired = each(UNREPAIRED).map(|goal| Goal { twin: None, ..goal });
-    findings.chain(each(BROKEN)).chain(unrepaired).chain(coverage::goals()).collect()
+    let mut list = GoalList::new("replication");
+    for (id, title, configuration, property, rests_on) in FINDINGS {
+        list.add(id, title, configuration, Aim::Violation(property), rests_on, Some("-twin"));
+    }
+    for (table, twin) in [(BROKEN, Some("-twin")), (UNREPAIRED, None)] {
+        for (configuration, what, properties, rests_on) in table {
+            for property in *properties {
+                let name = property.to_lowercase().replace('\'', "-exactly");
+                let id = format!("{}/violates-{name}", folder(configuration));
+                let title = format!("{what}: {}", harm(property));
+                list.add(&id, &title, configuration, Aim::Violation(property), rests_on, twin);
+            }
+        }
+    }
+    list.cover_scenarios(coverage::ROWS, "docs/replication.md");
+    list.goals
 }

@@ -1,0 +1,61 @@
+//! Repeats the choices of a path under other rules, where messages may have other contents or may not exist.
+
+use std::mem::discriminant;
+
+use stateright::Model;
+
+use super::path::States;
+use super::protocol::{Exported, Walk};
+use super::world::{Action, ActionOf, World, WorldState};
+
+/// A path that is being repeated.
+pub(crate) struct Repetition<'a, P: Exported> {
+    world: &'a World<P>,
+    pub(crate) walk: States<P>,
+}
+
+impl<'a, P: Exported> Repetition<'a, P> {
+    pub(crate) fn new(world: &'a World<P>) -> Self {
+        Self { world, walk: vec![(world.init_states().remove(0), None)] }
+    }
+
+    /// Repeats a whole path, and skips the choices that do not exist in `world`.
+    pub(crate) fn of(world: &'a World<P>, original: &Walk<P>) -> Self {
+        let mut repetition = Self::new(world);
+        for action in original.iter().filter_map(|(_, action)| action.as_ref()) {
+            repetition.repeat(action);
+        }
+        repetition
+    }
+
+    pub(crate) fn state(&self) -> &WorldState<P> {
+        &self.walk[self.walk.len() - 1].0
+    }
+
+    /// Takes `action` or its counterpart. Returns false if neither is enabled.
+    pub(crate) fn repeat(&mut self, action: &ActionOf<P>) -> bool {
+        self.take_first(&|other| other == action) || self.take_first(&|other| P::same_choice(action, other))
+    }
+
+    /// Takes the first enabled action that is `wanted`. Returns false if there is none.
+    pub(crate) fn take_first(&mut self, wanted: &dyn Fn(&ActionOf<P>) -> bool) -> bool {
+        let mut enabled = Vec::new();
+        self.world.actions(self.state(), &mut enabled);
+        let Some(action) = enabled.into_iter().find(wanted) else { return false };
+        let next = self.world.next_state(self.state(), action).expect("an enabled action has a successor");
+        self.walk.last_mut().expect("a path has a state").1 = Some(action);
+        self.walk.push((next, None));
+        true
+    }
+}
+
+/// True for the same timer at the same actor, or for the same kind of message between the same actors.
+pub(crate) fn same_kind<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {
+    match (one, other) {
+        (Action::Timeout(id, timer), Action::Timeout(other_id, other_timer)) => id == other_id && timer == other_timer,
+        (Action::Deliver(one), Action::Deliver(other)) | (Action::Drop(one), Action::Drop(other)) => {
+            (one.src, one.dst, discriminant(&one.msg)) == (other.src, other.dst, discriminant(&other.msg))
+        }
+        _ => false,
+    }
+}

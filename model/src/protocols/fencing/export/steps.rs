@@ -1,0 +1,256 @@
+//! Turns the coordinator's inputs into the steps of a trace, and probes each state with requests that must be rejected.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::KafkaError;
+use fencepost_fixtures::fencing::{Commit, Fencing as Vocabulary, Fetch, Heartbeat, Leave, Offset, Operation, State};
+use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
+use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
+use fencepost_fixtures::variants::FencingRules;
+
+use super::Behaved;
+use super::interpreter::{Interpreter, Reply};
+use super::naming::{Naming, configure, name, setup_operations};
+use crate::engine::protocol::Walk;
+use crate::protocols::fencing::bounds::Setting;
+use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::fencing::{Fencing, configurations};
+
+/// The most refusals that one step asks for: more would hide what it is about.
+const REFUSALS_A_STEP: usize = 4;
+
+/// A trace in the making.
+pub(super) struct Rendering<'a> {
+    pub(super) naming: Naming<'a>,
+    interpreter: Interpreter,
+    /// Kafka as shipped, for a trace that both shall meet.
+    companion: Option<Interpreter>,
+    /// Whether refusals are asked beside the steps, and those that were.
+    pub(super) asks: bool,
+    asked: BTreeSet<(KafkaError, u128)>,
+    number: u32,
+    pub(super) behaviour: Behaved,
+}
+
+impl<'a> Rendering<'a> {
+    pub(super) fn new(setting: &'a Setting, both: bool) -> Result<Self, String> {
+        let configure = configure(setting)?;
+        let mut number = 0;
+        let operations = setup_operations(setting, &mut number)?;
+        let begin = |rules: FencingRules, mutant: Mutant| -> Result<Interpreter, String> {
+            let mut interpreter = Interpreter::new(&configure, rules, mutant, mixed(setting))?;
+            for operation in &operations {
+                if let Some(error) = interpreter.apply(operation)?.error {
+                    return Err(format!("the setup is refused: {error}"));
+                }
+            }
+            Ok(interpreter)
+        };
+        let interpreter = begin(setting.rules, setting.mutant)?;
+        let shipped = configurations::rules("kafka-4.4").ok_or("there is no kafka-4.4")?;
+        let companion = if both { Some(begin(shipped, Mutant::None)?) } else { None };
+        let start = interpreter.observe();
+        let behaviour = Behaviour { configure, setup: operations, start, steps: Vec::new() };
+        Ok(Self {
+            naming: Naming { setting },
+            interpreter,
+            companion,
+            // A probe must leave the state unchanged, which a coordinator that violates S8 does not do.
+            asks: setting.mutant != Mutant::RefusalBumps,
+            asked: BTreeSet::new(),
+            number,
+            behaviour,
+        })
+    }
+
+    pub(super) fn step(&mut self, mut operation: Operation) -> Result<(), String> {
+        if self.behaviour.configure.replication.is_some() {
+            name(&mut operation, &mut self.number)?;
+        }
+        let before = self.interpreter.observe();
+        let reply = self.interpreter.apply(&operation)?;
+        if let Some(companion) = &mut self.companion {
+            companion.apply(&operation)?;
+        }
+        let after = self.seen();
+        let quiet = matches!(
+            operation,
+            Operation::Target(_) | Operation::Expire(_) | Operation::Replicate(_) | Operation::FailOver(_)
+        );
+        let refuse = self.refusals(&after)?;
+        let Reply { answer, error, completes, .. } = reply;
+        self.behaviour.steps.push(Step {
+            at: None,
+            operation,
+            answer: if quiet { None } else { answer },
+            error,
+            sends: BTreeMap::default(),
+            completes,
+            state: changes(&before, &after),
+            refuse,
+            note: None,
+        });
+        Ok(())
+    }
+
+    /// What can be observed. A broker that knows no assignment epochs has none to show.
+    pub(super) fn seen(&self) -> State {
+        let mut seen = self.interpreter.observe();
+        seen.members
+            .retain(|member, _| !self.interpreter.named(member).is_some_and(|member| member.since.contains(&MISSING)));
+        seen
+    }
+
+    /// The refusals that are new to this trace, a row and an error each.
+    fn refusals(&mut self, seen: &State) -> Result<Vec<Refusal<Vocabulary>>, String> {
+        let mut refuse = Vec::new();
+        for operation in probes(&self.naming, seen)? {
+            if !self.asks || refuse.len() == REFUSALS_A_STEP {
+                break;
+            }
+            let Ok(Reply { error: Some(error), trail, .. }) = self.interpreter.clone().apply(&operation) else {
+                continue;
+            };
+            if let Some(companion) = &self.companion
+                && companion.clone().apply(&operation).map(|reply| reply.error) != Ok(Some(error))
+            {
+                continue;
+            }
+            if self.asked.insert((error, trail.0)) {
+                refuse.push(Refusal { at: None, operation, error });
+            }
+        }
+        Ok(refuse)
+    }
+
+    /// Follows the path, and holds the interpreter against its coordinator.
+    pub(super) fn follow(&mut self, walk: &Walk<Fencing>) -> Result<(), String> {
+        for (at, (state, action)) in walk.iter().enumerate() {
+            let Some(action) = action else { break };
+            let Some(operation) = self.naming.operation(state, action)? else { continue };
+            self.step(operation)?;
+            let Some((after, _)) = walk.get(at + 1) else { continue };
+            let model = &after.actors.broker.now;
+            let told = self.interpreter.coordinator();
+            let mut alike = true;
+            for slot in 0..self.naming.setting.bounds.slots() {
+                // The interpreter numbers members as they are named, which is another order where some start again.
+                let (one, other) = (self.interpreter.named(&self.naming.member(slot)?), model.member(slot));
+                alike &= one.map_or(!other.exists(), |one| {
+                    (one.epoch, one.phase, one.assigned, one.pending, one.since)
+                        == (other.epoch, other.phase, other.assigned, other.pending, other.since)
+                });
+            }
+            if !alike || told.group_epoch != model.group_epoch || told.assignment_epoch != model.assignment_epoch {
+                return Err(format!("the trace and the model part at step {}", self.behaviour.steps.len()));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn mixed(setting: &Setting) -> bool {
+    setting.bounds.other.is_some()
+}
+
+/// What changed from one observation to the next, whole by entity.
+fn changes(before: &State, after: &State) -> Option<State> {
+    let mut changed = State::default();
+    for (member, state) in &after.members {
+        if before.members.get(member) != Some(state) {
+            changed.members.insert(member.clone(), state.clone());
+        }
+    }
+    if before.group != after.group {
+        changed.group.clone_from(&after.group);
+    }
+    if before.offsets != after.offsets {
+        changed.offsets.clone_from(&after.offsets);
+    }
+    if before.staged != after.staged {
+        changed.staged.clone_from(&after.staged);
+    }
+    (changed != State::default()).then_some(changed)
+}
+
+/// Requests that somebody might send in any state, of which those that are refused are worth asking.
+fn probes(naming: &Naming<'_>, seen: &State) -> Result<Vec<Operation>, String> {
+    let mut probes = Vec::new();
+    let heartbeat = |member: &MemberName, epoch: i32, owned: Option<BTreeSet<TopicPartition>>, instance| {
+        Operation::Heartbeat(Heartbeat {
+            id: None,
+            member: member.clone(),
+            epoch: Epoch(epoch),
+            owned,
+            instance,
+            topics: None,
+            rebalance_timeout_ms: None,
+            assignor: None,
+            version: None,
+        })
+    };
+    let commit = |member: &MemberName, epoch: i32, partition: &TopicPartition| {
+        let offsets = BTreeMap::from([(partition.clone(), Offset::plain(7))]);
+        Operation::Commit(Commit {
+            id: None,
+            member: member.clone(),
+            epoch: Epoch(epoch),
+            offsets,
+            instance: None,
+            version: None,
+        })
+    };
+    let fetch = |member: &MemberName, epoch: i32, partition: &TopicPartition| {
+        Operation::Fetch(Fetch {
+            id: None,
+            member: Some(member.clone()),
+            epoch: Epoch(epoch),
+            partitions: BTreeSet::from([partition.clone()]),
+            require_stable: false,
+        })
+    };
+    let topics = naming.setting.bounds.topics;
+    let all: Vec<_> = (0..topics.count()).map(|index| topics.name(index)).collect();
+    let Some(first) = all.first() else { return Ok(probes) };
+    let foreign = |owned: &BTreeMap<TopicPartition, Epoch>| all.iter().find(|name| !owned.contains_key(*name));
+    for slot in 0..naming.setting.bounds.slots() {
+        let member = naming.member(slot)?;
+        let instance = naming.instance(slot)?;
+        let Some(Some(state)) = seen.members.get(&member) else {
+            probes.push(heartbeat(&member, 1, None, instance));
+            probes.push(commit(&member, 1, first));
+            continue;
+        };
+        let epoch = state.epoch.0;
+        if epoch > 0 {
+            probes.push(heartbeat(&member, epoch + 1, None, instance.clone()));
+        }
+        if epoch > 1 {
+            probes.push(heartbeat(&member, epoch - 1, None, instance.clone()));
+            let beyond = foreign(&state.assigned).cloned().into_iter().collect();
+            probes.push(heartbeat(&member, epoch - 1, Some(beyond), instance.clone()));
+            if epoch > 2 {
+                probes.push(heartbeat(&member, epoch - 2, Some(BTreeSet::new()), instance.clone()));
+            }
+            if let Some(other) = all
+                .iter()
+                .find(|name| !state.assigned.contains_key(*name) && !state.pending_revocation.contains_key(*name))
+            {
+                probes.push(commit(&member, epoch - 1, other));
+            }
+            if let Some((own, since)) = state.assigned.iter().find(|(_, since)| since.0 > 1) {
+                probes.push(commit(&member, since.0 - 1, own));
+            }
+            probes.push(fetch(&member, epoch - 1, first));
+        }
+        probes.push(commit(&member, epoch + 1, first));
+        probes.push(fetch(&member, epoch + 1, first));
+    }
+    let stranger: MemberName = "z".parse()?;
+    probes.push(heartbeat(&stranger, 1, None, None));
+    probes.push(commit(&stranger, 1, first));
+    probes.push(fetch(&stranger, 1, first));
+    probes.push(Operation::Leave(Leave { id: None, member: stranger, epoch: Epoch(-1), instance: None }));
+    Ok(probes)
+}

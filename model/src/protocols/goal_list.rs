@@ -1,0 +1,84 @@
+//! Builds the exporter's goals from a protocol's tables. An invalid id in those tables panics.
+//!
+//! Trace ids are never renamed, so there are two schemes for the ids of coverage traces.
+
+use fencepost_fixtures::TraceId;
+
+use crate::engine::protocol::{Aim, Goal};
+
+/// A configuration without its protocol, and the labels to reach in it.
+pub(crate) type Coverage<Label> = [(&'static str, &'static [Label])];
+
+/// The goals of one protocol. Ids and configurations are given without the protocol's name.
+pub(crate) struct GoalList {
+    protocol: &'static str,
+    pub(crate) goals: Vec<Goal>,
+}
+
+impl GoalList {
+    pub(crate) fn new(protocol: &'static str) -> Self {
+        Self { protocol, goals: Vec::new() }
+    }
+
+    /// Adds a goal. If `twin` is given, the twin's id is `id` with that suffix.
+    pub(crate) fn add(
+        &mut self,
+        id: &str,
+        title: &str,
+        configuration: &str,
+        aim: Aim,
+        rests_on: &[&str],
+        twin: Option<&str>,
+    ) {
+        let protocol = self.protocol;
+        let trace_id = |suffix| -> TraceId {
+            format!("{protocol}/{id}{suffix}").parse().unwrap_or_else(|error| panic!("invalid goal {id}: {error}"))
+        };
+        self.goals.push(Goal {
+            id: trace_id(""),
+            title: title.to_owned(),
+            configuration: format!("{protocol}/{configuration}"),
+            aim,
+            rests_on: rests_on.iter().map(ToString::to_string).collect(),
+            twin: twin.map(trace_id),
+        });
+    }
+
+    /// Adds the goal `row/LABEL` for each label.
+    pub(crate) fn cover_rows<L: Copy + Into<&'static str>>(
+        &mut self,
+        configuration: &str,
+        labels: &[L],
+        rests_on: &[&str],
+    ) {
+        for label in labels.iter().map(|label| (*label).into()) {
+            let id = format!("row/{}", slug(label, &['\'']));
+            self.add(&id, label, configuration, Aim::Label(vec![label]), rests_on, None);
+        }
+    }
+
+    /// Adds the goal `BOUNDS/VARIANT/LABEL` for each label. It cites the label's section of `page`.
+    pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(&mut self, table: &Coverage<L>, page: &str) {
+        for (configuration, labels) in table {
+            for label in labels.iter().map(|label| (*label).into()) {
+                let (section, text) = label.split_once(' ').expect("a label starts with its section");
+                let id = format!("{}/{}", folder(configuration), slug(label, &['\'', '-']));
+                let title = text[..1].to_uppercase() + &text[1..];
+                self.add(&id, &title, configuration, Aim::Label(vec![label]), &[&format!("{page} {section}")], None);
+            }
+        }
+    }
+}
+
+/// Turns `VARIANT/BOUNDS` into `BOUNDS/VARIANT`, and `VARIANT+MUTANT/BOUNDS` into `BOUNDS/MUTANT`.
+pub(crate) fn folder(configuration: &str) -> String {
+    let (rules, bounds) = configuration.split_once('/').expect("VARIANT/BOUNDS");
+    format!("{bounds}/{}", rules.split_once('+').map_or(rules, |(_, mutant)| mutant))
+}
+
+/// Joins a label's words with hyphens, after deleting the `ignored` characters.
+fn slug(label: &str, ignored: &[char]) -> String {
+    let text = label.to_lowercase().replace(ignored, "");
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.').filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
