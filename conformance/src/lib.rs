@@ -10,9 +10,12 @@
 //! | `targets` | the `Target` trait and the driver process |
 //! | `protocols` | per protocol: state comparison, wording, and the adapter to the reference |
 //! | `replay` | the replayer, the runner and expectation lists |
+//! | `bootstrap` | a running broker as a target |
 //! | `report` | terminal, `JUnit`, Markdown and JSON output |
 //! | `commands` | the command line |
 
+mod bootstrap;
+mod codec;
 mod commands;
 pub mod exit;
 mod protocols;

@@ -3,6 +3,7 @@
 // The doc comments are help texts, which a terminal shows without Markdown.
 #![allow(clippy::doc_markdown)]
 
+mod bootstrap;
 pub(crate) mod completions;
 mod input;
 pub(crate) mod list;

@@ -8,9 +8,11 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::{Document, Protocol, variants};
 
+use super::bootstrap::BootstrapArgs;
 use super::input::Input;
 use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
+use crate::bootstrap::Cluster;
 use crate::exit::Exit;
 use crate::replay::annotation::Annotations;
 use crate::replay::compatibility::Release;
@@ -20,6 +22,9 @@ use crate::replay::runner::{self, Options, Run};
 use crate::report::{Assessment, some_ids};
 use crate::targets::implementation::Implementation;
 use crate::targets::{FaultKind, Hello, Settings};
+
+/// A trace on a broker spends most of its time waiting.
+const BOOTSTRAP_JOBS: usize = 8;
 
 /// Replay traces on a target and compare its responses step by step
 ///
@@ -49,19 +54,22 @@ pub struct ReplayArgs {
     protocol: Vec<Protocol>,
     #[command(flatten)]
     target: TargetArgs,
+    #[command(flatten)]
+    broker: BootstrapArgs,
     /// The variant to run, if the target supports several [default: each trace's own variant]
     #[arg(long, value_name = "VARIANT")]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
     #[arg(long, value_name = "BROKER")]
     at: Option<BrokerName>,
-    /// Number of drivers to run in parallel
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..=256))]
-    jobs: u16,
+    /// Number of traces to replay in parallel [default: 1, or 8 with --bootstrap]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
+    jobs: Option<u16>,
     /// Which traces the target must pass
     #[arg(long, value_name = "WHICH")]
     hold_against: Option<HoldAgainst>,
     /// Compare with a Kafka release, such as kafka-4.4; where it has a known bug, the fixed behaviour also passes
+    /// [default with --bootstrap: kafka-4.4]
     #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against")]
     compatible_with: Option<Release>,
     #[command(flatten)]
@@ -76,20 +84,42 @@ enum HoldAgainst {
     Right,
 }
 
+impl ReplayArgs {
+    fn release(&self) -> Option<Release> {
+        self.compatible_with.or((self.broker.is_set() && self.hold_against.is_none()).then_some(Release::BASELINE))
+    }
+
+    fn target_name(&self) -> &'static str {
+        if self.broker.is_set() { "broker" } else { self.target.name() }
+    }
+}
+
 fn protocol() -> impl TypedValueParser<Value = Protocol> {
     PossibleValuesParser::new(Protocol::ALL.map(Protocol::name))
         .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }
 
 pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
-    run_and_report(&arguments.report, arguments.target.name(), &arguments.traces, || run(arguments))
+    run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, || run(arguments))
 }
 
 fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     check_arguments(arguments).map_err(|error| [error])?;
-    let (mut input, traces) = Input::open(&arguments.traces, arguments.at.as_ref(), &arguments.protocol)
+    let (mut input, mut traces) = Input::open(&arguments.traces, arguments.at.as_ref(), &arguments.protocol)
         .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-    let (run, annotations) = run_target(arguments, &traces, &mut input).map_err(|error| [error])?;
+    let mut notes = Vec::new();
+    if arguments.broker.is_set() && arguments.traces.is_empty() {
+        let left_out = traces.extract_if(.., |trace| !Cluster::can_run(trace)).count();
+        notes.push(format!("Not planned, because they need a driver: {left_out} traces."));
+    }
+    let cluster = arguments
+        .broker
+        .is_set()
+        .then(|| arguments.broker.connect(&arguments.target))
+        .transpose()
+        .map_err(|error| [error])?;
+    let (run, annotations) = run_target(arguments, cluster.as_ref(), &traces, &mut input).map_err(|error| [error])?;
+    notes.extend(cluster.and_then(Cluster::close));
 
     let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();
     let apart = match arguments.hold_against {
@@ -97,14 +127,16 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         Some(HoldAgainst::Right) => true,
         None => arguments.traces.is_empty() && !own_variant,
     };
-    let mut notes = input_notes(arguments, &input, &run);
-    let assessment = match arguments.compatible_with {
+    notes.extend(input_notes(arguments, &input, &run));
+    let mut assessment = match arguments.release() {
         Some(release) => {
             notes.insert(0, format!("Compared with {release}."));
             Assessment::of_compatibility(run, &annotations)
         }
         None => Assessment::new(run, apart),
     };
+    // A client can distinguish only the variants of fencing.
+    assessment.fingerprints.retain(|found| !arguments.broker.is_set() || found.protocol == Protocol::Fencing);
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
     Ok(Outcome { assessment, annotations, filtered, errors: input.errors, notes })
 }
@@ -119,31 +151,40 @@ fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
     Ok(())
 }
 
-fn run_target(arguments: &ReplayArgs, traces: &[Document], input: &mut Input) -> Result<(Run, Annotations), String> {
+fn run_target(
+    arguments: &ReplayArgs,
+    cluster: Option<&Cluster>,
+    traces: &[Document],
+    input: &mut Input,
+) -> Result<(Run, Annotations), String> {
     let cancelled = interruption_flag();
-    let launcher = launcher(&arguments.target, &cancelled)?;
+    let driver = launcher(&arguments.target, &cancelled)?;
+    let launcher = cluster.map_or(driver.as_ref(), |cluster| cluster);
     let options = Options {
         variant: arguments.variant.as_deref(),
         only: arguments.at.as_ref(),
-        jobs: usize::from(arguments.jobs),
+        jobs: arguments.jobs.map_or(if cluster.is_some() { BOOTSTRAP_JOBS } else { 1 }, usize::from),
         cancelled: &cancelled,
     };
     let traces: Vec<&Document> = traces.iter().collect();
     let judge =
         |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
+            if let Some(cluster) = cluster {
+                return cluster.judge(document, arguments.release());
+            }
             let mut play = |document: &Document, settings: Settings<'_>| {
                 replay_annotated(document, hello, implementation, settings)
             };
-            match arguments.compatible_with {
+            match arguments.release() {
                 Some(release) => release.judge(document, hello, settings, &mut play),
                 None => play(document, settings),
             }
         };
     let (run, annotations) =
-        match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher.as_ref(), &judge, &options) {
+        match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher, &judge, &options) {
             Ok(run) => run,
             Err(fault) if fault.kind == FaultKind::Interrupted => {
-                return Ok((Run { interrupted: true, ..Run::empty(arguments.target.name()) }, Annotations::new()));
+                return Ok((Run { interrupted: true, ..Run::empty(arguments.target_name()) }, Annotations::new()));
             }
             Err(fault) => return Err(fault.with_standard_error()),
         };

@@ -17,12 +17,12 @@ pub(super) struct TargetArgs {
     /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
     #[arg(long, value_name = "COMMAND", default_value = "reference")]
     target: String,
-    /// Time limit for a driver's response to one step
+    /// Time limit for a driver's or broker's response to one request
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
-    step_timeout: std::time::Duration,
-    /// Time limit for a driver to start and respond to `hello`
+    pub(super) step_timeout: std::time::Duration,
+    /// Time limit for a driver to start and respond to `hello`, or for a broker to finish one set-up step
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds)]
-    start_timeout: std::time::Duration,
+    pub(super) start_timeout: std::time::Duration,
 }
 
 impl TargetArgs {

@@ -10,6 +10,9 @@ use crate::protocols::replayable::Replayable;
 use crate::protocols::with_trace;
 use crate::targets::{Feature, Hello, Place};
 
+/// In the reason for an inconclusive trace, this precedes the name of an API.
+pub(crate) const MISSING_API: &str = "the broker lacks ";
+
 pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,12 +25,14 @@ pub(crate) struct Annotation {
     pub(crate) verdict_as_written: Option<Verdict>,
     /// The target matched the Kafka release, and the fixed variant responds differently.
     pub(crate) has_known_bug: bool,
+    /// The trace's title describes that bug.
+    pub(crate) names_known_bug: bool,
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,
     /// The trace failed at the step that its title describes.
     pub(crate) failed_at_decisive_step: bool,
-    /// The only feature that the target lacks for this trace.
-    pub(crate) unlocked_by: Option<Feature>,
+    /// The feature or API that the target needs for this trace.
+    pub(crate) unlocked_by: Option<String>,
 }
 
 /// A replay with its annotation.
@@ -54,10 +59,12 @@ impl Annotation {
         // Only a failure shows epochs.
         self.epoch_shift = 0;
         if let Verdict::Inconclusive(reason) = verdict {
-            self.unlocked_by = missing_feature(reason).filter(|&feature| {
+            let only_feature = missing_feature(reason).filter(|&feature| {
                 let features = hello.features.iter().copied().chain([feature]).collect();
                 with_trace!(document, |trace| reaches_decisive_step(trace, &features))
             });
+            let api = reason.split_once(MISSING_API).map(|(_, api)| api);
+            self.unlocked_by = only_feature.map(Feature::name).or(api).map(str::to_owned);
         }
     }
 

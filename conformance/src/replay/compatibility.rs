@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
+use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, Protocol, variants};
 
 use super::annotation::Annotated;
@@ -53,6 +54,7 @@ impl Release {
         let file_is_allowed = others.len() < 2;
         if file_is_allowed && verdict == Verdict::Passed {
             written.annotation.has_known_bug = others.contains(&fixed);
+            written.annotation.names_known_bug = others.contains(&fixed) && is_about_a_kafka_bug(document.header());
             return written;
         }
         let mut attempts = Vec::from_iter(file_is_allowed.then_some(written));
@@ -78,6 +80,15 @@ impl Release {
         });
         furthest.unwrap_or_else(|| Replay::inconclusive(format!("the trace's inputs do not apply to {self}")).into())
     }
+}
+
+/// Many traces meet a bug in passing, while they test a mutant or another rule.
+fn is_about_a_kafka_bug(header: &Header) -> bool {
+    let was_released =
+        variants::find(header.protocol, &header.variant).is_some_and(|variant| !variant.kafka.is_empty());
+    was_released
+        && header.mutant.is_none()
+        && (header.twin.is_some() || matches!(header.origin, Origin::Counterexample { .. }))
 }
 
 /// True if the variant in `settings` gives the trace's responses, as far as a target with this `hello` can show them.

@@ -3,7 +3,7 @@
 use fencepost_fixtures::Document;
 
 use super::annotation::{Annotated, Annotation};
-use super::replayer::{Replay, replay_shifted};
+use super::replayer::{Replay, replay_without};
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
@@ -39,7 +39,7 @@ pub(crate) fn replay_annotated(
     let slip = settings.slip.or(own_slip).filter(|_| settable);
     let settings = Settings { variant, slip, only: settings.only };
     let (replay, epoch_shift) = with_trace!(document, |trace, target, _| match target(implementation) {
-        Some(target) => replay_shifted(trace, hello, target, settings),
+        Some(target) => replay_without(None, trace, hello, target, settings),
         None => (Replay::inconclusive(format!("the target does not have {}", header.protocol)), 0),
     });
     Annotated { replay, annotation: Annotation { epoch_shift, ..Annotation::default() } }

@@ -234,7 +234,7 @@ pub(crate) fn run_with_stream(
     Ok((run, shared.annotations.into_inner().unwrap_or_else(PoisonError::into_inner)))
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

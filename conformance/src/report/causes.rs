@@ -65,7 +65,7 @@ impl<'a> Summary<'a> {
         let mut traces = Some(self.known_bugs()).filter(|traces| !traces.is_empty())?;
         let sentence =
             format!("Traces in which the target has a known Kafka bug (see docs/findings): {}.", traces.len());
-        traces.retain(|result| self.annotation(result).is_some_and(|found| found.expected_from.is_none()));
+        traces.retain(|result| self.annotation(result).is_some_and(|found| found.names_known_bug));
         Some((sentence, traces))
     }
 
@@ -85,11 +85,11 @@ impl<'a> Summary<'a> {
     /// Names the missing feature that alone blocks the most traces.
     pub(super) fn next_feature(&self) -> Option<String> {
         let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-        for feature in self.assessment.planned().filter_map(|result| self.annotation(result)?.unlocked_by) {
+        for feature in self.assessment.planned().filter_map(|result| self.annotation(result)?.unlocked_by.as_ref()) {
             *counts.entry(feature).or_default() += 1;
         }
         let (feature, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
-        Some(format!("The feature `{feature}` would unlock the most traces: {count}."))
+        Some(format!("Adding `{feature}` would unlock the most traces: {count}."))
     }
 }
 
@@ -99,7 +99,11 @@ fn without_step(reason: &str) -> String {
         return format!("the target lacks the feature `{feature}`");
     }
     match reason.split_once(": ") {
-        Some((start, rest)) if start.starts_with("the target skipped") => format!("skipped: {rest}"),
+        Some((start, rest))
+            if ["the target skipped", "the target can't be reset"].iter().any(|text| start.starts_with(text)) =>
+        {
+            format!("skipped: {rest}")
+        }
         _ => reason.split(", step ").next().unwrap_or(reason).to_owned(),
     }
 }

@@ -48,11 +48,13 @@ pub fn replay<V: Replayable>(
     target: &mut dyn Target<V>,
     settings: Settings<'_>,
 ) -> Replay {
-    replay_shifted(trace, hello, target, settings).0
+    replay_without(None, trace, hello, target, settings).0
 }
 
-/// As [`replay`]. Also returns the amount that was added to the trace's epochs.
-pub(super) fn replay_shifted<V: Replayable>(
+/// As [`replay`], but takes the steps of the place `undriven` from the trace.
+/// Also returns the amount that was added to the trace's epochs.
+pub(crate) fn replay_without<V: Replayable>(
+    undriven: Option<&str>,
     trace: &Trace<V>,
     hello: &Hello,
     target: &mut dyn Target<V>,
@@ -66,6 +68,7 @@ pub(super) fn replay_shifted<V: Replayable>(
         hello,
         target,
         settings,
+        undriven,
         relay: Relay::new(),
         unseen: unseen(hello),
         compared: Counts::default(),
@@ -150,6 +153,7 @@ struct Run<'a, V: Replayable> {
     hello: &'a Hello,
     target: &'a mut dyn Target<V>,
     settings: Settings<'a>,
+    undriven: Option<&'a str>,
     relay: Relay<V>,
     unseen: BTreeSet<Unseen>,
     compared: Counts,
@@ -170,6 +174,7 @@ impl<V: Replayable> Run<'_, V> {
     fn drives(&self, place: &BrokerName) -> bool {
         match self.settings.only {
             Some(only) => place == only,
+            None if self.undriven == Some(place.as_str()) => false,
             None => V::place_needs(place).is_none_or(|feature| self.has_feature(feature)),
         }
     }

@@ -43,12 +43,13 @@ public final class SingleNodeBroker implements AutoCloseable {
     private static final long METADATA_MS = 30_000;
 
     private final OptionalInt proxy;
-    private final String clusterId = Uuid.randomUuid().toString();
+    private String clusterId = Uuid.randomUuid().toString();
     private final Map<String, String> settings;
     private final Thread hook = new Thread(this::stopAndRemove, "broker-removal");
     private Path directory;
     private int port;
     private int proxiedPort;
+    private int controllerPort;
     private KafkaRaftServer server;
     private SharedServer shared;
     private boolean removed;
@@ -73,6 +74,17 @@ public final class SingleNodeBroker implements AutoCloseable {
      */
     public static SingleNodeBroker startBehind(int proxyPort, Map<String, String> settings) throws Exception {
         return start(new SingleNodeBroker(settings, OptionalInt.of(proxyPort)));
+    }
+
+    /** Starts another broker with the same settings. This node is its controller. */
+    SingleNodeBroker addBroker(int nodeId) throws Exception {
+        SingleNodeBroker broker = new SingleNodeBroker(settings, OptionalInt.empty());
+        broker.clusterId = clusterId;
+        broker.settings.putAll(Map.of(
+                "process.roles", "broker",
+                "node.id", Integer.toString(nodeId),
+                "controller.quorum.voters", "1@" + HOST + ":" + controllerPort));
+        return start(broker);
     }
 
     private static SingleNodeBroker start(SingleNodeBroker broker) throws Exception {
@@ -105,7 +117,7 @@ public final class SingleNodeBroker implements AutoCloseable {
         return port;
     }
 
-    /** Where the proxy finds the broker. */
+    /** The port of the second listener: for the proxy, or for TLS if the settings have a keystore. */
     public int proxiedPort() {
         return proxiedPort;
     }
@@ -133,7 +145,12 @@ public final class SingleNodeBroker implements AutoCloseable {
      * each group coordinator's partition; a heartbeat that is sent later stands behind it in that queue.
      */
     public void awaitMetadata() throws TimeoutException {
-        OptionalLong committed = shared.raftManager().client().highWatermark();
+        awaitMetadataOf(this);
+    }
+
+    /** As {@link #awaitMetadata}, for a broker whose controller is another node. */
+    void awaitMetadataOf(SingleNodeBroker controller) throws TimeoutException {
+        OptionalLong committed = controller.shared.raftManager().client().highWatermark();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(METADATA_MS);
         while (shared.loader().lastAppliedOffset() < committed.orElse(0) - 1) {
             if (System.nanoTime() - deadline > 0) {
@@ -189,23 +206,28 @@ public final class SingleNodeBroker implements AutoCloseable {
     }
 
     private void writeProperties() throws IOException {
-        int controller;
         try (ServerSocket first = freePort(); ServerSocket second = freePort(); ServerSocket third = freePort()) {
             port = first.getLocalPort();
             proxiedPort = second.getLocalPort();
-            controller = third.getLocalPort();
+            controllerPort = third.getLocalPort();
         }
         String listeners = "PLAINTEXT://" + HOST + ":" + port;
         String advertised = listeners;
         if (proxy.isPresent()) {
             listeners += ",PROXIED://" + HOST + ":" + proxiedPort;
             advertised += ",PROXIED://" + HOST + ":" + proxy.getAsInt();
+        } else if (settings.containsKey("ssl.keystore.location")) {
+            listeners += ",SECURE://" + HOST + ":" + proxiedPort;
+            advertised = listeners;
+        }
+        if (!"broker".equals(settings.get("process.roles"))) {
+            listeners += ",CONTROLLER://" + HOST + ":" + controllerPort;
         }
         Map<String, String> all = new HashMap<>(Map.of(
                 "process.roles", "broker,controller",
                 "node.id", "1",
-                "controller.quorum.voters", "1@" + HOST + ":" + controller,
-                "listeners", listeners + ",CONTROLLER://" + HOST + ":" + controller,
+                "controller.quorum.voters", "1@" + HOST + ":" + controllerPort,
+                "listeners", listeners,
                 "advertised.listeners", advertised,
                 "controller.listener.names", "CONTROLLER",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,PROXIED:PLAINTEXT,CONTROLLER:PLAINTEXT",

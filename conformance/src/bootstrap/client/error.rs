@@ -1,0 +1,109 @@
+//! The ways in which an operation on a broker can fail, and their effect on a trace.
+
+use fencepost_fixtures::trace::Vocabulary;
+use kafka_protocol::ResponseError;
+
+use crate::targets::{Answered, Fault, FaultKind, Reply};
+
+pub(crate) type Result<T> = std::result::Result<T, Error>;
+
+#[derive(Clone, Debug, thiserror::Error)]
+pub(crate) enum Error {
+    /// The broker's error in a compared step. The replayer compares it with the trace.
+    #[error("{0}")]
+    Response(String),
+    /// A set-up request failed. Unless a retry helps, the trace is inconclusive.
+    #[error("{api} failed with {}", error_name(*error))]
+    Setup { api: &'static str, error: ResponseError },
+    /// The broker has not reached this condition yet.
+    #[error("still waiting until {0}")]
+    Pending(&'static str),
+    /// The trace is inconclusive.
+    #[error("{0}")]
+    Unsupported(String),
+    #[error(transparent)]
+    Fault(#[from] Fault),
+}
+
+impl Error {
+    pub(crate) fn unsupported(reason: impl Into<String>) -> Self {
+        Self::Unsupported(reason.into())
+    }
+
+    pub(crate) fn malformed(what: impl std::fmt::Display) -> Self {
+        Fault::new(FaultKind::Garbage, format!("the broker sent an invalid response: {what}")).into()
+    }
+
+    pub(super) fn is_retriable(&self) -> bool {
+        match self {
+            // Kafka's producer also retries CONCURRENT_TRANSACTIONS.
+            Self::Setup { error, .. } => error.is_retriable() || *error == ResponseError::ConcurrentTransactions,
+            other => matches!(other, Self::Pending(_)),
+        }
+    }
+
+    pub(crate) fn into_reply<V: Vocabulary>(self) -> std::result::Result<Reply<V>, Fault> {
+        match self {
+            Self::Response(name) => Ok(Reply::new(Answered::Error(name))),
+            Self::Fault(fault) => Err(fault),
+            other => Ok(Reply::new(Answered::Skipped(other.to_string()))),
+        }
+    }
+}
+
+/// Checks the error code of a set-up request.
+pub(crate) fn check(api: &'static str, code: i16) -> Result<()> {
+    ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(Error::Setup { api, error }))
+}
+
+/// As [`check`], where `harmless` means that there was nothing left to do.
+pub(crate) fn check_except(api: &'static str, code: i16, harmless: ResponseError) -> Result<()> {
+    if code == harmless.code() { Ok(()) } else { check(api, code) }
+}
+
+/// Checks the error code of a compared step.
+pub(crate) fn compared(code: i16) -> Result<()> {
+    ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(Error::Response(error_name(error))))
+}
+
+/// An error code as the trace format has it. A code that the format lacks becomes the error of the whole step.
+pub(crate) fn trace_error(code: i16) -> Result<Option<fencepost_fixtures::KafkaError>> {
+    compared(code).err().map(|error| error.to_string().parse().map_err(|_| error)).transpose()
+}
+
+pub(crate) fn until(reached: bool, condition: &'static str) -> Result<()> {
+    if reached { Ok(()) } else { Err(Error::Pending(condition)) }
+}
+
+/// The result for the one topic, partition or group that a request named.
+pub(crate) fn single<T>(results: Vec<T>) -> Result<T> {
+    let [result] =
+        <[T; 1]>::try_from(results).map_err(|all| Error::malformed(format!("{} results instead of 1", all.len())))?;
+    Ok(result)
+}
+
+/// Kafka's name for an error, such as `STALE_MEMBER_EPOCH`.
+fn error_name(error: ResponseError) -> String {
+    let mut name = String::new();
+    for letter in format!("{error:?}").chars() {
+        if letter.is_ascii_uppercase() && !name.is_empty() {
+            name.push('_');
+        }
+        name.push(letter.to_ascii_uppercase());
+    }
+    name
+}
+
+#[cfg(test)]
+mod tests {
+    use fencepost_fixtures::KafkaError;
+
+    use super::*;
+
+    #[test]
+    fn every_error_that_kafka_shipped_has_its_trace_name() {
+        let named: Vec<_> = (-1..200).filter_map(|code| trace_error(code).ok().flatten()).collect();
+        let missing: Vec<_> = KafkaError::ALL.iter().filter(|error| !named.contains(error)).collect();
+        assert_eq!(missing, [&KafkaError::LogTruncation]);
+    }
+}

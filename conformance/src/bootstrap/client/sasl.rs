@@ -1,0 +1,94 @@
+//! SASL PLAIN and SCRAM. Errors leave out the broker's own message, which may repeat the credentials.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use kafka_protocol::messages::{SaslAuthenticateRequest, SaslHandshakeRequest};
+use kafka_protocol::protocol::StrBytes;
+use rsasl::prelude::{Mechname, SASLClient, SASLConfig};
+
+use super::connection::Connection;
+use super::error::{Error, check};
+use crate::targets::{Fault, FaultKind};
+
+const MECHANISMS: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
+
+pub(super) struct Sasl {
+    mechanism: &'static str,
+    config: Arc<SASLConfig>,
+}
+
+impl Sasl {
+    pub(super) fn new(properties: &HashMap<String, String>) -> Result<Self, String> {
+        let name = properties.get("sasl.mechanism").map_or("", String::as_str);
+        let mechanism = MECHANISMS.into_iter().find(|known| known.eq_ignore_ascii_case(name));
+        let mechanism = mechanism.ok_or_else(|| format!("sasl.mechanism must be one of {}", MECHANISMS.join(", ")))?;
+        let option = |name| {
+            let value = properties.get("sasl.jaas.config").and_then(|jaas| jaas_option(jaas, name));
+            value.ok_or_else(|| format!("sasl.jaas.config needs {name}=\"...\""))
+        };
+        let config = SASLConfig::with_credentials(None, option("username")?, option("password")?);
+        Ok(Self { mechanism, config: config.map_err(|_| "sasl.jaas.config has invalid credentials")? })
+    }
+
+    pub(super) fn authenticate(&self, connection: &mut Connection) -> Result<(), Fault> {
+        self.exchange(connection).map_err(|error| {
+            Fault::new(FaultKind::NotStarted, format!("cannot authenticate with {}: {error}", self.mechanism))
+        })
+    }
+
+    fn exchange(&self, connection: &mut Connection) -> Result<(), Error> {
+        let handshake = SaslHandshakeRequest::default().with_mechanism(StrBytes::from_static_str(self.mechanism));
+        check("SaslHandshake", connection.send(&handshake, 1..=1)?.error_code)?;
+        let name = Mechname::parse(self.mechanism.as_bytes()).expect("a standard name");
+        let mut session =
+            SASLClient::new(Arc::clone(&self.config)).start_suggested(&[name]).expect("an enabled mechanism");
+        let mut challenge: Option<bytes::Bytes> = None;
+        loop {
+            let mut message = Vec::new();
+            let state = session.step(challenge.as_deref(), &mut message);
+            let state =
+                state.map_err(|_| Error::unsupported("the credentials or the broker's challenge are invalid"))?;
+            if state.has_sent_message() {
+                let response =
+                    connection.send(&SaslAuthenticateRequest::default().with_auth_bytes(message.into()), 0..=2)?;
+                check("SaslAuthenticate", response.error_code)?;
+                challenge = Some(response.auth_bytes);
+            }
+            if state.is_finished() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// An option of `MODULE FLAG name="value" ...;`. JAAS quotes values as a shell does, and allows spaces around `=`.
+fn jaas_option(jaas: &str, wanted: &str) -> Option<String> {
+    let mut words = shlex::split(jaas.strip_suffix(';').unwrap_or(jaas))?.into_iter().skip(2);
+    while let Some(mut option) = words.next() {
+        while option.split_once('=').is_none_or(|(_, value)| value.is_empty()) {
+            option += &words.next()?;
+        }
+        if let Some((_, value)) = option.split_once('=').filter(|(name, _)| *name == wanted) {
+            return Some(value.to_owned());
+        }
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn jaas_values_may_contain_separators_and_quotes() {
+        for (options, password) in [
+            (r#"username="u" password="a b;=\"c";"#, Some("a b;=\"c")),
+            ("password = 'p==' username = u ;", Some("p==")),
+            (r#"username="password=x";"#, None),
+            (r#"password="unclosed;"#, None),
+        ] {
+            assert_eq!(jaas_option(&format!("Module required {options}"), "password").as_deref(), password);
+        }
+    }
+}

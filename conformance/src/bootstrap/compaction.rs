@@ -1,0 +1,233 @@
+//! Runs a black-box compaction trace on one compacted topic.
+//!
+//! A client cannot start the cleaner. For `clean`, it writes a sentinel key twice and waits until the older record is
+//! gone. The trace sees neither the sentinels nor the offsets that they take up.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::compaction::{
+    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
+    TransactionResult,
+};
+use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::trace::Behaviour;
+use fencepost_reference::storage::log_read;
+use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
+use fencepost_reference::storage::reader::{Handed, hand_out};
+use fencepost_reference::storage::record::Record;
+use fencepost_reference::storage::transaction_tracker::AbortedTxn;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::BrokerId;
+use kafka_protocol::messages::fetch_response::PartitionData;
+
+use super::client::error::{Error, Result, check, check_except, compared, until};
+use super::partition::{Partition, Reader, now_ms, record_name};
+use super::resources::{Namespace, Resources};
+use super::target::Session;
+use crate::targets::{Action, Answered, Input, Reply};
+
+const SEGMENT_MS: &str = "100";
+/// Longer than `SEGMENT_MS`, so that the next record rolls the segment.
+const FIRST_POLL: Duration = Duration::from_millis(150);
+const MAX_POLL: Duration = Duration::from_secs(2);
+/// The longest step of a trace's clock, which the run waits out.
+const CLOCK_STEP_LIMIT: Duration = Duration::from_secs(10);
+
+/// A trace that expects no internal state declares that it holds whenever and however often the cleaner runs.
+pub(super) fn is_black_box(behaviour: &Behaviour<Compaction>) -> bool {
+    behaviour.start == State::default() && behaviour.steps.iter().all(|step| step.state.is_none())
+}
+
+pub(super) struct CompactedTopic {
+    resources: Resources,
+    partition: Partition,
+    clean_timeout: Duration,
+    /// The trace's clock.
+    clock_ms: i64,
+    /// The broker's offsets of the sentinels, in ascending order.
+    sentinels: Vec<i64>,
+}
+
+impl CompactedTopic {
+    pub(super) fn start(namespace: &Arc<Namespace>, configure: &Configure, clean_timeout: Duration) -> Result<Self> {
+        let Configure {
+            min_compaction_lag_ms: None,
+            max_compaction_lag_ms: None,
+            min_cleanable_dirty_percent: None,
+            cleanup_policy: None,
+            compression: None,
+            timestamp_type: None,
+            ..
+        } = configure
+        else {
+            return Err(Error::unsupported("--bootstrap sets only delete_retention_ms"));
+        };
+        let mut resources = Resources::new(namespace);
+        let partition = create(&mut resources, &[], configure.delete_retention_ms)?;
+        Ok(Self { resources, partition, clean_timeout, clock_ms: configure.now_ms, sentinels: Vec::new() })
+    }
+
+    fn trace_offset(&self, on_broker: i64) -> i64 {
+        self.sentinels.iter().filter(|&&sentinel| sentinel < on_broker).fold(on_broker, |offset, _| offset - 1)
+    }
+
+    fn broker_offset(&self, in_trace: i64) -> i64 {
+        self.sentinels.iter().fold(in_trace, |offset, &sentinel| offset.saturating_add((sentinel <= offset).into()))
+    }
+
+    fn append(&mut self, append: &Append) -> Result<Answer> {
+        let is_plain = append.epoch.is_none() && append.sequence.is_none() && append.compression.is_none();
+        if !is_plain || append.producer.is_some() != append.transactional {
+            return Err(Error::unsupported("--bootstrap writes only plain and transactional batches"));
+        }
+        let now = now_ms();
+        let records = append.records.iter().map(|record| {
+            let age = record.timestamp_ms.map_or(0, |timestamp| self.clock_ms.saturating_sub(timestamp));
+            let [key, value] =
+                [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
+            Record::new(Offset(0), Millis(now.saturating_sub(age)), key, value)
+        });
+        let producer = append.producer.as_ref().map(|name| self.resources.producer(name)).transpose()?;
+        let response = self.partition.produce(records.collect(), producer)?;
+        compared(response.error_code)?;
+        let first = self.trace_offset(response.base_offset);
+        Ok(Answer {
+            first: Some(first),
+            last: (first..=i64::MAX).take(append.records.len()).last(),
+            ..Answer::default()
+        })
+    }
+
+    fn end_transaction(&mut self, end: &EndTransaction) -> Result<Answer> {
+        let before = self.partition.high_watermark()?;
+        let producer = self.resources.producer(&end.producer)?;
+        producer.add_topic(&self.partition.topic)?;
+        producer.end(end.result == TransactionResult::Commit)?;
+        let after = self.partition.client.retry(|| {
+            let after = self.partition.high_watermark()?;
+            until(after > before, "the transaction's marker is written").map(|()| after)
+        })?;
+        let marker = Some(self.trace_offset(after - 1));
+        Ok(Answer { first: marker, last: marker, ..Answer::default() })
+    }
+
+    fn read(&self, read: &Read) -> Result<Answer> {
+        let reader = Reader { read_committed: read.isolation == Isolation::ReadCommitted, ..Reader::PLAIN };
+        let (mut position, mut records) = (self.broker_offset(read.from), Vec::new());
+        let end = self.partition.high_watermark()?;
+        loop {
+            let response = self.partition.fetch(position, reader)?;
+            compared(response.error_code)?;
+            let fetched = consume(&response, position, reader)?;
+            for record in fetched.records.iter().filter(|record| !self.sentinels.contains(&record.offset.0)) {
+                let [key, value] =
+                    [&record.key, &record.value].map(|bytes| bytes.as_deref().map(record_name).transpose());
+                records.push(LogRecord(self.trace_offset(record.offset.0), key?, value?));
+            }
+            if fetched.position.0 == position || fetched.position.0 >= end {
+                return Ok(Answer { records: Some(records), ..Answer::default() });
+            }
+            position = fetched.position.0;
+        }
+    }
+
+    fn clean(&mut self) -> Result<()> {
+        if !self.resources.producers.values().any(|producer| producer.in_transaction) {
+            return await_cleaning(&self.partition, self.clean_timeout, &mut self.sentinels);
+        }
+        // A correct cleaner never reaches a sentinel behind an open transaction. So roll the segment, and let the same
+        // broker clean another topic twice: it then had its chance at this one.
+        self.partition.client.wait(FIRST_POLL)?;
+        self.sentinels.push(write_sentinel(&self.partition, "roll")?);
+        let witness = create(&mut self.resources, &self.partition.replicas, 0)?;
+        (0..2).try_for_each(|_| await_cleaning(&witness, self.clean_timeout, &mut Vec::new()))
+    }
+
+    fn advance_clock(&mut self, to_ms: i64) -> Result<()> {
+        let step = u64::try_from(to_ms.saturating_sub(self.clock_ms)).map(Duration::from_millis).ok();
+        self.clock_ms = to_ms;
+        match step.filter(|step| *step <= CLOCK_STEP_LIMIT) {
+            Some(step) => self.partition.client.wait(step),
+            None => Err(Error::Unsupported(format!("the clock can only advance, by at most {CLOCK_STEP_LIMIT:?}"))),
+        }
+    }
+}
+
+impl Session<Compaction> for CompactedTopic {
+    fn step(&mut self, input: &Input<'_, Compaction>) -> Result<Reply<Compaction>> {
+        let (Action::Setup(operation) | Action::Operation(operation)) = input.action else {
+            unreachable!("hello lacks the kind `state`")
+        };
+        let nothing = |()| Answered::Nothing;
+        let answered = match operation {
+            Operation::Append(append) => self.append(append).map(Answered::Answer),
+            Operation::EndTransaction(end) => self.end_transaction(end).map(Answered::Answer),
+            Operation::Read(read) if read.batches.is_none() => self.read(read).map(Answered::Answer),
+            Operation::Clean(_) => self.clean().map(nothing),
+            Operation::ClockMs(to_ms) => self.advance_clock(*to_ms).map(nothing),
+            // `clean` rolls the segment, and `acks=all` keeps the high watermark at the log end.
+            Operation::Roll(_) => Ok(Answered::Nothing),
+            Operation::HighWatermark(offset) if *offset >= self.trace_offset(self.partition.high_watermark()?) => {
+                Ok(Answered::Nothing)
+            }
+            _ => Err(Error::unsupported("--bootstrap does not support this operation")),
+        };
+        answered.map(Reply::new)
+    }
+}
+
+fn create(resources: &mut Resources, replicas: &[BrokerId], delete_retention_ms: i64) -> Result<Partition> {
+    let retention = delete_retention_ms.to_string();
+    let required = [("cleanup.policy", "compact"), ("delete.retention.ms", retention.as_str())];
+    let eager = [("segment.ms", SEGMENT_MS), ("min.cleanable.dirty.ratio", "0"), ("min.compaction.lag.ms", "0")];
+    match resources.topic(replicas, &[&required[..], &eager].concat()) {
+        // A broker without segments may still clean in time.
+        Err(Error::Setup { error: ResponseError::InvalidConfig | ResponseError::PolicyViolation, .. }) => {
+            resources.topic(replicas, &required)
+        }
+        result => result,
+    }
+}
+
+/// Waits until the cleaner has passed the current log end. Adds the offsets that it writes to `sentinels`.
+fn await_cleaning(partition: &Partition, timeout: Duration, sentinels: &mut Vec<i64>) -> Result<()> {
+    let superseded = write_sentinel(partition, "sentinel")?;
+    sentinels.extend([superseded, write_sentinel(partition, "sentinel")?]);
+    let (start, mut pause) = (Instant::now(), FIRST_POLL);
+    while start.elapsed() < timeout {
+        partition.client.wait(pause)?;
+        pause = MAX_POLL.min(pause * 3 / 2);
+        let response = partition.fetch(superseded, Reader::PLAIN)?;
+        check_except("Fetch", response.error_code, ResponseError::OffsetOutOfRange)?;
+        let fetched = consume(&response, superseded, Reader::PLAIN)?;
+        let Offset(first) = fetched.records.first().map_or(fetched.position, |record| record.offset);
+        if response.error_code != 0 || first > superseded {
+            return Ok(());
+        }
+        sentinels.push(write_sentinel(partition, "roll")?);
+    }
+    Err(Error::Unsupported(format!("the broker did not compact the topic within {timeout:?} (--clean-timeout)")))
+}
+
+fn write_sentinel(partition: &Partition, key: &str) -> Result<i64> {
+    // No key of a trace contains a space.
+    let record = Record::new(Offset(0), Millis(now_ms()), Some(format!("fencepost {key}").as_bytes()), Some(b"-"));
+    let response = partition.produce(vec![record], None)?;
+    check("Produce", response.error_code).map(|()| response.base_offset)
+}
+
+/// The records that a consumer returns from a fetch response.
+fn consume(response: &PartitionData, from: i64, reader: Reader) -> Result<Handed> {
+    let aborted = response.aborted_transactions.iter().flatten().map(|aborted| AbortedTxn {
+        first_offset: Offset(aborted.first_offset),
+        producer_id: ProducerId(*aborted.producer_id),
+        // A consumer neither receives nor needs these two.
+        last_offset: Offset(-1),
+        last_stable_offset: Offset(-1),
+    });
+    let isolation =
+        if reader.read_committed { log_read::Isolation::Committed } else { log_read::Isolation::Uncommitted };
+    hand_out(response.records.as_deref().unwrap_or_default(), &aborted.collect::<Vec<_>>(), Offset(from), isolation)
+        .map_err(Error::malformed)
+}

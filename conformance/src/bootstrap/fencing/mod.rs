@@ -1,0 +1,162 @@
+//! Runs a fencing trace as one consumer group on the broker.
+
+mod heartbeats;
+mod names;
+mod offsets;
+mod plan;
+mod pool;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::fencing::{Answer, Configure, Fencing, Operation, Timer, TransactionResult};
+use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
+
+use super::client::error::{Error, Result};
+use super::client::{Address, Client, Coordinator};
+use super::resources::{Namespace, Resources};
+use super::target::Session;
+use crate::replay::runner::lock;
+use crate::targets::{Action, Answered, Input, Reply};
+use names::{AUXILIARY, Names};
+pub(super) use plan::Plan;
+use plan::{Identity, Partitions, STATIC_LEAVE};
+pub(super) use pool::Pool;
+use pool::Profile;
+
+/// Each partition of a trace takes a topic.
+const PARTITION_LIMIT: usize = 64;
+const SESSION_TIMEOUT_LIMIT: Duration = Duration::from_secs(60);
+/// How long after its session timeout a member may still be in the group.
+const EXPIRY_GRACE: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+
+pub(super) struct Group<'a> {
+    client: Client,
+    coordinator: Address,
+    resources: Resources,
+    plan: &'a Plan,
+    profile: Profile,
+    names: Names,
+    /// The subscription of a join that names no topics.
+    all_topics: BTreeSet<TopicName>,
+    members: BTreeMap<Identity, heartbeats::Member>,
+    /// The auxiliary member's subscription, while it is in the group.
+    withheld: Option<Partitions>,
+    /// No member's session started before this time.
+    sessions_since: Instant,
+}
+
+impl<'a> Group<'a> {
+    pub(super) fn start(
+        namespace: &Arc<Namespace>,
+        pool: &Mutex<Pool>,
+        plan: &'a Plan,
+        configure: &Configure,
+    ) -> Result<Self> {
+        let partitions = configure
+            .topics
+            .iter()
+            .flat_map(|(topic, &count)| (0..count).map(|index| TopicPartition::new(topic.as_str(), index)));
+        let partitions: Vec<_> = partitions.take(PARTITION_LIMIT + 1).collect();
+        if partitions.len() > PARTITION_LIMIT {
+            return Err(Error::Unsupported(format!("the trace has more than {PARTITION_LIMIT} partitions")));
+        }
+        let (group, topics, profile) = lock(pool).take(partitions.len())?;
+        let client = namespace.client.clone();
+        // This waits until the coordinator has loaded.
+        client.describe_group(&group)?;
+        let mut resources = Resources::new(namespace);
+        resources.groups.push(group.clone());
+        Ok(Self {
+            coordinator: client.retry(|| client.coordinator(Coordinator::Group, &group))?,
+            client,
+            resources,
+            plan,
+            profile,
+            names: Names::new(group, plan.order.clone(), partitions.into_iter().zip(topics).collect()),
+            all_topics: configure.topics.keys().cloned().collect(),
+            members: BTreeMap::new(),
+            withheld: None,
+            sessions_since: Instant::now(),
+        })
+    }
+
+    /// Ends a member's session. A leave request has the same effect, and does not expire the other members too.
+    fn expire_session(&mut self, name: Option<&MemberName>) -> Result<()> {
+        let id = name.map(|name| self.names.member(name));
+        let mut members = self.client.describe_group(&self.names.group)?.members;
+        members.retain(|member| member.member_id.as_str() != AUXILIARY);
+        let Some(member) = members.iter().find(|member| Some(&member.member_id) == id.as_ref()) else { return Ok(()) };
+        if member.member_epoch == STATIC_LEAVE.0 && members.len() == 1 {
+            self.await_expiry()?;
+        } else {
+            self.client.remove_member(&self.names.group, &member.member_id, member.instance_id.as_deref())?;
+        }
+        name.map_or(Ok(()), |name| self.forget(name))
+    }
+
+    /// Waits for the real timer, which alone removes a static member that has left temporarily.
+    fn await_expiry(&mut self) -> Result<()> {
+        let timeout = self.profile.session_timeout.filter(|timeout| *timeout <= SESSION_TIMEOUT_LIMIT);
+        let timeout =
+            timeout.ok_or_else(|| Error::unsupported("group.consumer.session.timeout.ms is unknown or above 60 s"))?;
+        self.remove_auxiliary()?;
+        let deadline = Instant::now() + timeout + EXPIRY_GRACE;
+        loop {
+            self.sessions_since = Instant::now();
+            if self.client.describe_group(&self.names.group)?.members.is_empty() {
+                return Ok(());
+            }
+            if self.sessions_since > deadline {
+                return Err(Error::Response("(the member is still in the group after its session timeout)".to_owned()));
+            }
+            self.client.wait(POLL_INTERVAL)?;
+        }
+    }
+
+    fn apply(&mut self, operation: &Operation, input: &Input<'_, Fencing>) -> Result<Answered<Fencing>> {
+        Ok(Answered::Answer(match operation {
+            // The plan carries a target out at the next heartbeat.
+            Operation::Target(_) => return Ok(Answered::Nothing),
+            Operation::Heartbeat(heartbeat) => self.heartbeat(heartbeat, input.at)?,
+            Operation::Leave(leave) => self.leave(leave)?,
+            Operation::Commit(commit) => self.commit(commit)?,
+            Operation::TxnCommit(commit) => self.txn_commit(commit)?,
+            Operation::Fetch(fetch) => self.fetch(fetch)?,
+            Operation::EndTransaction(end) => {
+                let producer = self.resources.producer(&end.producer)?;
+                producer.add_group(&self.names.group)?;
+                producer.end(end.result == TransactionResult::Commit)?;
+                producer.await_markers()?;
+                Answer::default()
+            }
+            Operation::Expire(expire) if expire.timer == Timer::Session => {
+                return self.expire_session(expire.member.as_ref()).map(|()| Answered::Nothing);
+            }
+            Operation::Expire(_) => return Err(Error::unsupported("--bootstrap fires only session timers")),
+            Operation::FailOver(_) => return Err(Error::unsupported("--bootstrap cannot move a coordinator")),
+            Operation::Topics(_)
+            | Operation::Replicate(_)
+            | Operation::JoinGroup(_)
+            | Operation::SyncGroup(_)
+            | Operation::ClassicHeartbeat(_) => unreachable!("hello lacks the feature"),
+        }))
+    }
+}
+
+impl Session<Fencing> for Group<'_> {
+    fn step(&mut self, input: &Input<'_, Fencing>) -> Result<Reply<Fencing>> {
+        let (Action::Setup(operation) | Action::Operation(operation)) = input.action else {
+            unreachable!("hello lacks the kind `state`")
+        };
+        let result = self.apply(operation, input);
+        let may_have_expired =
+            self.profile.session_timeout.is_some_and(|timeout| self.sessions_since.elapsed() > timeout);
+        if may_have_expired && !matches!(result, Err(Error::Fault(_))) {
+            return Err(Error::unsupported("the trace took longer than the broker's session timeout"));
+        }
+        result.map(Reply::new)
+    }
+}

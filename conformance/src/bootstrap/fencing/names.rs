@@ -1,0 +1,99 @@
+//! Translates a trace's members, partitions and epochs to the broker's and back.
+
+use std::collections::BTreeMap;
+
+use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, TopicPartition};
+use kafka_protocol::messages::TopicName;
+use kafka_protocol::protocol::StrBytes;
+use uuid::Uuid;
+
+use super::plan::Identity;
+use crate::bootstrap::client::error::{Error, Result};
+use crate::bootstrap::client::text;
+use crate::bootstrap::partition::Partition;
+
+/// The member id and instance id of the auxiliary member. It sorts before all others.
+pub(super) const AUXILIARY: &str = "auxiliary";
+
+pub(super) struct Names {
+    pub(super) group: String,
+    order: Vec<Identity>,
+    pub(super) topics: BTreeMap<TopicPartition, Partition>,
+    /// The broker's epoch for each target of the trace. The auxiliary member uses up the epochs in between.
+    target_epochs: BTreeMap<i32, i32>,
+    /// The epochs that members received. Before Kafka 4.2, these can lie between two targets.
+    member_epochs: BTreeMap<(MemberName, Epoch), i32>,
+}
+
+/// A partition on the broker.
+pub(super) struct Location {
+    pub(super) topic: TopicName,
+    pub(super) topic_id: Uuid,
+    pub(super) index: i32,
+}
+
+impl Names {
+    pub(super) fn new(group: String, order: Vec<Identity>, topics: BTreeMap<TopicPartition, Partition>) -> Self {
+        Self { group, order, topics, target_epochs: BTreeMap::new(), member_epochs: BTreeMap::new() }
+    }
+
+    pub(super) fn member(&self, name: &MemberName) -> StrBytes {
+        self.ranked(&Identity::Dynamic(name.clone()), name.as_str())
+    }
+
+    pub(super) fn instance(&self, name: Option<&InstanceName>) -> Option<StrBytes> {
+        name.map(|name| self.ranked(&Identity::Static(name.clone()), name.as_str()))
+    }
+
+    fn ranked(&self, identity: &Identity, name: &str) -> StrBytes {
+        let rank = self.order.iter().take_while(|other| *other != identity).count();
+        // An empty id has a meaning in the protocol.
+        if name.is_empty() { StrBytes::default() } else { text(&format!("m{rank:04}-{name}")) }
+    }
+
+    /// A topic that does not exist.
+    pub(super) fn absent_topic(&self, name: &str) -> TopicName {
+        text(&format!("{}-{name}", self.group))
+    }
+
+    /// A partition or topic that the trace lacks is also missing on the broker.
+    pub(super) fn locate(&self, partition: &TopicPartition) -> Location {
+        let index = if self.topics.contains_key(partition) { 0 } else { partition.partition.into() };
+        match self.topics.get(partition).or_else(|| self.topics.get(&TopicPartition::new(&partition.topic, 0))) {
+            Some(found) => Location { topic: text(&found.topic), topic_id: found.topic_id, index },
+            None => Location { topic: self.absent_topic(&partition.topic), topic_id: Uuid::new_v4(), index },
+        }
+    }
+
+    /// The trace's partition for one topic of an assignment.
+    pub(super) fn assigned(&self, topic_id: Uuid, indexes: &[i32]) -> Result<Option<TopicPartition>> {
+        match (self.topics.iter().find(|(_, topic)| topic.topic_id == topic_id), indexes) {
+            (_, []) => Ok(None),
+            (Some((partition, _)), [0]) => Ok(Some(partition.clone())),
+            _ => Err(Error::malformed("an assignment with an unknown partition")),
+        }
+    }
+
+    /// Records the broker's epoch for a target. An epoch that did not rise is left out, so that the comparison shows it.
+    pub(super) fn add_target(&mut self, in_trace: i32, on_broker: i32) {
+        if self.target_epochs.values().all(|&earlier| earlier < on_broker) {
+            self.target_epochs.insert(in_trace, on_broker);
+        }
+    }
+
+    pub(super) fn broker_epoch(&self, member: &MemberName, epoch: Epoch) -> i32 {
+        let received = self.member_epochs.get(&(member.clone(), epoch)).copied();
+        received.unwrap_or_else(|| translate(epoch.0, self.target_epochs.iter()))
+    }
+
+    pub(super) fn receive_epoch(&mut self, member: &MemberName, on_broker: i32) -> Epoch {
+        let epoch = Epoch(translate(on_broker, self.target_epochs.iter().map(|(trace, broker)| (broker, trace))));
+        self.member_epochs.insert((member.clone(), epoch), on_broker);
+        epoch
+    }
+}
+
+/// Keeps the distance to the nearest known epoch below. Epochs below the first, such as 0 and -1, stay the same.
+fn translate<'a>(epoch: i32, mut known: impl DoubleEndedIterator<Item = (&'a i32, &'a i32)>) -> i32 {
+    known.rfind(|(from, _)| **from <= epoch).map_or(epoch, |(from, to)| to.saturating_add(epoch.saturating_sub(*from)))
+}

@@ -1,0 +1,194 @@
+//! Sends a trace's offset commits and fetches.
+
+use std::collections::BTreeMap;
+
+use fencepost_fixtures::KafkaError;
+use fencepost_fixtures::fencing::{Answer, Commit, Fetch, Offset, TxnCommit};
+use fencepost_fixtures::names::TopicPartition;
+use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
+use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
+use kafka_protocol::messages::txn_offset_commit_request::{
+    TxnOffsetCommitRequestPartition, TxnOffsetCommitRequestTopic,
+};
+use kafka_protocol::messages::{
+    OffsetCommitRequest, OffsetCommitResponse, OffsetFetchRequest, TopicName, TxnOffsetCommitRequest,
+};
+use kafka_protocol::protocol::StrBytes;
+use uuid::Uuid;
+
+use super::Group;
+use super::names::Names;
+use super::plan::Partitions;
+use crate::bootstrap::client::error::{Error, Result, compared, single, trace_error};
+use crate::bootstrap::client::text;
+
+/// The versions for steps that name none. A broker without them makes the step inconclusive.
+const COMMIT_VERSION: i16 = 9;
+const FETCH_VERSION: i16 = 9;
+const TXN_COMMIT_VERSION: i16 = 6;
+
+/// A broker repeats the error of a whole request for each partition. These errors concern single partitions.
+const PARTITION_ERRORS: [KafkaError; 4] = [
+    KafkaError::OffsetMetadataTooLarge,
+    KafkaError::UnknownTopicOrPartition,
+    KafkaError::UnknownTopicId,
+    KafkaError::TopicAuthorizationFailed,
+];
+
+/// The partitions of a request, by the broker's topic and partition index.
+struct Requested<'a>(BTreeMap<TopicName, (Uuid, BTreeMap<i32, &'a TopicPartition>)>);
+
+type Codes = Vec<(TopicPartition, i16)>;
+
+impl<'a> Requested<'a> {
+    fn new(names: &Names, partitions: impl IntoIterator<Item = &'a TopicPartition>) -> Self {
+        let mut topics = BTreeMap::new();
+        for partition in partitions {
+            let at = names.locate(partition);
+            topics.entry(at.topic).or_insert((at.topic_id, BTreeMap::new())).1.insert(at.index, partition);
+        }
+        Self(topics)
+    }
+
+    /// Finds a partition of the response, which has either the topic's name or its id.
+    fn find(&self, name: &TopicName, id: Uuid, index: i32) -> Result<TopicPartition> {
+        let topic = self.0.get(name).or_else(|| self.0.values().find(|(known, _)| *known == id));
+        let partition = topic.and_then(|(_, partitions)| partitions.get(&index).copied());
+        partition.cloned().ok_or_else(|| Error::malformed("a partition that was not requested"))
+    }
+
+    fn codes(&self, response: &OffsetCommitResponse) -> Result<Codes> {
+        let results =
+            response.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |result| (topic, result)));
+        results
+            .map(|(topic, result)| {
+                Ok((self.find(&topic.name, topic.topic_id, result.partition_index)?, result.error_code))
+            })
+            .collect()
+    }
+}
+
+impl Group<'_> {
+    pub(super) fn commit(&mut self, commit: &Commit) -> Result<Answer> {
+        let requested = Requested::new(&self.names, commit.offsets.keys());
+        let topics = requested.0.iter().map(|(name, (_, partitions))| {
+            let partitions = partitions.iter().map(|(&index, &partition)| {
+                let offset = &commit.offsets[partition];
+                OffsetCommitRequestPartition::default()
+                    .with_partition_index(index)
+                    .with_committed_offset(offset.offset)
+                    .with_committed_leader_epoch(offset.leader_epoch)
+                    .with_committed_metadata(Some(metadata(offset)))
+            });
+            OffsetCommitRequestTopic::default().with_name(name.clone()).with_partitions(partitions.collect())
+        });
+        let request = OffsetCommitRequest::default()
+            .with_group_id(text(&self.names.group))
+            .with_member_id(self.names.member(&commit.member))
+            .with_generation_id_or_member_epoch(self.names.broker_epoch(&commit.member, commit.epoch))
+            .with_group_instance_id(self.names.instance(commit.instance.as_ref()))
+            .with_topics(topics.collect());
+        let version = commit.version.unwrap_or(COMMIT_VERSION);
+        let response = self.client.send(&self.coordinator, &request, version..=version)?;
+        let (accepted, refused) = split(requested.codes(&response)?)?;
+        Ok(Answer { committed: Some(accepted), refused, ..Answer::default() })
+    }
+
+    pub(super) fn txn_commit(&mut self, commit: &TxnCommit) -> Result<Answer> {
+        let version = commit.version.unwrap_or(TXN_COMMIT_VERSION);
+        self.client.require::<TxnOffsetCommitRequest>(version..=version)?;
+        let producer = self.resources.producer(&commit.producer)?;
+        producer.add_group(&self.names.group)?;
+        let requested = Requested::new(&self.names, commit.offsets.keys());
+        let topics = requested.0.iter().map(|(name, (_, partitions))| {
+            let partitions = partitions.iter().map(|(&index, &partition)| {
+                let offset = &commit.offsets[partition];
+                TxnOffsetCommitRequestPartition::default()
+                    .with_partition_index(index)
+                    .with_committed_offset(offset.offset)
+                    .with_committed_leader_epoch(offset.leader_epoch)
+                    .with_committed_metadata(Some(metadata(offset)))
+            });
+            TxnOffsetCommitRequestTopic::default().with_name(name.clone()).with_partitions(partitions.collect())
+        });
+        let request = TxnOffsetCommitRequest::default()
+            .with_transactional_id(text(&producer.transactional_id))
+            .with_producer_id(producer.id.into())
+            .with_producer_epoch(producer.epoch)
+            .with_group_id(text(&self.names.group))
+            .with_member_id(self.names.member(&commit.member))
+            .with_generation_id(self.names.broker_epoch(&commit.member, commit.epoch))
+            .with_group_instance_id(self.names.instance(commit.instance.as_ref()))
+            .with_topics(topics.collect());
+        let mut codes = Codes::new();
+        if version == TXN_COMMIT_VERSION {
+            let ids: Vec<_> = requested.0.values().map(|(id, _)| *id).collect();
+            codes = requested.codes(&self.client.txn_offset_commit_v6(&self.coordinator, &request, &ids)?)?;
+        } else {
+            for topic in self.client.send(&self.coordinator, &request, version..=version)?.topics {
+                for result in topic.partitions {
+                    codes.push((requested.find(&topic.name, Uuid::nil(), result.partition_index)?, result.error_code));
+                }
+            }
+        }
+        let (accepted, refused) = split(codes)?;
+        Ok(Answer { staged: Some(accepted), refused, ..Answer::default() })
+    }
+
+    pub(super) fn fetch(&mut self, fetch: &Fetch) -> Result<Answer> {
+        let requested = Requested::new(&self.names, &fetch.partitions);
+        let topics = requested.0.iter().map(|(name, (_, partitions))| {
+            OffsetFetchRequestTopics::default()
+                .with_name(name.clone())
+                .with_partition_indexes(partitions.keys().copied().collect())
+        });
+        let member = fetch.member.as_ref();
+        let group = OffsetFetchRequestGroup::default()
+            .with_group_id(text(&self.names.group))
+            .with_member_id(member.map(|name| self.names.member(name)))
+            .with_member_epoch(member.map_or(fetch.epoch.0, |name| self.names.broker_epoch(name, fetch.epoch)))
+            .with_topics(Some(topics.collect()));
+        let request = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(fetch.require_stable);
+        let response = single(self.client.send(&self.coordinator, &request, FETCH_VERSION..=FETCH_VERSION)?.groups)?;
+        compared(response.error_code)?;
+        let (mut offsets, mut refused) = (BTreeMap::new(), BTreeMap::new());
+        for topic in response.topics {
+            for result in topic.partitions {
+                let partition = requested.find(&topic.name, topic.topic_id, result.partition_index)?;
+                if let Some(error) = trace_error(result.error_code)? {
+                    refused.insert(partition, error);
+                    continue;
+                }
+                let metadata_bytes = result.metadata.unwrap_or_default().len().try_into().map_err(Error::malformed)?;
+                let offset = Offset {
+                    offset: result.committed_offset,
+                    leader_epoch: result.committed_leader_epoch,
+                    metadata_bytes,
+                };
+                offsets.insert(partition, (offset.offset != -1).then_some(offset));
+            }
+        }
+        Ok(Answer { offsets: Some(offsets), refused, ..Answer::default() })
+    }
+}
+
+/// Metadata of the trace's size, up to the longest string that Kafka's protocol allows.
+fn metadata(offset: &Offset) -> StrBytes {
+    text(&"x".repeat((offset.metadata_bytes as usize).min(i16::MAX as usize)))
+}
+
+/// The accepted and the refused partitions of a commit, or the error of the whole request.
+fn split(codes: Codes) -> Result<(Partitions, BTreeMap<TopicPartition, KafkaError>)> {
+    let (mut accepted, mut refused) = (Partitions::new(), BTreeMap::new());
+    let all_alike = codes.windows(2).all(|pair| pair[0].1 == pair[1].1);
+    for (partition, code) in codes {
+        match trace_error(code)? {
+            None => accepted.extend([partition]),
+            Some(error) if all_alike && !PARTITION_ERRORS.contains(&error) => {
+                return Err(Error::Response(error.to_string()));
+            }
+            Some(error) => refused.extend([(partition, error)]),
+        }
+    }
+    Ok((accepted, refused))
+}

@@ -1,0 +1,92 @@
+//! Sends a consumer's requests from a trace, and converts the responses.
+
+use fencepost_fixtures::KafkaError;
+use fencepost_fixtures::consumer::messages::{Aborted, EpochReply, EpochRequest, OffsetReply, OffsetRequest, Records};
+use fencepost_fixtures::consumer::{Content, Fetch, LogRecord, OffsetSpec};
+use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
+use fencepost_reference::storage::control::ControlType;
+use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
+use kafka_protocol::messages::{FetchRequest, ListOffsetsRequest, OffsetForLeaderEpochRequest};
+
+use super::history::{ABORT, COMMIT};
+use crate::bootstrap::client::error::{Error, Result, single, trace_error};
+use crate::bootstrap::client::text;
+use crate::bootstrap::partition::{CONSUMER_ID, EARLIEST, LATEST, Partition, Reader, record_name};
+use crate::bootstrap::resources::Resources;
+
+pub(super) fn fetch(
+    partition: &Partition,
+    resources: &Resources,
+    request: &Fetch,
+    read_committed: bool,
+) -> Result<Content> {
+    if request.last_epoch.is_some() {
+        return Err(Error::unsupported("the fetch request has a field that was only proposed"));
+    }
+    // Earlier versions have no leader epoch.
+    partition.client.require::<FetchRequest>(9..=13)?;
+    let response = partition
+        .fetch(request.offset, Reader { current_leader_epoch: request.current_leader_epoch, read_committed })?;
+    let producer =
+        |id| resources.producers.iter().find(|(_, producer)| producer.id == id).map(|(name, _)| name.clone());
+    let mut records = Vec::new();
+    for batch in BatchReader::new(response.records.as_deref().unwrap_or_default()) {
+        let LogBatch::V2(batch) = batch.map_err(Error::malformed)? else {
+            return Err(Error::malformed("a batch in an old message format"));
+        };
+        for record in batch.records().map_err(Error::malformed)? {
+            let id = match batch.is_control().then(|| ControlType::of(&record)).transpose().map_err(Error::malformed)? {
+                Some(ControlType::Abort) => ABORT.as_bytes(),
+                Some(_) => COMMIT.as_bytes(),
+                None => record.value.as_deref().unwrap_or_default(),
+            };
+            records.push(LogRecord {
+                offset: record.offset.0,
+                epoch: batch.leader_epoch().0,
+                id: record_name(id)?,
+                producer: producer(batch.producer_id().0),
+            });
+        }
+    }
+    records.retain(|record| record.offset >= request.offset);
+    let aborted = response.aborted_transactions.iter().flatten().map(|aborted| {
+        let name = producer(*aborted.producer_id).ok_or_else(|| Error::malformed("an unknown producer id"))?;
+        Ok(Aborted(name, aborted.first_offset))
+    });
+    let records = Records {
+        records,
+        high_watermark: response.high_watermark,
+        aborted: aborted.collect::<Result<_>>()?,
+        preferred_replica: None,
+    };
+    unless_error(response.error_code, records).map(Content::FetchReply)
+}
+
+pub(super) fn epoch_end(partition: &Partition, request: EpochRequest) -> Result<Content> {
+    let wanted = OffsetForLeaderPartition::default()
+        .with_leader_epoch(request.epoch)
+        .with_current_leader_epoch(request.current_leader_epoch);
+    let topic = OffsetForLeaderTopic::default().with_topic(text(&partition.topic)).with_partitions(vec![wanted]);
+    let request = OffsetForLeaderEpochRequest::default().with_replica_id(CONSUMER_ID).with_topics(vec![topic]);
+    let response = single(single(partition.client.send(&partition.broker, &request, 3..=4)?.topics)?.partitions)?;
+    let end = EpochReply { epoch: response.leader_epoch, end_offset: response.end_offset };
+    unless_error(response.error_code, end).map(Content::OffsetForLeaderEpochReply)
+}
+
+pub(super) fn list_offsets(partition: &Partition, request: &OffsetRequest, read_committed: bool) -> Result<Content> {
+    let timestamp = match request.timestamp {
+        OffsetSpec::Earliest => EARLIEST,
+        OffsetSpec::Latest => LATEST,
+        OffsetSpec::Timestamp(_) => return Err(Error::unsupported("--bootstrap does not look up offsets by time")),
+    };
+    // Earlier versions have no leader epoch.
+    partition.client.require::<ListOffsetsRequest>(4..=7)?;
+    let response = partition
+        .list_offset(timestamp, Reader { current_leader_epoch: request.current_leader_epoch, read_committed })?;
+    let offset = OffsetReply { offset: response.offset, epoch: response.leader_epoch };
+    unless_error(response.error_code, offset).map(Content::ListOffsetsReply)
+}
+
+fn unless_error<T>(code: i16, value: T) -> Result<std::result::Result<T, KafkaError>> {
+    Ok(trace_error(code)?.map_or(Ok(value), Err))
+}

@@ -1,0 +1,134 @@
+//! A transactional producer that writes to one partition or one group.
+
+use std::ops::RangeInclusive;
+
+use fencepost_reference::storage::batch_builder::BatchHeader;
+use fencepost_reference::storage::names::{Offset, ProducerEpoch, ProducerId, Sequence};
+use kafka_protocol::messages::add_partitions_to_txn_request::AddPartitionsToTxnTopic;
+use kafka_protocol::messages::{
+    AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, DescribeTransactionsRequest, EndTxnRequest,
+    InitProducerIdRequest,
+};
+use kafka_protocol::protocol::Request;
+
+use super::client::error::{Result, check, single, until};
+use super::client::{Client, Coordinator, text};
+
+/// Below Kafka's default `transaction.max.timeout.ms` of 15 minutes.
+const TRANSACTION_TIMEOUT_MS: i32 = 600_000;
+
+pub(super) struct Producer {
+    client: Client,
+    pub(super) transactional_id: String,
+    pub(super) id: i64,
+    pub(super) epoch: i16,
+    sequence: i32,
+    pub(super) in_transaction: bool,
+}
+
+impl Producer {
+    pub(super) fn init(client: &Client, transactional_id: String) -> Result<Self> {
+        let request = InitProducerIdRequest::default()
+            .with_transactional_id(Some(text(&transactional_id)))
+            .with_transaction_timeout_ms(TRANSACTION_TIMEOUT_MS);
+        let producer =
+            Self { client: client.clone(), transactional_id, id: -1, epoch: -1, sequence: 0, in_transaction: false };
+        let response = client.retry(|| {
+            let response = producer.send(&request, 0..=5)?;
+            check("InitProducerId", response.error_code).map(|()| response)
+        })?;
+        Ok(Self { id: *response.producer_id, epoch: response.producer_epoch, ..producer })
+    }
+
+    fn send<R: Request>(&self, request: &R, versions: RangeInclusive<i16>) -> Result<R::Response> {
+        self.client.send(&self.client.coordinator(Coordinator::Transaction, &self.transactional_id)?, request, versions)
+    }
+
+    /// Adds the group to the transaction. Transaction version 2 would do that within the compared request, which could
+    /// then fail with a retriable error.
+    pub(super) fn add_group(&mut self, group: &str) -> Result<()> {
+        if !self.in_transaction {
+            let request = AddOffsetsToTxnRequest::default()
+                .with_transactional_id(text(&self.transactional_id))
+                .with_producer_id(self.id.into())
+                .with_producer_epoch(self.epoch)
+                .with_group_id(text(group));
+            self.client.retry(|| check("AddOffsetsToTxn", self.send(&request, 0..=4)?.error_code))?;
+            self.in_transaction = true;
+        }
+        Ok(())
+    }
+
+    pub(super) fn add_topic(&mut self, topic: &str) -> Result<()> {
+        if !self.in_transaction {
+            let topic = AddPartitionsToTxnTopic::default().with_name(text(topic)).with_partitions(vec![0]);
+            let request = AddPartitionsToTxnRequest::default()
+                .with_v3_and_below_transactional_id(text(&self.transactional_id))
+                .with_v3_and_below_producer_id(self.id.into())
+                .with_v3_and_below_producer_epoch(self.epoch)
+                .with_v3_and_below_topics(vec![topic]);
+            self.client.retry(|| {
+                let topic = single(self.send(&request, 0..=3)?.results_by_topic_v3_and_below)?;
+                check("AddPartitionsToTxn", single(topic.results_by_partition)?.partition_error_code)
+            })?;
+            self.in_transaction = true;
+        }
+        Ok(())
+    }
+
+    /// Adds the topic to the transaction, and returns the header for the next batch.
+    pub(super) fn start_batch(&mut self, topic: &str) -> Result<BatchHeader> {
+        self.add_topic(topic)?;
+        Ok(BatchHeader {
+            transactional: true,
+            producer_id: ProducerId(self.id),
+            producer_epoch: ProducerEpoch(self.epoch),
+            base_sequence: Sequence(self.sequence),
+            ..BatchHeader::plain(Offset(0))
+        })
+    }
+
+    pub(super) fn advance_sequence(&mut self, records: usize) {
+        self.sequence += i32::try_from(records).expect("a batch counts its records in 32 bits");
+    }
+
+    /// Ends the transaction. A trace's `end_transaction` is the writing of the markers, which this request only triggers.
+    pub(super) fn end(&mut self, commit: bool) -> Result<()> {
+        let request = EndTxnRequest::default()
+            .with_transactional_id(text(&self.transactional_id))
+            .with_producer_id(self.id.into())
+            .with_producer_epoch(self.epoch)
+            .with_committed(commit);
+        let response = self.client.retry(|| {
+            let response = self.send(&request, 0..=5)?;
+            check("EndTxn", response.error_code).map(|()| response)
+        })?;
+        self.in_transaction = false;
+        // Since version 5 (KIP-890), each transaction has its own producer epoch.
+        if *response.producer_id >= 0 && response.producer_epoch != self.epoch {
+            (self.id, self.epoch, self.sequence) = (*response.producer_id, response.producer_epoch, 0);
+        }
+        Ok(())
+    }
+
+    pub(super) fn await_markers(&self) -> Result<()> {
+        let request = DescribeTransactionsRequest::default().with_transactional_ids(vec![text(&self.transactional_id)]);
+        self.client.retry(|| {
+            let state = single(self.send(&request, 0..=0)?.transaction_states)?;
+            check("DescribeTransactions", state.error_code)?;
+            let is_complete = matches!(state.transaction_state.as_str(), "CompleteCommit" | "CompleteAbort" | "Empty");
+            until(is_complete, "the transaction's markers are written")
+        })
+    }
+
+    /// Aborts an open transaction, even after Ctrl-C.
+    pub(super) fn close(mut self) -> Result<()> {
+        if self.in_transaction {
+            self.client = self.client.uninterruptible();
+            self.end(false)?;
+            // The abort completes anyway. Waiting only keeps it ahead of the deletion of the group or topic.
+            let _ = self.await_markers();
+        }
+        Ok(())
+    }
+}

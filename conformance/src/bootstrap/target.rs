@@ -1,0 +1,44 @@
+//! Presents one trace's session on the broker to the replayer as a [`Target`].
+
+use fencepost_fixtures::trace::Vocabulary;
+
+use super::client::error::{Error, Result};
+use crate::targets::{Fault, Hello, Input, Prepared, Ready, Reply, Reset, Target};
+
+/// The topics and groups of one trace on the broker.
+pub(super) trait Session<V: Vocabulary> {
+    fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>>;
+}
+
+pub(super) struct BrokerTarget<'a, V: Vocabulary, S> {
+    hello: &'a Hello,
+    start: &'a dyn Fn(&V::Configure) -> Result<S>,
+    session: Option<S>,
+}
+
+impl<'a, V: Vocabulary, S> BrokerTarget<'a, V, S> {
+    pub(super) fn new(hello: &'a Hello, start: &'a dyn Fn(&V::Configure) -> Result<S>) -> Self {
+        Self { hello, start, session: None }
+    }
+}
+
+impl<V: Vocabulary, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
+    fn hello(&mut self) -> std::result::Result<Hello, Fault> {
+        Ok(self.hello.clone())
+    }
+
+    fn reset(&mut self, reset: &Reset<'_, V>) -> std::result::Result<Ready, Fault> {
+        match (self.start)(reset.configure) {
+            Ok(session) => {
+                self.session = Some(session);
+                Ok(Ready::Ok(Prepared::default()))
+            }
+            Err(Error::Fault(fault)) => Err(fault),
+            Err(reason) => Ok(Ready::Skipped(reason.to_string())),
+        }
+    }
+
+    fn step(&mut self, input: &Input<'_, V>) -> std::result::Result<Reply<V>, Fault> {
+        self.session.as_mut().expect("reset comes first").step(input).or_else(Error::into_reply)
+    }
+}

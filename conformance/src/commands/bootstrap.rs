@@ -1,0 +1,47 @@
+//! The flags of `replay` for a broker's address.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+use fencepost_fixtures::program::interruption_flag;
+
+use super::target::{TargetArgs, seconds};
+use crate::bootstrap::{Client, Cluster, Security};
+
+#[derive(Debug, Args)]
+pub(super) struct BootstrapArgs {
+    /// Test a running broker through the Kafka protocol (see docs/testing-a-broker.md)
+    #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
+    #[arg(conflicts_with_all = ["target", "variant", "at"])]
+    bootstrap: Vec<String>,
+    /// Kafka client properties for TLS (PEM) and SASL (PLAIN, SCRAM)
+    #[arg(long, value_name = "FILE", requires = "bootstrap")]
+    command_config: Option<PathBuf>,
+    /// Time limit for the broker to compact a topic
+    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, requires = "bootstrap")]
+    clean_timeout: Duration,
+}
+
+impl BootstrapArgs {
+    pub(super) fn is_set(&self) -> bool {
+        !self.bootstrap.is_empty()
+    }
+
+    pub(super) fn connect(&self, target: &TargetArgs) -> Result<Cluster, String> {
+        let addresses = self.bootstrap.iter().map(|text| address(text)).collect::<Option<Vec<_>>>();
+        // The argument is not repeated, because a URL may contain a password.
+        let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;
+        let security = self.command_config.as_deref().map(Security::read).transpose()?.unwrap_or_default();
+        let client =
+            Client::connect(&addresses, security, target.step_timeout, target.start_timeout, interruption_flag())?;
+        Ok(Cluster::new(client, self.clean_timeout))
+    }
+}
+
+/// Like Kafka's clients, ignores a listener name such as `PLAINTEXT://`.
+fn address(text: &str) -> Option<String> {
+    let text = text.split_once("://").map_or(text, |(_, rest)| rest).trim();
+    let (host, port) = text.rsplit_once(':')?;
+    (!host.is_empty() && !host.contains('@') && port.parse::<u16>().is_ok()).then(|| text.to_owned())
+}
