@@ -24,6 +24,7 @@ use fencepost_fixtures::{Document, Protocol, Trace};
 use crate::protocols::reference::ReferenceConsumer;
 use crate::replay::annotation::{Annotated, missing_feature};
 use crate::replay::compatibility::Release;
+use crate::replay::fingerprint::oracle;
 use crate::replay::replayer::{Replay, Verdict, replay, replay_without};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, Feature, Hello, Kind, Settings};
@@ -138,8 +139,10 @@ impl Cluster {
         let mut trace = Trace { header, body: Body::Behaviour(behaviour.clone()) };
         let (on_reference, _) =
             replay_without(Some(CONSUMER), &trace, &hello, &mut ReferenceConsumer::new(), Settings::default());
-        if trace.header.mutant.is_some() && matches!(on_reference.verdict, Verdict::Failed(_)) {
-            return Replay::inconclusive("the trace records a broker with a planted bug");
+        let claims_correct =
+            trace.header.holds_for.iter().any(|name| Some(name.as_str()) == oracle(Protocol::Consumer));
+        if !claims_correct && matches!(on_reference.verdict, Verdict::Failed(_)) {
+            return Replay::inconclusive("the trace records a broker with a mutant or a rejected design");
         }
         for step in &mut behaviour.steps {
             (step.answer, step.error, step.refuse) = (None, None, Vec::new());

@@ -9,6 +9,19 @@ use fencepost_fixtures::{Protocol, variants};
 
 use crate::targets::{Decision, Fault, Feature, Hello, Input, Kind, Prepared, Question, Reply, Settings};
 
+/// The reference's name in `hello`.
+pub(crate) const REFERENCE_NAME: &str = "fencepost reference";
+
+/// Mutants of the models that the reference has no switch for. Their traces run on the plain variant.
+const MODEL_ONLY_MUTANTS: [&str; 6] = [
+    "commit-without-ownership",
+    "retry-without-listener",
+    "markers-by-key",
+    "start-inside-the-active-segment-fails",
+    "no-elr",
+    "epoch-error-thrown",
+];
+
 /// The reference's system under test for one trace of protocol `V`.
 pub(crate) trait Adapter<V: Vocabulary>: Sized {
     /// The member epoch of a new group's first member.
@@ -50,11 +63,12 @@ impl Unavailable {
 
 /// Looks up a mutant by name. An unknown name is an error, because the trace would otherwise test the wrong rules.
 pub(super) fn mutant<M: Copy + Display>(all: &[M], name: Option<&str>) -> Result<Option<M>, Fault> {
-    name.map(|name| {
-        let found = all.iter().copied().find(|mutant| mutant.to_string() == name);
-        found.ok_or_else(|| Fault::broken(format!("the reference has no mutant `{name}` for this protocol")))
-    })
-    .transpose()
+    name.filter(|name| !MODEL_ONLY_MUTANTS.contains(name))
+        .map(|name| {
+            let found = all.iter().copied().find(|mutant| mutant.to_string() == name);
+            found.ok_or_else(|| Fault::broken(format!("the reference has no mutant `{name}` for this protocol")))
+        })
+        .transpose()
 }
 
 pub(super) fn hello(protocol: Protocol, first_epoch: i32) -> Hello {
@@ -65,6 +79,6 @@ pub(super) fn hello(protocol: Protocol, first_epoch: i32) -> Hello {
         kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
         features: Feature::ALL.iter().copied().collect(),
         first_epoch,
-        ..Hello::named("fencepost reference")
+        ..Hello::named(REFERENCE_NAME)
     }
 }

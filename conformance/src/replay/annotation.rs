@@ -53,6 +53,7 @@ impl Annotation {
         if let Verdict::Failed(failure) = verdict {
             let header = document.header();
             self.rests_on.clone_from(&header.rests_on);
+            self.rests_on.dedup();
             self.failed_at_decisive_step = header.decisive.is_none_or(|step| failure.at == Place::step(step));
             return;
         }

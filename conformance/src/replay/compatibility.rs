@@ -55,6 +55,10 @@ impl Release {
         if file_is_allowed && verdict == Verdict::Passed {
             written.annotation.has_known_bug = others.contains(&fixed);
             written.annotation.names_known_bug = others.contains(&fixed) && is_about_a_kafka_bug(document.header());
+            if !document.header().holds_for.iter().any(|name| name == kafka || name == fixed) {
+                // The file differs from both only where the target shows nothing, so the pass identifies no variant.
+                written.annotation.verdict_as_written = Some(Verdict::Inconclusive(String::new()));
+            }
             return written;
         }
         let mut attempts = Vec::from_iter(file_is_allowed.then_some(written));

@@ -1,9 +1,11 @@
 //! Replays a trace of any protocol on the matching target of an implementation.
 
 use fencepost_fixtures::Document;
+use fencepost_fixtures::trace::Origin;
 
 use super::annotation::{Annotated, Annotation};
 use super::replayer::{Replay, replay_without};
+use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
@@ -28,6 +30,9 @@ pub(crate) fn replay_annotated(
     settings: Settings<'_>,
 ) -> Annotated {
     let header = document.header();
+    if hello.name == REFERENCE_NAME && settings.variant.is_none() && overrides_rules(&header.origin) {
+        return Replay::inconclusive("its rules match no variant that the reference has").into();
+    }
     let settable = !hello.variants.is_empty();
     let variant = settable.then_some(settings.variant.unwrap_or(&header.variant));
     if let Some(variant) = variant
@@ -43,4 +48,15 @@ pub(crate) fn replay_annotated(
         None => (Replay::inconclusive(format!("the target does not have {}", header.protocol)), 0),
     });
     Annotated { replay, annotation: Annotation { epoch_shift, ..Annotation::default() } }
+}
+
+/// True if the model made the trace with a user's own rules, as in `NAME:rule.commit_check=strict`.
+fn overrides_rules(origin: &Origin) -> bool {
+    match origin {
+        Origin::Counterexample { configuration, .. }
+        | Origin::Twin { configuration, .. }
+        | Origin::Coverage { configuration, .. }
+        | Origin::Simulation { configuration, .. } => configuration.contains(":rule."),
+        Origin::Regression { .. } | Origin::Written { .. } => false,
+    }
 }

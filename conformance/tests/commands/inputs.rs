@@ -59,3 +59,18 @@ fn an_unknown_mutant_is_an_error() {
         assert_contains(&sandbox.run(&format!("{trace} | fencepost-conformance replay -"), 2), "no mutant `typo`");
     }
 }
+
+#[test]
+fn a_mutant_that_only_the_model_has_still_replays() {
+    let trace = "(cat \"$CRATE/../fixtures/tests/examples/replication.yaml\"; echo 'mutant: no-elr')";
+    assert_contains(&Sandbox::new().run(&format!("{trace} | fencepost-conformance replay -"), 0), "1 passed");
+}
+
+#[test]
+fn a_trace_with_overridden_rules_needs_a_variant_on_the_reference() {
+    let sandbox = Sandbox::new();
+    sandbox.run("sed 's/configuration: .*/&:rule.commit_check=strict/' my-trace.yaml > own.yaml", 0);
+    assert_contains(&sandbox.run("fencepost-conformance replay own.yaml", 2), "its rules match no variant");
+    sandbox.run("fencepost-conformance replay own.yaml --variant kafka-4.3", 0);
+    assert_contains(&sandbox.replay("fence", "own.yaml", 2), "the target has functions only");
+}

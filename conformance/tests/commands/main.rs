@@ -1,5 +1,6 @@
 //! Tests of the `fencepost-conformance` commands and the files that they read and write.
 
+mod bootstrap;
 mod causes;
 mod command_line;
 mod compatibility;

@@ -20,10 +20,10 @@ pub(super) fn config(properties: &HashMap<String, String>) -> Result<ClientConfi
         None => rustls_native_certs::load_native_certs().certs,
     });
     let provider = Arc::new(rustls::crypto::ring::default_provider());
-let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
+    let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
     let verifier = verifier.map_err(|_| "the truststore has no PEM certificate; check ssl.truststore.location")?;
-let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
-let builder = builder.expect("the provider supports the default versions");
+    let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
+    let builder = builder.expect("the provider supports the default versions");
     let builder = if properties.get("ssl.endpoint.identification.algorithm").is_some_and(String::is_empty) {
         builder.dangerous().with_custom_certificate_verifier(Arc::new(AnyHostName(verifier)))
     } else {

@@ -8,9 +8,6 @@ use crate::protocols::adapter::{Unavailable, mutant};
 
 const DEFAULT: &str = "kafka-4.4";
 
-/// These mutants change the requests in a trace, not the coordinator.
-const CLIENT_MUTANTS: [&str; 2] = ["commit-without-ownership", "retry-without-listener"];
-
 pub(super) fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     match variants::find(Protocol::Fencing, name).map(|variant| variant.rules) {
@@ -21,7 +18,7 @@ pub(super) fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
-    let mutation = mutant(Mutation::ALL, slip.filter(|name| !CLIENT_MUTANTS.contains(name)))?;
+    let mutation = mutant(Mutation::ALL, slip)?;
     Ok(Rules { mutation, ..rules_of(find(variant)?) })
 }
 

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Shows kfake's seven bugs through the GitHub Action's script, and lints the workflows. Needs Go 1.26.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+kfake=conformance/drivers/kfake
+action=.github/actions/replay/run.sh
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+[ -z "$(gofmt -l "$kfake")" ]
+
+export INPUT_PROGRAM=${FENCEPOST_CONFORMANCE:?} INPUT_JUNIT=$work/junit.xml
+export GITHUB_STEP_SUMMARY=$work/summary.md GITHUB_OUTPUT=$work/output
+on_kfake() { "$kfake/with-cluster" sh -c "INPUT_BOOTSTRAP=\$BOOTSTRAP bash $action"; }
+
+# The run passes only if each listed trace fails with exactly the listed message.
+INPUT_EXPECT=$kfake/bugs.yaml INPUT_ARGUMENTS=$(sed -n 's/^- trace: //p' "$kfake/bugs.yaml") on_kfake
+[ "$(grep -c 'expected deviation' "$INPUT_JUNIT")" = 7 ]
+
+# Without the list, the late commit fails the job.
+if INPUT_ARGUMENTS=fencing/late-commit-after-second-revocation on_kfake; then exit 1; fi
+grep -qx exit-code=1 "$GITHUB_OUTPUT"
+grep -q '<failure' "$INPUT_JUNIT"
+grep -q STALE_MEMBER_EPOCH "$GITHUB_STEP_SUMMARY"
+
+INPUT_DRIVER='python3 conformance/drivers/python/fencing_functions.py' INPUT_COMPATIBLE_WITH=kafka-4.4 \
+  INPUT_ARGUMENTS='fencing/epoch-check/*' bash "$action"

@@ -1,0 +1,42 @@
+name: fencepost replay
+description: Replay fencepost's traces on a Kafka-compatible broker or a driver, with a JUnit report and a job summary.
+inputs:
+  bootstrap:
+    description: HOST:PORT of a running broker. Set either this or driver.
+  driver:
+    description: The command line of a driver.
+  command-config:
+    description: A file of Kafka client properties for TLS and SASL.
+  compatible-with:
+    description: The Kafka release to compare with. The default for a broker is kafka-4.4.
+  expect:
+    description: An expectation list.
+  arguments:
+    description: More arguments for replay, separated by white space.
+  junit:
+    description: The path for the JUnit report.
+    default: fencepost-junit.xml
+  program:
+    description: An installed fencepost-conformance. By default, the action builds its own revision with Cargo.
+outputs:
+  junit:
+    description: The path of the JUnit report.
+    value: ${{ inputs.junit }}
+  exit-code:
+    description: The exit code of replay.
+    value: ${{ steps.replay.outputs.exit-code }}
+runs:
+  using: composite
+  steps:
+    - id: replay
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/run.sh"
+      env:
+        INPUT_BOOTSTRAP: ${{ inputs.bootstrap }}
+        INPUT_DRIVER: ${{ inputs.driver }}
+        INPUT_COMMAND_CONFIG: ${{ inputs.command-config }}
+        INPUT_COMPATIBLE_WITH: ${{ inputs.compatible-with }}
+        INPUT_EXPECT: ${{ inputs.expect }}
+        INPUT_ARGUMENTS: ${{ inputs.arguments }}
+        INPUT_JUNIT: ${{ inputs.junit }}
+        INPUT_PROGRAM: ${{ inputs.program }}

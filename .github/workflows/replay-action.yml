@@ -1,0 +1,25 @@
+# Runs the replay action as a user would, including its build.
+name: replay-action
+on:
+  workflow_dispatch:
+  pull_request:
+    paths: [.github/actions/replay/**]
+permissions:
+  contents: read
+jobs:
+  example-driver:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - run: rustup toolchain install
+      - id: fencepost
+        uses: ./.github/actions/replay
+        with:
+          driver: python3 conformance/drivers/python/fencing_functions.py
+          arguments: --protocol fencing
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: junit
+          path: ${{ steps.fencepost.outputs.junit }}
