@@ -1,102 +1,29 @@
-- trace: fencing/late-commit-without-fencing-refused
-  step: '2.4'
-  message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-0'
-  reason: not explained yet
+# One trace for each bug in docs/findings/kfake.md. This is not a list of all failures.
+- trace: fencing/commit/late-commit-after-the-new-owners-fetch
+  step: '7'
+  message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-1'
+  reason: The epoch check skips partitions that the member does not own.
 - trace: consumer/regression/kafka-10113-position-and-divergence
   step: '3'
   message: 'sends v2: expected to consumer: OffsetForLeaderEpoch reply: epoch 1 ends at 3, got to consumer: OffsetForLeaderEpoch reply: epoch -1 ends at -1'
-  reason: not explained yet
+  reason: An epoch has no end until the next epoch has a record.
 - trace: fencing/static/session-expires-while-away
   step: '2'
   message: 'answer: expected no answer, got error (the member is still in the group after its session timeout)'
-  reason: not explained yet
+  reason: A temporary leave stops the session timer.
 - trace: fencing/heartbeat/only-the-subscription
   step: '1'
   message: 'answer: expected epoch 2, assigned t-0 u-0, got error (the heartbeat succeeded, but the subscription did not change)'
-  reason: not explained yet
+  reason: Only a full heartbeat changes the subscription.
 - trace: compaction/black-box/open-transaction-then-abort
   step: '7'
   message: 'answer: expected 0 first=kept, 1 k=v1, got 0 first=kept'
-  reason: not explained yet
+  reason: Compaction passes the last stable offset.
 - trace: compaction/black-box/log-start-stays
   step: '7'
   message: 'answer: expected 2 k=v3, got error OFFSET_OUT_OF_RANGE'
-  reason: not explained yet
+  reason: Compaction moves the log start offset.
 - trace: compaction/black-box/tombstone-with-old-timestamp
   step: '7'
   message: 'answer: expected 0 first=kept, 2 k=(null), got 0 first=kept'
-  reason: not explained yet
-- pinned:
-    compared:
-    - compaction/black-box/log-start-stays
-    - compaction/black-box/open-transaction-then-abort
-    - compaction/black-box/tombstone-with-old-timestamp
-    - consumer/regression/kafka-10113-position-and-divergence
-    - fencing/heartbeat/only-the-subscription
-    - fencing/late-commit-without-fencing-refused
-    - fencing/static/session-expires-while-away
-    known: |
-      0012ec3a 0029e77e 009a30d5 009fc14d 00ce3136 00e08662 012473ba 0169e7ef 01bb11bd 01bc84cc 01d532f6 022748c7 022a1db5 0289629d 02c35d90 03334fdb 03842245 0389ecfa 03f63be0
-      043cbe2a 04726c67 049876ed 04d5fa27 05010b36 050aba2d 0558f471 059b97ba 05ab4d5f 05b1df6d 05ca6a16 06049183 069a7822 069d11b0 06f0e03f
-      080c6e92 086af870 08d0dc73 093f0d07 09632610 0985d430 09d34f7b 0a1dfa6f 0a64fb91 0a678f0d 0a719437 0a7adc20 0ab5eb1c 0bbf0781 0be7ae8e
-      0c0f128b 0c0fa17a 0c483333 0c49761a 0c4a1092 0c6a80f8 0c6da020 0cc2e1d5 0cc69d70 0d0850c0 0d106526 0d2e2a28 0d314dc5 0e3b71c9 0e53d24f 0e7693eb 0e80defb 0e84d13f 0e88493a 0eef2d49 0f189771 0f260e7a 0f3a2216 0f89a668 0fd8cef8
-      1066f6ce 1136df69 115f946e 11c395ae 11f3fa5b 123fd507 124a8229 12709af2 129557fa 12bda36b 12be803d 12ce45a5 132de664 138cea02 13a00e5e 13b7a077 13d01d46 13dbe9bb
-      14d3460a 15748e96 15b85e1e 161a2cc8 1639618b 16b3f8cb 16bc64ce 16c4804b 172d2335 1755707e 179f6799 179ff314 17f6691b
-      18528b7e 187c6aac 1894a603 18b693c2 18d2576a 18f95fc7 19286ead 19592d99 19dadcea 1a0ab122 1aab6b0c 1ac70cfc 1ac7cfde 1ae02f47 1afdb17e 1b127bb4 1b2151bb 1b4d4bc6 1b6b7a32 1b792f5a 1ba54753 1bb6b26e
-      1c25ea6e 1c2ca47e 1c3880f4 1c5dcd2a 1c7f0916 1cd3d001 1ce1265c 1d1b6853 1d3d0710 1d60c0d6 1d70eabf 1db3c81f 1dc162f1 1dcdcd3e 1e0672cc 1e407b13 1e55f4d5 1e90571d 1ea7b4bd 1eb9201b 1f091fbf 1f4066ac 1f823285
-      2021e45a 2048591e 207f107d 20a875b1 20aa8dea 20c22565 20cb0c08 20e0c38b 20e723c5 20e932cf 20fd4ad1 211d8b1b 213170ea 2146721c 215c8d0a 21b760cf 21c5e65e 21ed6924 227be9e2 22b1612f 22c816dd 22e48282 22ea0931 2311a3eb 231d8a6c 231f620b 23349a5b 237e2128 23958fd1 2396efc4
-      24492bbc 248bf060 24e81e97 2542f403 2548c9c8 2575f778 2584eaee 25885abf 25a74e64 25c43eba 25dcc924 26472f4a 265f3c5b 26bdd2ea 2754e291 2773879e 2782567a 27df1d34 27fca1f9
-      282fb1e4 28e9faf4 2907a5cd 290a8f40 290ebe2a 2911f938 29215ce2 293a796e 2960ad4f 2996832a 29ad18b2 29d5066d 29e67375 2a27a90f 2a71aa51 2acf24a6 2ba507b1 2be271e5 2bf2ee43
-      2c290271 2c9f9198 2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2d291b3c 2d6dfe3b 2d781bb2 2dafe30b 2db93df3 2deced77 2e08859f 2e493e6e 2e9934a1 2edec5e8 2ef35d1c 2f03d7ec 2f1891db 2fdec215
-      30022713 300c29b3 3047f4ba 30c61c30 30ca298f 30d88109 314c8e88 315d7f11 31627917 3178dd66 317cef5e 31926ece 32136b59 32170916 321a5d6b 32297cac 325a5cdc 32d3f6d3 330010c6 33078a03 331d2e15 33416e8c
-      340b145c 34682837 34dbacfe 34ec2f4d 34f55f2d 352b5850 3532f167 356fe472 35db3668 365cc255 36a4b4c2 36a8de1b 36cd0e93 36f0b97c 36f29c4d 374f6cc9 377d0888 378b9dcc 37963728 37fca9e3
-      386c50e7 38b19b19 38b28211 38c55b75 38c5d91f 38d7df67 38e52f9c 395c7e86 3997070c 39b9893e 39bf2aac 3a94e858 3aa2dbfd 3ab36ae5 3acdb7bb 3ad79d47 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
-      3c4b8430 3c8959f8 3c8b183d 3cd22d5b 3cdd4ed9 3d21b0f2 3d711467 3d98ac21 3dfcafbb 3e09b4bb 3e7018f5 3ef13b5b 3f339705 3f55f573 3f6ce9f6 3f9b5ce2
-      400a5d6e 404ab007 405cd887 406325cf 407199de 40b06817 40e9cb03 411186b1 41346aa7 4152cad1 415fbafa 417d7336 425fa591 42ca9fc7 42eec87d 43408da8 43b9486e 43ce267a
-      441be7d8 4439c3f1 44432cc1 44642ff8 452d4d82 4534a1d6 457e28bd 458988f5 4610dc66 46157822 4630db07 46329d42 465127e2 4659ee03 4729dc46 47a4911d 47d65b3a
-      4827cbda 4860808c 499ce85e 4a3f4785 4a81d514 4af7dccf 4b33117c 4b61a1eb 4b6b8d65 4b971450
-      4c00361f 4c1e89c1 4c63a025 4c76e4e3 4c8c085a 4cdc02ae 4ceb107a 4d049f02 4d75d9dd 4dc685c2 4dc9d07a 4de0bacc 4debe63e 4e7060b1 4e8d97e5 4e930cc4 4e9f7dfa 4f964a01 4fac25ce 4fafabdb 4fc1d32f 4ff7d40d
-      503adb03 504927ec 50513e0a 5082bea3 50e4ddc8 511f9c10 512c8215 513a9331 51a0cf16 51c8868e 51cf745e 51eefe99 5214dfad 52289357 522cb346 524b4fcb 5272a726 52884c81 5297547d 52b19934 531c6ee9 53339c60 5354d5cc 537bd7fd 53a79e50 53aa4e7c
-      541ff077 54571f40 54a19d59 54cca2b4 54e25452 556ecfc3 55d6a864 55f368e5 566624b5 567da6b8 568a324a 56cf1301 56e795ff 57717260
-      5817db7b 5848f619 587fa353 5901d367 594a7266 595f9c03 59602246 596d91e1 5996aac7 59c6c9ce 59efae0f 5a7b80bb 5acfd16f 5ad81d7b 5af12840 5b2fcc72 5b8385d9 5bca7410 5bca9dfc 5bdcf725
-      5c0c9622 5c8b5996 5ca06015 5cd90139 5d060699 5d0cf136 5d344f89 5d5507c6 5d61276a 5ddff93d 5deca9a5 5defbdb8 5df571b6 5e30c4ca 5e546cf6 5e800256 5eeb676e 5ef800b8 5f9f3229 5fa2fcb1 5fb0463d 5ffd4cbb
-      603a6b86 6054089d 60995359 60c2460e 60eeeab0 61241100 614ac90c 619133fd 619bc2ca 61c65556 61d541c0 61e1cc46 61f519f8 624f755e 626a7808 62982419 629f6da3 62cd8a46 632f2753 63ce3fdf
-      640c5c04 644cb77c 64680409 64d4bca9 64d5b631 6565da73 65671b8a 65683b0d 656e5d5c 65b1cf06 65c76162 65fca7a5 66154557 661f6664 662961c4 66bf145d 67001630 671716f3 67d5d6b2
-      6844f8f8 68eae855 694f7c10 6a137ef8 6a34b375 6a54e0b4 6af18b2e 6b15da65 6b8df717 6bcf19db 6bf25cf7
-      6c47cfb6 6c59f6f3 6c7f8914 6d26185b 6d501e92 6d505d1c 6d72ef63 6d8892b6 6dc7f4bb 6dd44dbc 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991 6ecd1005 6ed1c58b 6f11ed37 6f46a2af 6f56753c 6f6d9070 6f755b5f 6fb43d52 6fb6f12c 6ff4862e 6ff7c264
-      70025beb 70800137 70a26592 70bd454f 7184e441 71d6d4c1 720e7200 729e1166 72b4aec0 72bc7e79 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 739f2657 73d6f000 73f5a5a6
-      741a5569 742147ff 7448a3d8 74617ff3 747016b0 75346c18 75672be7 756f56b6 75a1c54f 75b3d99c 75bba41b 75ee19ec 75f78952 7647f91b 76536a39 765dd801 767a6664 76b37006 76c80ee5 76c84d7f 76df2f28 77275917 7754e363 777af343 777ec9e3 779ce6c7 77a6cdfe
-      7856e395 785887f3 786b2100 7871aa45 788772c5 78e098e4 78fa2e87 791b8b8e 7942e182 79d6eae1 79f77e86 7a22b8dc 7a4e7031 7a725396 7a93e4d6 7ad29948 7af17606 7b22ec44 7bd82e1a 7beb1ff0 7bfc0348
-      7c0db05e 7c6c6628 7c83bfb4 7c9e9f20 7cc81081 7ce3795b 7ce40a84 7d230f5a 7d43cfa9 7d93a56c 7e019b6d 7e3840ce 7e8c4d20 7ea76085 7ee79dbb 7f9e587f 7fd60035
-      802a7587 803db4c9 8065f103 80bc4ab5 80da16ee 80edd350 81181415 811ceab5 815acf12 81748474 819c7396 81fa729e 82079268 821753e0 8229b21f 822a987f 824d0661 825377b1 82a6fe71 82cceba7 83c65c90
-      8463d2b6 84828a81 84abde21 84b4ac2b 84bac89a 84d0c756 84ff27ac 8503c978 8528ee72 8529d75e 855ac9de 855ca4bb 85686726 856b1899 8595f389 85bed283 85ce63e2 86e17fb9 86e3b7e1 872dd395 8737eb18 879e8941 87ab61f5 87b229e0 87edf6d8
-      88a1de12 88cb65d6 88e3590c 8942baee 8956ad59 8a8cbdc6 8ae2bc61 8b4fdbbb 8bae8706
-      8c22efeb 8c4b58df 8cc6ee95 8d11e285 8d4c8765 8d676893 8d9f5ff1 8ded8df0 8e14333e 8e30de5f 8e53b170 8e6df2ea 8e7967bc 8e9c1512 8ea63bef 8ee2b48d 8f5b739b
-      901ca494 902257bd 90bff8dd 90ec507d 90f55f89 90f74fb4 9128a967 91b44c56 92244adf 92646ca8 92680f79 92975156 92a631a3 92cb2e63 936d77eb 938352a7 9397a970
-      940ff8e7 94428f60 9492d123 94e98dde 9516ad04 952b0e2b 95939c71 95c33e16 976db672 9791d3db 97e45fdf
-      9802ae69 982246a5 98236c69 9824c339 9842ee9f 986cc925 986cf723 988ba6e7 98950f0e 98de2abf 99d24148 99d489b1 99f0f526 9a95d8cf 9aaa1b95 9ac090d1 9ac82309 9ad04bde 9b651f42 9b8e0a46 9bd8d72d 9bde25ea
-      9c27b6a2 9c2a9818 9c39a456 9c3afb95 9c3dfc3e 9c527734 9c8989a6 9cb4b05f 9cf53b10 9d53efba 9d5ee31d 9dbeee0b 9e34d519 9e53971f 9ebaa366 9f8d6735 9f97a881
-      a03bdd9c a04e2fb8 a08465bd a0cb4321 a0dc9bd9 a0f19844 a1059bf1 a13fc501 a14e192c a1a6f0ce a233135d a2664f92 a2c678f8 a2d52d82 a3077501 a33d28bd a3691a2a a36eab5a a3c7f526
-      a41019a9 a44f574e a472a883 a4799e51 a479b09d a55a9b80 a5aae2eb a5ca9c2b a5d2e960 a63f9a12 a65116cd a65685ae a6677ede a69541bc a695969d a6a33f43 a6d09b7b a70c2253 a79a4f88 a7ad158c a7d74252 a7ec7ff8
-      a8106a34 a8353927 a8671d7c a8ae61dd a9062485 a995161b aa61b638 aaaa9229 aadc1e59 ab6af6ae ab928f26 abb41397 abb78259 abfc7193
-      ac7c0361 acc8d5c3 accaf53e acff204f ad3463b0 ad4d34ea ad5b5947 ad6b1c31 ad9a0087 ad9b7a4b ada98077 adb27b4f ae05b12b ae592ffb ae7e9226 ae911ac7 aeea2a3a af388286 af8c741c aff6b83b
-      b014819d b0502498 b090c91c b1004fe0 b105f739 b1742b8a b1c32548 b1ccdea2 b1d91cb0 b1dc089d b202f132 b22aa0e2 b23bcc14 b24d7052 b2c1188d b300c794 b33be69e b34e8f4d b3644bf7 b39ab460 b3db4cfc b3dfb166
-      b410a7cc b455f753 b4a5bf41 b4bd10ee b5ee1d89 b60a8391 b61e0eea b654dba6 b6929dc8 b6ba1305 b6f89e37 b702883e b715abbe b732a266 b7c64299
-      b81d82ea b842c92a b85f3f1b b8656ed3 b8939ef2 b903d4e6 b93c9b4b b9f80f92 ba1371dd ba19793b ba1db2b1 ba1ee515 ba335b0a baddbd2d bae787d2 baeec003 bb762b5c bb889534 bbb1545b
-      bc0f29d3 bc207c36 bc3a6ce9 bc55b236 bc6c227d bc8c410a bcb29b17 bcfbab2b bd13278c bd8cd3a7 bdb01ba4 bdc2de4e bdcc948d be511df8 be586082 bebf4093 beceeb39 bee74788 befbc627 bf2651d2 bf38c7ae bf3c1384 bfea9df0
-      c03ac0fe c0b231db c0f5a061 c116fc66 c150a144 c16737b2 c1a11136 c20b6b97 c2389c86 c2a6ff3b c2cdf4b7 c2edf3bd c30f035d c3320f1b c37aa4b2 c3868b95 c3f8cf5f
-      c4039ab2 c42ba442 c4593607 c45cd1e3 c47402dc c4e1d75e c4f97f86 c55adce2 c56d4d69 c5b9cce1 c5bb5e88 c5c40d27 c5fad8fe c661baa3 c6c4c10f c6c7d10e c6eff7dd c7234b8b c72edb48 c7ec2585 c7ec9faf c7ee9d70
-      c83ac790 c87f128c c892ef04 c8b0c7d0 c8bfbd3c c90be2b2 c92c8405 c93a0af3 c98681ff c9cb78e0 c9d6bb38 c9e080d9 c9e0a6ed c9e53920 ca072353 cab409d7 cabe8d60 cacfa900 caf97b9c cb2339f4 cb958594 cbcbef18 cbe23659
-      ccd79c52 ccf0fbd6 cd8f20c1 cde3f2f0 ce9985b0 ceaf7150 cf164eac cf1b664f cfaf8efc cfb34bb1 cfcf9c6b cfe1315c
-      d026bb6c d07fed4a d09771b2 d09d05f4 d0bdba1a d0c74c58 d0d88bf5 d0dd559b d11121f6 d118178e d13b834c d19f06ac d1e53849 d218a46c d226f327 d2572b31 d26d2d1d d277208a d28dad59 d386eec4 d397f7c5 d3a0a180 d3cc7f71
-      d4462c03 d45f6fc5 d4721828 d473b87f d4841e77 d4863a05 d4a51f04 d59722fa d5cf04a1 d5e1a113 d60297c1 d649d737 d64b4f6b d64fdd5f d66bddbd d66be150 d672e86e d67eb939 d6c57fcb d6eb0a88 d703f402 d7b8f8ed d7c74331 d7d64ef2
-      d804b307 d8b2edd7 d8cd2bf1 d8d08284 d8f7fd08 d924df2b d92c39de d9a3875f d9b4dfb9 da2ae7b6 dab05519 dab2b020 dae6eafb daf0f5a2 db2a84b5 db489834 db72e124 dbba0ac6 dbbd693e dbce48f8 dbeba7c4
-      dc38fc6f dcd39d24 dd3b6273 dd6c2769 ddc4ec62 de3dd7c8 de9fb445 dec2880d df0832dc df7fe84f dff697cc
-      e0119538 e086c49a e0de4fb4 e13539f3 e1b38775 e1c49e14 e1dd727f e1ff75d3 e222c145 e2545c0a e2e106a4 e336bd24 e37921f0 e38aacd5 e3dd8196 e3e210a2 e3ffac71
-      e41fe9c0 e4213f43 e44734fc e45360f9 e47e97ac e503bdb7 e5fbbd28 e61478ec e64ceaad e64d69ab e670ac2c e6ee9242 e70f4ee4 e737519f e74da917 e75b0db8 e7b6ea58 e7f70091
-      e8323aef e94b7bed e97b83bb e9bed50d e9cd4773 e9e74fb3 ea4563ab ea6ec067 ea8fb4af eabaeac3 eb00fabf eb2cd3e7 eb34b9ca eb42f37d eb4bd27f ebbdadbc
-      ec18a7df ecad71b6 ecb4445c ecb47244 ecd98ccb ed24803c eda8a74b ede189aa ede3af6d ee057a4d ee26789d ee2b5e51 ee5039ad ee94cf21 eea17166 ef5e9836 ef6916ff efe01605
-      f019affd f0272608 f046892b f075a53f f0fc8cfb f10176d5 f115f03b f11976ac f175e271 f1c158e2 f1e0a271 f1e67dee f1ff8393 f23371b1 f2550d63 f261a10c f263adfa f28a4822 f2a42a55 f2a5ff76 f2ad8929 f317e6a0 f3690aa4 f37039e0 f3b581ac
-      f4263a2e f46870d7 f4b16cce f4dc5ef3 f52ef27c f5767166 f57e26f2 f59ae20d f5d71512 f648f9f6 f65f32f7 f6d4de29 f6f3a382 f7887739 f7ab1b68 f7b11b73
-      f8235153 f854168a f8bec327 f8d72acf f94680ad f99252e6 f9a58bb7 fa0db473 fa29a5ea fa869957 fac9e85f facaf1da fad9ba91 faf9a41b faf9f500 fb049dd5 fb08314c fb128107 fb23df71 fb6391e6 fbba8c95
-      fc110f3d fc905347 fcc0c46b fd4c635c fd81d7d6 fd8cbe17 fdaddc52 fdfc41cc fe4e1e41 fe61c606 fe92f96d fed2c0d5 fed42576 fef786b7 fef8f365 ff19da0d ffd6f037 fff8d72a
+  reason: A tombstone expires by its own timestamp.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, PoisonError, RwLock, RwLockReadGuard};
 
 use fencepost_fixtures::names::ProducerName;
 use kafka_protocol::messages::BrokerId;
@@ -19,6 +19,7 @@ pub(super) struct Namespace {
     pub(super) client: Client,
     pub(super) prefix: String,
     names: AtomicUsize,
+    topic_changes: RwLock<()>,
     /// The first error that left something behind.
     pub(super) cleanup_error: OnceLock<Error>,
 }
@@ -26,7 +27,24 @@ pub(super) struct Namespace {
 impl Namespace {
     pub(super) fn new(client: Client) -> Self {
         let prefix = format!("fencepost-{:016x}-", Uuid::new_v4().as_u64_pair().1);
-        Self { client, prefix, names: AtomicUsize::new(0), cleanup_error: OnceLock::new() }
+        Self {
+            client,
+            prefix,
+            names: AtomicUsize::new(0),
+            topic_changes: RwLock::default(),
+            cleanup_error: OnceLock::new(),
+        }
+    }
+
+    /// Keeps other traces from creating or deleting topics. Some brokers raise the epoch of every group when any topic
+    /// changes, which would make the results depend on timing.
+    pub(super) fn freeze_topics(&self) -> RwLockReadGuard<'_, ()> {
+        self.topic_changes.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn change_topics(&self, change: impl FnOnce() -> Result<()>) -> Result<()> {
+        let _exclusive = self.topic_changes.write();
+        change()
     }
 
     pub(super) fn new_name(&self) -> String {
@@ -58,7 +76,7 @@ impl Resources {
     /// Creates a topic and waits for its leader.
     pub(super) fn topic(&mut self, replicas: &[BrokerId], settings: &[(&str, &str)]) -> Result<Partition> {
         let (client, name) = (&self.namespace.client, self.namespace.new_name());
-        let result = client.create_topic(&name, replicas, settings);
+        let result = self.namespace.change_topics(|| client.create_topic(&name, replicas, settings));
         if may_have_succeeded(&result) {
             self.topics.push(name.clone());
         }
@@ -94,7 +112,7 @@ impl Drop for Resources {
             .map(Producer::close)
             .chain(self.groups.iter().map(|group| client.delete_group(group)))
             .chain(self.group_settings.iter().map(|(groups, key)| client.configure_groups(groups, key, None)))
-            .chain(self.topics.iter().map(|topic| client.delete_topic(topic)));
+            .chain(self.topics.iter().map(|topic| self.namespace.change_topics(|| client.delete_topic(topic))));
         for error in results.filter_map(Result::err) {
             let is_fault = matches!(error, Error::Fault(_));
             self.namespace.cleanup_error.get_or_init(|| error);

@@ -38,7 +38,7 @@ pub struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    Replay(replay::ReplayArgs),
+    Replay(Box<replay::ReplayArgs>),
     Smoke(smoke::SmokeArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::trace::Body;
+use fencepost_fixtures::trace::{Body, Origin};
 use fencepost_fixtures::{Document, Trace, TraceId};
 
 use super::replayer::{Replay, Verdict};
@@ -30,7 +30,7 @@ pub(crate) struct Annotation {
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,
     /// The trace failed at the step that its title describes.
-    pub(crate) failed_at_decisive_step: bool,
+    pub(crate) title_states_rule: bool,
     /// The feature or API that the target needs for this trace.
     pub(crate) unlocked_by: Option<String>,
 }
@@ -54,7 +54,11 @@ impl Annotation {
             let header = document.header();
             self.rests_on.clone_from(&header.rests_on);
             self.rests_on.dedup();
-            self.failed_at_decisive_step = header.decisive.is_none_or(|step| failure.at == Place::step(step));
+            // The titles of generated traces describe a bug or a coverage goal.
+            let is_written = matches!(header.origin, Origin::Written { .. } | Origin::Regression { .. });
+            self.title_states_rule = is_written
+                && self.expected_from.is_none()
+                && header.decisive.is_none_or(|step| failure.at == Place::step(step));
             return;
         }
         // Only a failure shows epochs.

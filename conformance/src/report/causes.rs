@@ -40,8 +40,7 @@ impl<'a> Summary<'a> {
             let traces = failures.iter().map(|(result, _)| &result.id).collect();
             // Many traces meet a bug by accident. One that fails at its decisive step is about the broken rule.
             let mut results = failures.iter().map(|(result, _)| *result);
-            let about =
-                results.find(|result| self.annotation(result).is_some_and(|found| found.failed_at_decisive_step));
+            let about = results.find(|result| self.annotation(result).is_some_and(|found| found.title_states_rule));
             Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }
         });
         causes.collect()
@@ -49,6 +48,9 @@ impl<'a> Summary<'a> {
 
     fn rule(&self, result: &TraceResult) -> String {
         match self.annotation(result).filter(|annotation| !annotation.rests_on.is_empty()) {
+            Some(annotation) if annotation.title_states_rule => {
+                format!("{} ({})", result.title, annotation.rests_on.join("; "))
+            }
             Some(annotation) => annotation.rests_on.join("; "),
             None => result.title.clone(),
         }

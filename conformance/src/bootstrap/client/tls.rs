@@ -19,6 +19,7 @@ pub(super) fn config(properties: &HashMap<String, String>) -> Result<ClientConfi
         Some(text) => certificates(text),
         None => rustls_native_certs::load_native_certs().certs,
     });
+    #[allow(deprecated, reason = "a test client needs no post-quantum key exchange, and ring builds much faster")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
     let verifier = verifier.map_err(|_| "the truststore has no PEM certificate; check ssl.truststore.location")?;

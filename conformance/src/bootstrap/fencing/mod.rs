@@ -7,7 +7,7 @@ mod plan;
 mod pool;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::fencing::{Answer, Configure, Fencing, Operation, Timer, TransactionResult};
@@ -33,6 +33,8 @@ const EXPIRY_GRACE: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 pub(super) struct Group<'a> {
+    namespace: &'a Namespace,
+    frozen_topics: Option<RwLockReadGuard<'a, ()>>,
     client: Client,
     coordinator: Address,
     resources: Resources,
@@ -50,7 +52,7 @@ pub(super) struct Group<'a> {
 
 impl<'a> Group<'a> {
     pub(super) fn start(
-        namespace: &Arc<Namespace>,
+        namespace: &'a Arc<Namespace>,
         pool: &Mutex<Pool>,
         plan: &'a Plan,
         configure: &Configure,
@@ -71,6 +73,8 @@ impl<'a> Group<'a> {
         resources.groups.push(group.clone());
         Ok(Self {
             coordinator: client.retry(|| client.coordinator(Coordinator::Group, &group))?,
+            namespace,
+            frozen_topics: Some(namespace.freeze_topics()),
             client,
             resources,
             plan,
@@ -90,7 +94,10 @@ impl<'a> Group<'a> {
         members.retain(|member| member.member_id.as_str() != AUXILIARY);
         let Some(member) = members.iter().find(|member| Some(&member.member_id) == id.as_ref()) else { return Ok(()) };
         if member.member_epoch == STATIC_LEAVE.0 && members.len() == 1 {
+            self.frozen_topics = None;
             self.await_expiry()?;
+            self.frozen_topics = Some(self.namespace.freeze_topics());
+            self.sessions_since = Instant::now();
         } else {
             self.client.remove_member(&self.names.group, &member.member_id, member.instance_id.as_deref())?;
         }

@@ -121,7 +121,7 @@ impl Session<Consumer> for Brokers<'_> {
                 reply.sends.insert(name.clone(), Message { to: CONSUMER.parse().expect("a valid name"), content });
             }
             (Action::Operation(operation), Some(broker), _) => {
-                self.replicas.entry(broker.clone()).or_default().apply(operation)
+                self.replicas.entry(broker.clone()).or_default().apply(operation);
             }
             _ => {}
         }
