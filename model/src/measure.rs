@@ -16,7 +16,7 @@ use crate::engine::limits::{Limits, Silent, peak_bytes};
 use crate::engine::runs::Order;
 use crate::registry::Subject;
 
-/// A row of `docs/performance.md`.
+/// One measurement.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Measured {
     /// The configuration.

@@ -1,5 +1,6 @@
 //! The subcommands of `fencepost-model`. Each file has one command's arguments and its `run`.
 
+mod audit;
 pub(crate) mod check;
 mod config_file;
 pub(crate) mod error;
@@ -56,7 +57,7 @@ pub enum Command {
     Export(ExportArgs),
     /// Print random behaviours as traces
     Simulate(SimulateArgs),
-    /// Measure one configuration, for docs/performance.md
+    /// Measure one configuration with Stateright's checker
     #[command(hide = true)]
     Measure(MeasureArgs),
     /// Print a shell completion script

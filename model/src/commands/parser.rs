@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use clap::{CommandFactory, Parser, Subcommand};
 use fencepost_fixtures::program::printable;
 
-use super::{CliError, PROGRAM, check, completions, explore, export, listings, measure, show, simulate, warn};
+use super::{CliError, PROGRAM, audit, check, completions, explore, export, listings, measure, show, simulate, warn};
 use crate::registry::Registry;
 
 /// Model-checks Kafka's replication, compaction and fencing protocols, shows counterexamples and exports traces.
@@ -49,6 +49,8 @@ enum Command {
     Properties(listings::Arguments),
     /// List the variants, or the mutants
     Variants(listings::VariantArguments),
+    /// Compare every result that the search caches with the uncached one
+    Audit(audit::Arguments),
     /// Measure one configuration with Stateright's checker
     #[command(hide = true)]
     Measure(measure::MeasureArgs),
@@ -84,6 +86,7 @@ fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
         Command::Simulate(arguments) => arguments.run(registry),
         Command::Properties(arguments) => listings::properties(&arguments, registry),
         Command::Variants(arguments) => listings::variants(&arguments, registry),
+        Command::Audit(arguments) => arguments.run(registry),
         Command::Measure(args) => measure::run(&args, registry),
         Command::Completions { shell } => completions(shell, command()),
     }

@@ -1,6 +1,8 @@
 //! All protocols and configurations behind one type, so that the commands know no protocol.
 
 pub(crate) mod custom;
+#[cfg(test)]
+mod custom_tests;
 pub(crate) mod names;
 pub(crate) mod shipped;
 mod subject;

@@ -24,7 +24,7 @@ fn code(arguments: &[&str]) -> (u8, String) {
 
 #[test]
 fn the_help_texts_are_as_they_were_reviewed() {
-    let mut command = Cli::command().term_width(100);
+    let mut command = fencepost_model::cli::command().term_width(100);
     insta::assert_snapshot!("help", command.render_long_help().to_string());
     for name in ["check", "explore", "show", "export", "simulate"] {
         let sub = command.find_subcommand_mut(name).expect("a command");
@@ -36,6 +36,7 @@ fn the_help_texts_are_as_they_were_reviewed() {
 #[test]
 fn the_command_line_contradicts_itself_nowhere() {
     Cli::command().debug_assert();
+    fencepost_model::cli::command().debug_assert();
 }
 
 #[test]
@@ -43,9 +44,9 @@ fn an_unknown_name_has_the_nearest_ones() {
     let (exit, message) = code(&["show", "toy/carless/one-ask", "--violates", "T1"]);
     assert_eq!(exit, 2);
     assert!(message.contains("did you mean toy/careless/one-ask"), "{message}");
-    let (exit, message) = code(&["explore", "toy/careless/one-ask", "--violates", "t1"]);
+    let (exit, message) = code(&["explore", "toy/careless/one-ask", "--violates", "t7"]);
     assert_eq!(exit, 2);
-    assert!(message.contains("no property `t1`"), "{message}");
+    assert!(message.contains("no property `t7`"), "{message}");
     let (exit, message) = code(&["simulate", "toy"]);
     assert_eq!(exit, 2);
     assert!(message.contains("did you mean toy/"), "{message}");

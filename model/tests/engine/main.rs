@@ -1,12 +1,14 @@
 //! The front end on a toy protocol: what it promises of any protocol.
 
 mod browser;
+mod caching;
 mod check;
 mod cli;
 mod export;
 mod names;
 mod path;
 mod program;
+mod questions;
 mod show;
 mod toy;
 mod world;

@@ -5,17 +5,16 @@ use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use clap::CommandFactory;
-use fencepost_model::cli::Cli;
+use fencepost_model::cli;
 use serde_json::Value;
 use tempfile::TempDir;
 
 const SMALL: &str = "fencing/kafka-4.4/rebalance-timer";
 
-struct Folder(TempDir);
+pub(crate) struct Folder(pub(crate) TempDir);
 
 impl Folder {
-    fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self(tempfile::tempdir().expect("a directory"))
     }
 
@@ -28,13 +27,13 @@ impl Folder {
     }
 
     /// Returns the exit code, and standard output followed by standard error.
-    fn run(&self, arguments: &str) -> (i32, String) {
+    pub(crate) fn run(&self, arguments: &str) -> (i32, String) {
         let output = self.shell(&format!("fencepost-model {arguments}")).output().expect("it starts");
         let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
         (output.status.code().expect("an exit code"), text)
     }
 
-    fn report(&self) -> Value {
+    pub(crate) fn report(&self) -> Value {
         serde_json::from_slice(&fs::read(self.0.path().join("r.json")).expect("a report")).expect("JSON")
     }
 }
@@ -42,7 +41,7 @@ impl Folder {
 #[test]
 fn every_help_example_runs() {
     let mut count = 0;
-    for command in Cli::command().get_subcommands() {
+    for command in cli::command().get_subcommands() {
         let folder = Folder::new();
         let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {

@@ -137,10 +137,12 @@ impl Batch {
 
     /// The records that are left, with their places in the batch. Only for data.
     pub fn records(&self) -> impl Iterator<Item = (u8, Record)> + use<> {
-        let records = self.records;
-        [0_u8, 1].into_iter().filter_map(move |index| {
+        let (records, mut left) = (self.records, self.records & (RECORD | RECORD << 4));
+        std::iter::from_fn(move || {
+            let index = u8::from(left & RECORD == 0);
             let nibble = records >> (4 * index);
-            (nibble & RECORD == 1).then_some((index, Record { key: nibble >> 2 & 3, tombstone: nibble & 2 != 0 }))
+            left &= left.checked_sub(1)?;
+            Some((index, Record { key: nibble >> 2 & 3, tombstone: nibble & 2 != 0 }))
         })
     }
 

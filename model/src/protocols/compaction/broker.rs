@@ -12,7 +12,7 @@ use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
-use super::log::{Log, is_listed};
+use super::log::{Log, copied, is_listed, word};
 use super::message::{Msg, Timer};
 use super::monitor::{self, bit};
 use super::mutant::Mutant;
@@ -55,7 +55,7 @@ pub struct World {
 }
 
 /// A replica.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broker {
     /// The log.
     pub log: Log,
@@ -79,30 +79,29 @@ pub struct Broker {
 
 impl Hash for Broker {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let mut image: SmallVec<[u8; 320]> = SmallVec::new();
-        self.log.image(&mut image);
+        let Self { log, round, clock, role, replicated, pairs, world, truth, wrong } = self;
         let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } =
-            self.world;
-        image.extend(epochs);
-        image.extend([
-            rolls,
-            cuts,
-            policies,
-            forgets,
-            u8::from(compacts),
-            retention,
-            u8::from(elected),
-            other,
-            other_writes,
-        ]);
-        image.extend([self.clock, self.role as u8, self.replicated, self.pairs.len().to_le_bytes()[0]]);
-        self.pairs.iter().for_each(|(first_dirty, time)| image.extend([*first_dirty, *time]));
-        image.extend(self.truth.image());
-        image.extend(self.wrong.to_le_bytes());
-        if let Some(round) = &self.round {
-            round.image(&mut image);
+            *world;
+        let Truth { dead, ended, aborted, slack } = *truth;
+        log.hash(hasher);
+        hasher.write_u64(word([rolls, cuts, policies, forgets, compacts.into(), retention, other, other_writes]));
+        let shape = [pairs.len().to_le_bytes()[0], round.is_some().into()];
+        hasher.write_u64(
+            word([*clock, *role as u8, *replicated, elected.into()]) << 32 | word(epochs) << 16 | word(shape),
+        );
+        hasher.write_u64(word(dead) << 40 | word(slack) << 16 | word(ended));
+        hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
+        Hash::hash_slice(pairs, hasher);
+        if let Some(round) = round {
+            round.hash(hasher);
         }
-        hasher.write(&image);
+    }
+}
+
+impl Clone for Broker {
+    #[inline]
+    fn clone(&self) -> Self {
+        Self { log: self.log.clone(), pairs: copied(&self.pairs), ..*self }
     }
 }
 

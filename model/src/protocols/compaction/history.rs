@@ -23,7 +23,7 @@ pub struct Truth {
 }
 
 impl Truth {
-    /// What is hashed.
+    /// Bytes that identify it.
     #[must_use]
     pub fn image(&self) -> [u8; 2 * MAX_KEYS + MAX_PRODUCERS + 2] {
         let mut image = [0; 2 * MAX_KEYS + MAX_PRODUCERS + 2];
@@ -37,7 +37,7 @@ impl Truth {
     /// Whether these data were aborted.
     #[must_use]
     pub fn is_aborted(&self, batch: &Batch) -> bool {
-        self.aborted >> (batch.base & 15) & 1 == 1
+        self.aborted >> batch.base & 1 == 1
     }
 
     /// Whether the batch's records are committed.
@@ -74,7 +74,7 @@ impl Truth {
         }
         for batch in log.batches.iter().filter(|batch| batch.base >= first && batch.producer() == producer) {
             if batch.kind() == Kind::Transactional {
-                self.aborted |= 1 << (batch.base & 15);
+                self.aborted |= 1 << batch.base;
             }
         }
     }
@@ -114,7 +114,7 @@ impl Truth {
         if alone {
             let mut there = 0_u16;
             for batch in log.batches.iter().filter(|batch| batch.is_transactional_data()) {
-                there |= 1 << (batch.base & 15);
+                there |= 1 << batch.base;
             }
             self.aborted &= there;
         }

@@ -57,7 +57,7 @@ impl Default for Producer {
 }
 
 /// The log.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Log {
     /// The batches, ascending.
     pub batches: SmallVec<[Batch; 8]>,
@@ -250,7 +250,7 @@ impl Log {
         self.aborted.retain(|entry| entry.last >= start);
     }
 
-    /// Writes what is hashed.
+    /// Appends bytes that identify the log.
     pub fn image(&self, out: &mut SmallVec<[u8; 320]>) {
         let counts = [self.batches.len(), self.segments.len(), self.aborted.len()];
         out.extend(counts.map(|count| count.to_le_bytes()[0]));
@@ -268,10 +268,49 @@ impl Log {
 
 impl Hash for Log {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let mut image = SmallVec::new();
-        self.image(&mut image);
-        hasher.write(&image);
+        let Self { batches, segments, aborted, producers, start, end, high, checkpoint, times } = self;
+        let lengths = [batches.len(), segments.len(), aborted.len(), times.len()].map(|length| length.to_le_bytes()[0]);
+        hasher.write_u64(word(lengths) << 32 | word([*start, *end, *high, *checkpoint]));
+        Batch::hash_slice(batches, hasher);
+        for segment in segments {
+            hasher.write_u64(word([segment.base, segment.mtime]));
+        }
+        for entry in aborted {
+            hasher.write_u64(word([entry.last, entry.first, entry.producer]));
+        }
+        for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
+            hasher.write_u64(word([exists.into(), epoch, last_data, open, undecided, seen]));
+        }
+        for time in times {
+            hasher.write_u8(*time);
+        }
     }
+}
+
+/// Up to eight bytes as one word to hash.
+#[inline]
+pub(super) fn word<const N: usize>(bytes: [u8; N]) -> u64 {
+    const { assert!(N <= 8) };
+    bytes.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte))
+}
+
+/// The search copies a log at every step, and `SmallVec::clone` goes element by element.
+impl Clone for Log {
+    #[inline]
+    fn clone(&self) -> Self {
+        Self {
+            batches: copied(&self.batches),
+            segments: copied(&self.segments),
+            aborted: copied(&self.aborted),
+            times: copied(&self.times),
+            ..*self
+        }
+    }
+}
+
+#[inline]
+pub(super) fn copied<A: smallvec::Array<Item: Copy>>(items: &SmallVec<A>) -> SmallVec<A> {
+    if items.is_empty() { SmallVec::new() } else { SmallVec::from_slice(items) }
 }
 
 /// What a producer's entry learns from a batch (3.4), live and in a replay. A transactional data batch opens a transaction

@@ -466,7 +466,7 @@ pub fn swap(log: &mut Log, output: &Output) {
     let inside = |offset: u8| output.base <= offset && offset < output.end;
     let at = log.batches.partition_point(|batch| batch.base < output.base);
     log.batches.retain(|batch| !inside(batch.base));
-    log.batches.insert_many(at, output.batches.iter().copied());
+    log.batches.insert_from_slice(at, &output.batches);
     log.segments.retain(|segment| segment.base == output.base || !inside(segment.base));
     if let Some(segment) = log.segments.iter_mut().find(|segment| segment.base == output.base) {
         segment.mtime = output.mtime;

@@ -53,7 +53,7 @@ impl Round {
         self.is_mapped() && self.next < self.cleaned_to
     }
 
-    /// What is hashed.
+    /// Bytes that identify it.
     pub fn image(&self, out: &mut SmallVec<[u8; 320]>) {
         out.extend([self.now, self.from, self.bound, self.cleaned_to, self.next, self.first, self.clean_mtime]);
         out.extend(self.map);

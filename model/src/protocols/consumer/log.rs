@@ -66,7 +66,7 @@ impl Record {
 
     /// Its bit among those that were appended at one offset.
     fn bit(self) -> u8 {
-        1 << (self.epoch().unsigned_abs() + 4 * self.topic()).min(7)
+        1 << (self.epoch().unsigned_abs() + 4 * self.topic())
     }
 }
 
@@ -108,6 +108,7 @@ impl Log {
 
     /// Appends a record.
     pub fn append(&mut self, record: Record) {
+        assert!(self.end() < 8, "the log has room");
         self.set(self.end(), record);
     }
 

@@ -283,6 +283,7 @@ impl Controller {
         if leader != before.leader {
             trail.mark(Label::LeaderChanges);
             next.epoch += 1;
+            assert!(usize::from(next.epoch.cast_unsigned()) < super::log::MAX_EPOCHS, "a record can hold the epoch");
             next.leader = leader;
             next.last_leader = if leader == NOBODY { before.leader } else { NOBODY };
         }

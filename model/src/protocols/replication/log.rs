@@ -37,8 +37,9 @@ impl Record {
     #[must_use]
     pub fn new(epoch: Epoch, writer: u8, count: u8, continues: bool) -> Self {
         // An id is never 0 together with epoch 0 plus 1 = 0, since the counts of the old formats begin at 1.
-        let epoch = u8::try_from(epoch + 1).unwrap_or(0) & 7;
-        Self(if continues { Self::CONTINUES } else { 0 } | epoch << 4 | writer << 2 | (count & 3))
+        let epoch = (epoch + 1).cast_unsigned();
+        assert!(epoch < 8 && writer < 4 && count < 4, "the record fits a byte");
+        Self(if continues { Self::CONTINUES } else { 0 } | epoch << 4 | writer << 2 | count)
     }
 
     /// The record that a leader appends after `count` others of its own. In the formats before 0.11 the counts begin at 1.

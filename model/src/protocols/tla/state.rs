@@ -50,7 +50,12 @@ impl Ids {
     }
     /// The replicas, in ascending order.
     pub fn iter(self) -> impl Iterator<Item = Id> {
-        (0..8).map(Id).filter(move |id| self.contains(*id))
+        let mut left = self.0;
+        std::iter::from_fn(move || {
+            let id = Id(left.trailing_zeros().to_le_bytes()[0]);
+            left &= left.checked_sub(1)?;
+            Some(id)
+        })
     }
 }
 

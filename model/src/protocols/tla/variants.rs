@@ -139,42 +139,46 @@ pub struct Replication {
     pub constants: Constants,
 }
 
+#[expect(clippy::inline_always, reason = "for a constant kind of step, only that step's guard remains")]
 impl Replication {
     /// `Next`: each disjunct for each choice of its quantifiers.
     pub(super) fn disjuncts(self, state: &State, each: &mut dyn FnMut(Step)) {
-        let mut propose = |step| {
-            if self.taken(state, step).is_some() {
-                each(step);
-            }
-        };
         let all = self.constants.all();
         for id in all.iter() {
-            propose(Step::ControllerElectLeader(id));
-            propose(Step::ControllerShrinkIsr(id));
-            propose(Step::LeaderWrite(id));
-            propose(Step::LeaderIncHighWatermark(id));
+            self.offer(state, Step::ControllerElectLeader(id), each);
+            self.offer(state, Step::ControllerShrinkIsr(id), each);
+            self.offer(state, Step::LeaderWrite(id), each);
+            self.offer(state, Step::LeaderIncHighWatermark(id), each);
         }
         for epoch in 0..state.next_epoch {
-            propose(Step::BecomeLeader(epoch));
+            self.offer(state, Step::BecomeLeader(epoch), each);
             for replica in all.iter() {
-                propose(Step::BecomeFollower(epoch, replica, Disjunct::Empty));
-                propose(Step::BecomeFollower(epoch, replica, Disjunct::Search));
+                self.offer(state, Step::BecomeFollower(epoch, replica, Disjunct::Empty), each);
+                self.offer(state, Step::BecomeFollower(epoch, replica, Disjunct::Search), each);
             }
         }
         // Every other action is by a replica that presumes to lead.
         for leader in all.iter().filter(|leader| presumes_leadership(state, *leader)) {
             for follower in all.iter() {
-                propose(Step::LeaderExpandIsr(leader, follower));
+                self.offer(state, Step::LeaderExpandIsr(leader, follower), each);
                 for reason in [Reason::NotCaughtUp, Reason::NotFollowing, Reason::Behind] {
-                    propose(Step::LeaderShrinkIsr(leader, follower, reason));
+                    self.offer(state, Step::LeaderShrinkIsr(leader, follower, reason), each);
                 }
-                propose(Step::FollowerReplicate(leader, follower));
-                propose(Step::FollowerTruncate(leader, follower));
+                self.offer(state, Step::FollowerReplicate(leader, follower), each);
+                self.offer(state, Step::FollowerTruncate(leader, follower), each);
             }
         }
     }
 
+    #[inline(always)]
+    fn offer(self, state: &State, step: Step, each: &mut dyn FnMut(Step)) {
+        if self.taken(state, step).is_some() {
+            each(step);
+        }
+    }
+
     /// Takes a step, where its guard holds.
+    #[inline(always)]
     pub(super) fn taken(self, state: &State, step: Step) -> Option<State> {
         use Variant::{HighWatermark, Kip101, Kip279, Kip320, Kip320FirstTry};
         let constants = self.constants;
@@ -250,6 +254,7 @@ impl Replication {
     }
 
     /// How a replica becomes a follower.
+    #[inline(always)]
     fn follow(self, state: &State, epoch: u8, replica: Id, disjunct: Disjunct) -> Option<State> {
         let (request, leader) = followed(state, epoch, replica)?;
         let log = state.replica(replica);

@@ -204,6 +204,7 @@ pub struct Coordinator {
 impl Hash for Coordinator {
     /// Seven words: all of this is hashed for every state that is generated.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
+        assert!(self.group_epoch < super::fail_over::MISSING && self.script_version < 8, "the epochs fit their bits");
         for member in &self.members {
             hasher.write_u64(member.word());
         }

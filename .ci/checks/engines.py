@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+"""Run the default check with both engines, and compare their counts, verdicts and paths.
+
+The argument is the path of fencepost-model. The summary must also fit one screen.
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+COMPARED = ["configuration", "property", "found", "path", "exercised", "not_exercised"]
+
+
+def verdicts(engine: str) -> list[list[object]]:
+    with tempfile.TemporaryDirectory() as folder:
+        report = Path(folder, "report.json")
+        command = [sys.argv[1], "check", "--format=summary", f"--engine={engine}", f"--report={report}"]
+        run = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        print(run.stdout)
+        # The check itself compares the counts with the matrix.
+        run.check_returncode()
+        lines = run.stdout.splitlines()
+        if len(lines) > 50 or any(len(line) > 100 or line.endswith("...") or "more lines" in line for line in lines):
+            sys.exit("the summary does not fit 50 lines of 100 columns")
+        return [[verdict.get(key) for key in COMPARED] for verdict in json.loads(report.read_text())["verdicts"]]
+
+
+def main() -> None:
+    pairs = list(zip(verdicts("fencepost"), verdicts("stateright"), strict=True))
+    for ours, theirs in pairs:
+        if ours != theirs:
+            sys.exit(f"the engines differ:\n{ours}\n{theirs}")
+    print(f"both engines give the same {len(pairs)} verdicts")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+"""Compare the checker with Spin, Stateright's checker and an earlier build.
+
+The contenders of each benchmark take turns, and the median of the rounds counts. Every run must report the same
+number of states. `spin` needs Spin and a C compiler, and `plot` needs gnuplot.
+"""
+
+import argparse
+import json
+import os
+import re
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import NamedTuple
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+MID_SIZE = [
+    "fencing/kafka-4.4/two-commits",
+    "replication/kafka-4.4/comes-to-rest",
+    "consumer/epoch-cache/several-truncations-and-restart",
+    "compaction/kafka-4.4/uncommitted-reader",
+]
+LARGE = "fencing/assignment-epoch-owned/three-targets"
+GROWING = [
+    f"fencing/fixed/two-members-two-targets:targets={targets}:commits={commits}"
+    for targets, commits in [(1, 2), (2, 1), (2, 2), (3, 1), (2, 3)]
+]
+SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
+# The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
+SPIN_SIZES = [(2, 2, 2, 21), (3, 3, 2, 23)]
+Command = list[str]
+
+
+class Cost(NamedTuple):
+    states: float
+    cpu: float
+    wall: float
+    megabytes: float
+
+
+def run(command: Command, folder: Path) -> Cost:
+    start = time.monotonic()
+    with (folder / "output").open("w+") as output:
+        process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        output.seek(0)
+        text = output.read()
+    wall = time.monotonic() - start
+    if process.returncode != 0 or re.search(r"errors: [1-9]", text):
+        sys.exit(f"{' '.join(command)} failed:\n{text[-2000:]}")
+    if stored := re.search(r"(\d+) states, stored", text):
+        states = int(stored[1])
+    else:
+        verdicts = json.loads((folder / "report.json").read_text())["verdicts"]
+        states = sum(verdict["unique"] for verdict in verdicts if verdict["property"] in ("all", "others"))
+    return Cost(states, usage.ru_utime + usage.ru_stime, wall, usage.ru_maxrss * 1024 / 1e6)
+
+
+def check(program: Path, *arguments: str, threads: int = 1) -> Command:
+    return [str(program.resolve()), "check", f"--threads={threads}", "--report=report.json", *arguments]
+
+
+class Bench:
+    def __init__(self, options: argparse.Namespace, folder: Path) -> None:
+        self.options = options
+        self.folder = folder
+
+    def contenders(self, *arguments: str) -> dict[str, Command]:
+        found = {"fencepost": check(self.options.program, *arguments)}
+        if self.options.baseline:
+            return found | {"baseline": check(self.options.baseline, *arguments)}
+        return found | {"Stateright": check(self.options.program, *arguments, "--engine=stateright")}
+
+    def compare(self, work: str, contenders: dict[str, Command]) -> list[Cost]:
+        rounds = [[run(command, self.folder) for command in contenders.values()] for _ in range(self.options.rounds)]
+        costs = [Cost(*map(statistics.median, zip(*runs, strict=True))) for runs in zip(*rounds, strict=True)]
+        for name, cost in zip(contenders, costs, strict=True):
+            print(
+                f"| {work} | {name} | {cost.states:,.0f} | {cost.cpu:.2f} | {cost.cpu / costs[0].cpu:.2f} "
+                f"| {cost.wall:.2f} | {cost.megabytes:.0f} | {cost.megabytes * 1e6 / cost.states:.0f} |",
+                flush=True,
+            )
+            # An earlier build may have a model that was corrected since.
+            if cost.states != costs[0].states and name != "baseline":
+                sys.exit(f"{name} found other states in {work}")
+        return costs
+
+    def default(self) -> None:
+        self.compare("check", self.contenders())
+
+    def all(self) -> None:
+        self.compare("check --all", self.contenders("--all"))
+
+    def mid(self) -> None:
+        for name in MID_SIZE:
+            self.compare(name, self.contenders(name))
+
+    def threads(self) -> None:
+        self.compare(LARGE, {f"{count} thread(s)": check(self.options.program, LARGE, threads=count) for count in (1, 2)})
+
+    def spin(self) -> None:
+        shutil.copy(HERE / "kip320.pml", self.folder)
+        for log, records, epoch, table in SPIN_SIZES:
+            constants = [f"-DLOG_SIZE={log}", f"-DMAX_RECORDS={records}", f"-DMAX_EPOCH={epoch}"]
+            subprocess.run(["spin", *constants, "-a", "kip320.pml"], cwd=self.folder, check=True)
+            name = f"replication/tla-parity/kip-320/3-{log}-{records}-{epoch}"
+            contenders = self.contenders(name)
+            for setting in SPIN_SETTINGS:
+                flags = f"-w -O2 -DSAFETY -DNOREDUCE -DNOFAIR -DNOBOUNDCHECK {setting} -o pan{setting}"
+                subprocess.run(["cc", *flags.split(), "pan.c"], cwd=self.folder, check=True)
+                contenders[f"Spin {setting}".strip()] = [f"./pan{setting}", "-n", f"-w{table}"]
+            self.compare(name, contenders)
+
+    def plot(self) -> None:
+        rows = [self.compare(name, self.contenders(name)) for name in GROWING]
+        data = "\n".join(f"{a.states} {a.cpu} {b.cpu} {a.megabytes} {b.megabytes}" for a, b in rows)
+        script = f"""$costs << END\n{data}\nEND
+            set terminal svg size 900,340 font 'sans-serif,14' background 'white'
+            set multiplot layout 1,2
+            set logscale xy; set grid; set key top left Left reverse; set style data linespoints
+            set xlabel 'States'; set format x '%.0s%c'; set xrange [5e4:3e7]
+        """
+        for label, column in [("CPU seconds", 2), ("Peak memory, MB", 4)]:
+            script += f"""set ylabel '{label}'
+                plot $costs using 1:{column} title 'fencepost' lw 2 pt 7 lc '#0072b2', \
+                    '' using 1:{column + 1} title 'Stateright, depth first' lw 2 dt 2 pt 4 lc '#d55e00'
+            """
+        picture = subprocess.check_output(["gnuplot"], input=script + "unset multiplot\n", text=True)
+        (ROOT / "docs/images/scaling.svg").write_text(picture)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("benchmarks", nargs="+", choices=["default", "all", "mid", "threads", "spin", "plot"])
+    parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
+    parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
+    parser.add_argument("--rounds", type=int, default=3)
+    options = parser.parse_args()
+    print("| Work | Checker | States | CPU, s | CPU ratio | Wall, s | Peak, MB | Bytes per state |")
+    print("| --- | --- |" + " ---: |" * 6)
+    with tempfile.TemporaryDirectory() as folder:
+        for benchmark in options.benchmarks:
+            getattr(Bench(options, Path(folder)), benchmark)()
+
+
+if __name__ == "__main__":
+    main()

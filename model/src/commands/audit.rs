@@ -1,0 +1,38 @@
+//! `fencepost-model audit`.
+
+use clap::Args;
+
+use super::{CliError, print};
+use crate::engine::protocol::Tier;
+use crate::registry::Registry;
+
+#[derive(Debug, Args)]
+pub(super) struct Arguments {
+    /// Full names of configurations [default: those that `check` runs]
+    configs: Vec<String>,
+    /// Compare only the first N states of each
+    #[arg(long, value_name = "N")]
+    states: Option<usize>,
+}
+
+impl Arguments {
+    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+        let mut subjects = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
+        if subjects.is_empty() {
+            subjects.extend(registry.subjects().filter(|subject| subject.tier() == Tier::Smoke && subject.walks().is_none()).cloned());
+        }
+        let mut states = 0;
+        for subject in &subjects {
+            let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
+            match space.audit(self.states.unwrap_or(usize::MAX)) {
+                Ok(compared) => states += compared,
+                Err(difference) => {
+                    print(format!("{}: {difference}\n", subject.name()))?;
+                    return Ok(1);
+                }
+            }
+        }
+        print(format!("Cached and uncached results agree in {states} states of {} configurations.\n", subjects.len()))?;
+        Ok(0)
+    }
+}

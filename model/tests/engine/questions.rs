@@ -1,0 +1,130 @@
+//! A user's own bounds, rules and expected verdicts.
+
+use std::fs;
+use std::path::Path;
+
+use crate::program::Folder;
+
+const BUGGY: &str = "consumer/kip-320/lost-suffix";
+const FIXED: &str = "consumer/strict/lost-suffix";
+
+#[track_caller]
+fn expect(folder: &Folder, arguments: &str, code: i32, parts: &[&str]) -> String {
+    let (found, text) = folder.run(arguments);
+    assert!(found == code && parts.iter().all(|part| text.contains(part)), "{arguments}: exit {found}\n{text}");
+    text
+}
+
+fn read(folder: &Folder, name: &str) -> String {
+    fs::read_to_string(folder.0.path().join(name)).expect("a file")
+}
+
+#[test]
+fn a_violation_fails_an_own_check_and_its_commands_work() {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {BUGGY}"), 0, &[]);
+    let text = expect(&folder, &format!("check {BUGGY} --set metadata=3 --junit j --markdown m"), 1, &["explore consumer/kip-320/lost-suffix:metadata=3"]);
+    assert!(read(&folder, "j").contains("<failure message=\"truncation-reported (P5-told) fails in 11"));
+    assert!(read(&folder, "m").starts_with("## Model check: FAILED"));
+    let save = text.lines().find_map(|line| line.strip_prefix("Save it:      fencepost-model ")).expect("a command");
+    expect(&folder, save, 0, &[]);
+    assert!(read(&folder, "truncation-reported.yaml").contains(":metadata=3"));
+    expect(&folder, "show truncation-reported.yaml", 0, &["11 steps"]);
+}
+
+#[test]
+fn a_pass_states_its_bounds_and_what_was_not_exercised() {
+    let parts = ["No violation in all", "reset=none", "Not exercised:"];
+    expect(&Folder::new(), "check consumer/fixed/lost-suffix --set auto.offset.reset=none", 0, &parts);
+}
+
+#[test]
+fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them() {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {FIXED}-no-policy --report r.json"), 0, &[]);
+    let registered = folder.report()["unique"].clone();
+    expect(&folder, &format!("check {FIXED}-no-policy --print-config > c.yaml"), 0, &[]);
+    fs::write(folder.0.path().join("c.yaml"), read(&folder, "c.yaml").replace(&format!("{FIXED}-no-policy"), BUGGY)).expect("written");
+    for flags in ["", "--workers 2"] {
+        // The file has all rules of the fixed variant, so the configuration takes that variant's name.
+        expect(&folder, &format!("check --config c.yaml --report r.json {flags}"), 0, &[&format!("{FIXED}:reset=none")]);
+        assert_eq!(folder.report()["unique"], registered);
+    }
+}
+
+#[test]
+fn expected_verdicts_are_compared_in_both_directions() {
+    let folder = Folder::new();
+    for (verdicts, code, part) in [
+        ("p5-TOLD: fails in 11", 0, "All as expected"),
+        ("p5-told: fails in 12", 1, "expected: fails in 12"),
+        ("p5-told: holds", 1, "FAILS in 11"),
+        ("p5-told: fails, no-false-truncation: fails", 1, "found \"holds\""),
+        ("p5-told: fails, no-hanging-transaction: holds", 1, "found \"not exercised\""),
+        ("p5-told: fails, states: 3", 1, "states instead of 3"),
+        ("p5-told: maybe", 2, "c.yaml: expect.p5-told"),
+        ("no-zombie-read: holds", 2, "duplicate key"),
+    ] {
+        let file = format!("configuration: {BUGGY}\nexpect: {{no-zombie-read: fails, {verdicts}}}");
+        fs::write(folder.0.path().join("c.yaml"), file).expect("written");
+        expect(&folder, "check --config c.yaml", code, &[part]);
+    }
+}
+
+#[test]
+fn a_mistake_is_refused_with_its_remedy() {
+    let folder = Folder::new();
+    let fencing = "fencing/kafka-4.4/two-members-two-targets";
+    for (arguments, part) in [
+        (format!("check {fencing} --set comits=2"), "did you mean commits"),
+        (format!("show {fencing} --set members=258"), "allowed: 1 to 3"),
+        (format!("simulate {fencing} --set restarts=2"), "is 6; allowed: 1 to 4"),
+        (format!("explore {fencing} --set commit_check=strict"), "use --rule"),
+        (format!("check {fencing} --rule commit_check=lax"), "allowed: none, strict"),
+        (format!("check {fencing} --bless --matrix m"), "remove the filter"),
+        ("check fencing/kafka-4.4+marker-win/fetch".to_owned(), "did you mean marker-wins"),
+        ("check fencing --set commits=2".to_owned(), "full name"),
+        ("properties fenceing".to_owned(), "did you mean fencing"),
+    ] {
+        expect(&folder, &arguments, 2, &[part]);
+    }
+}
+
+#[test]
+fn a_limit_reports_a_depth_that_hides_no_violation_and_suggests_walks() {
+    let folder = Folder::new();
+    for limit in [30, 100, 300] {
+        expect(&folder, &format!("check {BUGGY} --state-limit {limit} --report r.json --junit j"), 4, &["complete up to depth", "--walks"]);
+        let verdicts = &folder.report()["verdicts"];
+        assert_eq!(verdicts[0]["complete_depth"].as_u64() >= Some(11), verdicts[1]["path"].is_string());
+        assert!(read(&folder, "j").contains("<error"));
+    }
+    expect(&folder, &format!("check {FIXED} --walks 20 --seed 3"), 0, &["20 random walks", "Not violated"]);
+}
+
+#[test]
+fn the_summary_starts_with_what_is_unexpected() {
+    let folder = Folder::new();
+    let text = expect(&folder, "check 'consumer/*/lost-suffix' --matrix none --format summary --junit j 2>/dev/null", 3, &[]);
+    assert!(text.starts_with("UNEXPECTED") && text.lines().count() <= 50 && text.lines().all(|line| line.len() <= 100), "{text}");
+    assert!(read(&folder, "j").contains("the matrix is stale"));
+}
+
+/// Set `FENCEPOST_BLESS` to rewrite them.
+#[test]
+fn the_generated_schema_and_index_are_current() {
+    let folder = Folder::new();
+    let output = |arguments| expect(&folder, arguments, 0, &[]);
+    let index = format!(
+        "# Properties and variants\n\nGenerated by `fencepost-model properties --markdown` and `variants --markdown`.\n\n## Properties\n\n{}\n## Variants\n\n{}",
+        output("properties --markdown"),
+        output("variants --markdown")
+    );
+    for (file, text) in [("config.schema.json", output("check --print-schema")), ("../docs/properties.md", index)] {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+        if std::env::var_os("FENCEPOST_BLESS").is_some() {
+            fs::write(&path, &text).expect("written");
+        }
+        assert!(fs::read_to_string(path).is_ok_and(|stored| stored == text), "{file} is stale; set FENCEPOST_BLESS=1");
+    }
+}
