@@ -19,7 +19,12 @@ impl Arguments {
     pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
         let mut subjects = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
         if subjects.is_empty() {
-            subjects.extend(registry.subjects().filter(|subject| subject.tier() == Tier::Smoke && subject.walks().is_none()).cloned());
+            subjects.extend(
+                registry
+                    .subjects()
+                    .filter(|subject| subject.tier() == Tier::Smoke && subject.walks().is_none())
+                    .cloned(),
+            );
         }
         let mut states = 0;
         for subject in &subjects {

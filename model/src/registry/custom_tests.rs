@@ -18,7 +18,9 @@ use crate::protocols::keys::{About, text};
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
 fn custom(name: &str) -> Custom {
-    Question::parse(name).and_then(|question| REGISTRY.customize(&question)).unwrap_or_else(|error| panic!("{name}: {error}"))
+    Question::parse(name)
+        .and_then(|question| REGISTRY.customize(&question))
+        .unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
 fn values(keys: &[About]) -> Vec<(String, String)> {

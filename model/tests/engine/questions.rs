@@ -23,7 +23,12 @@ fn read(folder: &Folder, name: &str) -> String {
 fn a_violation_fails_an_own_check_and_its_commands_work() {
     let folder = Folder::new();
     expect(&folder, &format!("check {BUGGY}"), 0, &[]);
-    let text = expect(&folder, &format!("check {BUGGY} --set metadata=3 --junit j --markdown m"), 1, &["explore consumer/kip-320/lost-suffix:metadata=3"]);
+    let text = expect(
+        &folder,
+        &format!("check {BUGGY} --set metadata=3 --junit j --markdown m"),
+        1,
+        &["explore consumer/kip-320/lost-suffix:metadata=3"],
+    );
     assert!(read(&folder, "j").contains("<failure message=\"truncation-reported (P5-told) fails in 11"));
     assert!(read(&folder, "m").starts_with("## Model check: FAILED"));
     let save = text.lines().find_map(|line| line.strip_prefix("Save it:      fencepost-model ")).expect("a command");
@@ -44,10 +49,16 @@ fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them(
     expect(&folder, &format!("check {FIXED}-no-policy --report r.json"), 0, &[]);
     let registered = folder.report()["unique"].clone();
     expect(&folder, &format!("check {FIXED}-no-policy --print-config > c.yaml"), 0, &[]);
-    fs::write(folder.0.path().join("c.yaml"), read(&folder, "c.yaml").replace(&format!("{FIXED}-no-policy"), BUGGY)).expect("written");
+    fs::write(folder.0.path().join("c.yaml"), read(&folder, "c.yaml").replace(&format!("{FIXED}-no-policy"), BUGGY))
+        .expect("written");
     for flags in ["", "--workers 2"] {
         // The file has all rules of the fixed variant, so the configuration takes that variant's name.
-        expect(&folder, &format!("check --config c.yaml --report r.json {flags}"), 0, &[&format!("{FIXED}:reset=none")]);
+        expect(
+            &folder,
+            &format!("check --config c.yaml --report r.json {flags}"),
+            0,
+            &[&format!("{FIXED}:reset=none")],
+        );
         assert_eq!(folder.report()["unique"], registered);
     }
 }
@@ -94,7 +105,12 @@ fn a_mistake_is_refused_with_its_remedy() {
 fn a_limit_reports_a_depth_that_hides_no_violation_and_suggests_walks() {
     let folder = Folder::new();
     for limit in [30, 100, 300] {
-        expect(&folder, &format!("check {BUGGY} --state-limit {limit} --report r.json --junit j"), 4, &["complete up to depth", "--walks"]);
+        expect(
+            &folder,
+            &format!("check {BUGGY} --state-limit {limit} --report r.json --junit j"),
+            4,
+            &["complete up to depth", "--walks"],
+        );
         let verdicts = &folder.report()["verdicts"];
         assert_eq!(verdicts[0]["complete_depth"].as_u64() >= Some(11), verdicts[1]["path"].is_string());
         assert!(read(&folder, "j").contains("<error"));
@@ -105,8 +121,12 @@ fn a_limit_reports_a_depth_that_hides_no_violation_and_suggests_walks() {
 #[test]
 fn the_summary_starts_with_what_is_unexpected() {
     let folder = Folder::new();
-    let text = expect(&folder, "check 'consumer/*/lost-suffix' --matrix none --format summary --junit j 2>/dev/null", 3, &[]);
-    assert!(text.starts_with("UNEXPECTED") && text.lines().count() <= 50 && text.lines().all(|line| line.len() <= 100), "{text}");
+    let text =
+        expect(&folder, "check 'consumer/*/lost-suffix' --matrix none --format summary --junit j 2>/dev/null", 3, &[]);
+    assert!(
+        text.starts_with("UNEXPECTED") && text.lines().count() <= 50 && text.lines().all(|line| line.len() <= 100),
+        "{text}"
+    );
     assert!(read(&folder, "j").contains("the matrix is stale"));
 }
 

@@ -23,7 +23,8 @@ pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
         let state = space.state(&node);
         let differs = |what: &str| Err(format!("the cache has the wrong {what} in this state:\n{state:?}"));
         let mut next = Successors::default();
-        if expander.expand(&node, ALL, &mut labels, &mut next) != ALL.of(world, &state) {
+        expander.expand(&[node], ALL, &mut labels, &mut next);
+        if next.facts != [ALL.of(world, &state)] {
             return differs("property results");
         }
         let mut actions = Vec::new();

@@ -6,7 +6,7 @@
 //! | module | subject |
 //! |---|---|
 //! | `pass` | the search, in batches that several threads can share |
-//! | `visited` | the set of state keys |
+//! | `visited`, `tree` | the set of state keys, and the path to each state |
 //! | `space` | what the search needs from a representation of states |
 //! | `uncached` | whole states, for any protocol |
 //! | `single` | the state of the only actor |
@@ -18,6 +18,7 @@ mod cached;
 mod pass;
 mod single;
 mod space;
+mod tree;
 mod uncached;
 mod visited;
 
@@ -120,9 +121,7 @@ pub(crate) struct Survey {
     /// Its depth is the number of levels whose states were all checked.
     pub(crate) progress: Progress,
     pub(crate) cut: Option<Cut>,
-    /// For each state, the number of its parent and the index of the action that leads from there.
-    parents: Vec<u32>,
-    actions: Vec<u16>,
+    tree: tree::Tree,
     /// The first state that violates each property.
     violations: BTreeMap<usize, u32>,
     applied: u64,
@@ -133,35 +132,24 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    fn path(&self, mut state: u32) -> Indices {
-        let mut path = Vec::new();
-        while state != 0 {
-            path.push(self.actions[state as usize].into());
-            state = self.parents[state as usize];
-        }
-        path.push(0);
-        path.reverse();
-        Indices(path)
-    }
-
     /// The shortest path to a violation of the property with this index.
     pub(crate) fn violation(&self, property: usize) -> Option<Indices> {
-        self.violations.get(&property).map(|state| self.path(*state))
+        self.violations.get(&property).map(|state| self.tree.path(*state))
     }
 
     /// The shortest path whose last step has all these labels.
     pub(crate) fn step_with(&self, wanted: &[u16]) -> Option<Indices> {
         let matching = self.steps.iter().filter(|(labels, _)| wanted.iter().all(|label| labels.contains(label)));
         let step = matching.map(|(_, step)| step).min()?;
-        let mut path = self.path(step.state);
-        path.0.push(step.action.into());
+        let mut path = self.tree.path(step.state);
+        path.0.push(step.action);
         Some(path)
     }
 
     /// For each of `count` labels, whether a step had it before `bound` states were known. This does not depend on how
     /// far the last batch went beyond the bound.
     pub(crate) fn labels(&self, count: usize, bound: usize) -> Vec<bool> {
-        let last = self.parents.get(bound.saturating_sub(1)).copied().unwrap_or(u32::MAX);
+        let last = self.tree.step_to(bound.saturating_sub(1)).map_or(u32::MAX, |step| step.state);
         let early = || self.steps.iter().filter(|(_, step)| bound > 1 && step.state <= last);
         (0..).take(count).map(|label| early().any(|(labels, _)| labels.contains(&label))).collect()
     }
@@ -182,7 +170,7 @@ impl Survey {
             return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
         };
         // A violation that was found before a limit is still the shortest.
-        let path = self.path(*state);
+        let path = self.tree.path(*state);
         let progress = Progress { unique: u64::from(*state) + 1, depth: path.0.len() as u64, ..self.progress };
         Shortest { path: Some(path), progress, cut: None, cost: self.cost }
     }

@@ -13,6 +13,7 @@ use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 
 use super::space::{Expand, Facts, Key, LabelSets, StepAt, Successors, narrow};
+use super::tree::{Branches, ones};
 use super::visited::{Mixed, SHARDS, Shard};
 use super::{Request, Survey};
 use crate::engine::limits::{Cut, Progress};
@@ -48,8 +49,7 @@ struct Task<N> {
     first: u32,
     blocks: Vec<Vec<N>>,
     next: Successors<N>,
-    /// The step that leads to each successor.
-    steps: Vec<StepAt>,
+    branches: Option<Branches>,
     /// For each thread, the keys in its shards with their positions among the successors.
     lanes: Vec<Vec<(Mixed, u32)>>,
 }
@@ -62,8 +62,6 @@ pub(super) fn run<'a, N: Send>(
 ) {
     let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new()).collect();
     shards[Mixed::of(key).shard()].insert(Mixed::of(key));
-    survey.parents.push(0);
-    survey.actions.push(0);
     survey.progress = Progress { unique: 1, generated: 1, depth: 0 };
     let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());
     let (mut workers, mut tasks) = (Vec::<Worker<N>>::new(), Vec::<Task<N>>::new());
@@ -84,7 +82,7 @@ pub(super) fn run<'a, N: Send>(
         let threads = (1 + borrowed).min(SHARDS);
         workers.resize_with(workers.len().max(threads), || Worker::new(expander(), request.properties));
         for worker in &mut workers {
-            worker.labels.wanted = survey.parents.len() < request.label_states;
+            worker.labels.wanted = survey.tree.states() < request.label_states;
         }
         let batch = take_batch(&mut level, &mut tasks, &mut expanded, threads);
         survey.progress.generated += process(batch, &mut workers[..threads], &mut shards);
@@ -93,13 +91,12 @@ pub(super) fn run<'a, N: Send>(
         }
         for task in batch {
             deeper.extend(task.blocks.drain(..));
-            survey.parents.extend(task.steps.iter().map(|step| step.state));
-            survey.actions.extend(task.steps.drain(..).map(|step| step.action));
+            survey.tree.add(task.branches.take().expect("the task has run"));
         }
         for worker in &mut workers {
             worker.report(survey);
         }
-        survey.progress.unique = survey.parents.len() as u64;
+        survey.progress.unique = survey.tree.states() as u64;
         if level.is_empty() {
             std::mem::swap(&mut level, &mut deeper);
             survey.progress.depth += 1;
@@ -119,7 +116,7 @@ fn take_batch<'t, N>(
     while count < most && !level.is_empty() {
         if count == tasks.len() {
             let next = Successors::default();
-            tasks.push(Task { first: 0, blocks: Vec::new(), next, steps: Vec::new(), lanes: Vec::new() });
+            tasks.push(Task { first: 0, blocks: Vec::new(), next, branches: None, lanes: Vec::new() });
         }
         let task = &mut tasks[count];
         task.first = *expanded;
@@ -139,7 +136,7 @@ fn process<N: Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards
     let per_lane = SHARDS.div_ceil(workers.len());
     let lane_of: [usize; SHARDS] = std::array::from_fn(|shard| shard / per_lane);
     share(workers, batch, &|worker, task| worker.expand(task, &lane_of));
-    let generated = batch.iter().map(|task| task.steps.len() as u64).sum();
+    let generated = batch.iter().map(|task| task.next.nodes.len() as u64).sum();
 
     let owned = shards.chunks_mut(per_lane).enumerate();
     let mut lanes: Vec<_> = owned.map(|(lane, shards)| (lane * per_lane, shards, Vec::new())).collect();
@@ -205,23 +202,24 @@ impl<'a, N> Worker<'a, N> {
     }
 
     fn expand(&mut self, task: &mut Task<N>, lane_of: &[usize; SHARDS]) {
-        for (state, node) in (task.first..).zip(task.blocks.iter().flatten()) {
-            let facts = self.expander.expand(node, self.open, &mut self.labels, &mut task.next);
-            if facts != Facts::default() {
+        for block in task.blocks.drain(..) {
+            self.expander.expand(&block, self.open, &mut self.labels, &mut task.next);
+        }
+        for (state, facts) in (task.first..).zip(task.next.facts.drain(..)) {
+            if facts.failed & self.open.failed | facts.applied & self.open.applied != 0 {
                 self.open.failed &= !facts.failed;
                 self.open.applied &= !facts.applied;
                 self.new_facts.push((state, facts));
             }
-            let actions = task.next.keys.len() - task.steps.len();
-            let actions = u16::try_from(actions).expect("a state has fewer than 65,536 actions");
-            task.steps.extend((0..actions).map(|action| StepAt { state, action }));
         }
-        task.blocks.clear();
         if self.labels.sets.len() > self.labels_placed as usize {
             // Sets are numbered in the order of their first steps.
-            for (set, step) in task.next.labels.iter().zip(&task.steps) {
+            let steps = (task.first..)
+                .zip(&task.next.counts)
+                .flat_map(|(state, count)| (0..*count).map(move |action| StepAt { state, action }));
+            for (set, step) in task.next.labels.iter().zip(steps) {
                 if *set == self.labels_placed {
-                    self.new_labels.push((*set, *step));
+                    self.new_labels.push((*set, step));
                     self.labels_placed += 1;
                 }
             }
@@ -237,7 +235,7 @@ impl<'a, N> Worker<'a, N> {
     fn report(&mut self, survey: &mut Survey) {
         for (state, facts) in self.new_facts.drain(..) {
             survey.applied |= facts.applied;
-            for property in (0..64).filter(|property| facts.failed >> property & 1 == 1) {
+            for property in ones(facts.failed) {
                 let first = survey.violations.entry(property).or_insert(state);
                 *first = state.min(*first);
             }
@@ -251,25 +249,26 @@ impl<'a, N> Worker<'a, N> {
 
 impl<N> Task<N> {
     fn keep_winners(&mut self) {
-        let mut won = vec![0_u64; self.steps.len().div_ceil(64)];
-        for (_, position) in self.lanes.iter_mut().flat_map(|lane| lane.drain(..)) {
-            won[position as usize / 64] |= 1 << (position % 64);
-        }
-        let mut kept = 0;
-        for (word, mut bits) in won.into_iter().enumerate() {
-            while bits != 0 {
-                let position = word * 64 + bits.trailing_zeros() as usize;
-                self.next.nodes.swap(kept, position);
-                self.steps[kept] = self.steps[position];
-                kept += 1;
-                bits &= bits - 1;
+        let Successors { counts, nodes, .. } = &mut self.next;
+        let winners = self.lanes.iter_mut().flat_map(|lane| lane.drain(..)).map(|(_, position)| position as usize);
+        let branches = self.branches.insert(Branches::new(self.first, counts, winners));
+        counts.clear();
+        let mut left = branches.new_states();
+        let small = size_of::<N>() <= 64;
+        if small {
+            // Swapping a small state costs less than an unpredictable branch.
+            for (kept, position) in branches.winners().enumerate() {
+                nodes.swap(kept, position);
             }
+            nodes.truncate(left);
         }
-        self.steps.truncate(kept);
-        self.next.nodes.truncate(kept);
-        let mut winners = self.next.nodes.drain(..);
-        while winners.len() > 0 {
-            self.blocks.push(winners.by_ref().take(TASK_STATES).collect());
+        let mut winners =
+            nodes.drain(..).enumerate().filter(|(at, _)| small || branches.won(*at)).map(|(_, node)| node);
+        while left > 0 {
+            let mut block = Vec::with_capacity(left.min(TASK_STATES));
+            block.extend(winners.by_ref().take(TASK_STATES));
+            left -= block.len();
+            self.blocks.push(block);
         }
     }
 }

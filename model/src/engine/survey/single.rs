@@ -39,24 +39,29 @@ struct Expander<'a, P: Protocol> {
 impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
     fn expand(
         &mut self,
-        local: &P::ActorState,
+        locals: &[P::ActorState],
         open: Facts,
         labels: &mut LabelSets,
         next: &mut Successors<P::ActorState>,
-    ) -> Facts {
+    ) {
         let Self { world, before, after } = self;
         let protocol = &world.protocol;
-        protocol.set_actor_state(&mut before.actors, 0, local.clone());
-        protocol.timers(&before.actors, 0, &mut |timer| {
-            let action = Action::Timeout(0, timer);
-            let changed =
-                world.react(local, &action, |_| unreachable!("a single actor sends no messages")).into_owned();
-            let labels = labels.number(|| {
-                protocol.set_actor_state(&mut after.actors, 0, changed.clone());
-                protocol.labels(before, &action, after)
+        for local in locals {
+            let start = next.nodes.len();
+            protocol.set_actor_state(&mut before.actors, 0, local.clone());
+            protocol.timers(&before.actors, 0, &mut |timer| {
+                let action = Action::Timeout(0, timer);
+                next.nodes.push(
+                    world.react(local, &action, |_| unreachable!("a single actor sends no messages")).into_owned(),
+                );
+                next.labels.push(labels.number(|| {
+                    protocol.set_actor_state(&mut after.actors, 0, next.nodes[next.nodes.len() - 1].clone());
+                    protocol.labels(before, &action, after)
+                }));
             });
-            next.push(fingerprint(&changed), changed, labels);
-        });
-        open.of(world, before)
+            next.counts.push(next.nodes.len() - start);
+            next.facts.push(open.of(world, before));
+        }
+        next.keys.extend(next.nodes[next.keys.len()..].iter().map(fingerprint));
     }
 }

@@ -31,22 +31,25 @@ pub(super) trait Space: Sync {
 
 /// One thread's access to a [`Space`].
 pub(super) trait Expand<N>: Send {
-    /// Appends the successors of `node` in the order of its actions, and returns which of the `open` facts are true of
-    /// it. From one call to the next, `open` never grows and `labels` never resumes.
-    fn expand(&mut self, node: &N, open: Facts, labels: &mut LabelSets, next: &mut Successors<N>) -> Facts;
+    /// Appends the successors of `nodes` in the order of their actions. Facts that are not `open` may be left out.
+    /// From one call to the next, `open` never grows and `labels` never resumes.
+    fn expand(&mut self, nodes: &[N], open: Facts, labels: &mut LabelSets, next: &mut Successors<N>);
 }
 
-/// The states that some steps lead to.
+/// The result of expanding some states.
 pub(super) struct Successors<N> {
+    /// For each expanded state, its facts and the number of its successors.
+    pub(super) facts: Vec<Facts>,
+    pub(super) counts: Vec<usize>,
     pub(super) keys: Vec<Key>,
     pub(super) nodes: Vec<N>,
-    /// The labels of each step, as numbered by [`LabelSets`].
+    /// The labels of each step, as numbered by [`LabelSets`], while labels are wanted.
     pub(super) labels: Vec<u32>,
 }
 
 impl<N> Default for Successors<N> {
     fn default() -> Self {
-        Self { keys: Vec::new(), nodes: Vec::new(), labels: Vec::new() }
+        Self { facts: Vec::new(), counts: Vec::new(), keys: Vec::new(), nodes: Vec::new(), labels: Vec::new() }
     }
 }
 
@@ -63,7 +66,7 @@ impl<N> Successors<N> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct StepAt {
     pub(super) state: u32,
-    pub(super) action: u16,
+    pub(super) action: usize,
 }
 
 /// The properties that a state violates and the antecedents that it meets, one bit each.
@@ -76,17 +79,12 @@ pub(super) struct Facts {
 impl Facts {
     /// Those of these facts that are true of a state.
     pub(super) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
-        let mut found = Self::default();
-        for (index, claim) in world.protocol.properties().iter().enumerate() {
-            let bit = 1 << index;
-            if self.failed & bit != 0 && !(claim.holds)(world, state) {
-                found.failed |= bit;
-            }
-            if self.applied & bit != 0 && (claim.applies)(world, state) {
-                found.applied |= bit;
-            }
+        let claims = world.protocol.properties();
+        let open = |bits| super::tree::ones(bits).map_while(|index| Some((index, claims.get(index)?)));
+        Self {
+            failed: open(self.failed).map(|(index, claim)| u64::from(!(claim.holds)(world, state)) << index).sum(),
+            applied: open(self.applied).map(|(index, claim)| u64::from((claim.applies)(world, state)) << index).sum(),
         }
-        found
     }
 }
 

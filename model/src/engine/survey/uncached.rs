@@ -38,17 +38,20 @@ struct Expander<'a, P: Protocol> {
 impl<P: Protocol> Expand<WorldState<P>> for Expander<'_, P> {
     fn expand(
         &mut self,
-        state: &WorldState<P>,
+        states: &[WorldState<P>],
         open: Facts,
         labels: &mut LabelSets,
         next: &mut Successors<WorldState<P>>,
-    ) -> Facts {
-        self.world.actions(state, &mut self.actions);
-        for action in self.actions.drain(..) {
-            let after = self.world.next_state(state, action).expect("a listed action can be taken");
-            let labels = labels.number(|| self.world.protocol.labels(state, &action, &after));
-            next.push(fingerprint(&after), after, labels);
+    ) {
+        for state in states {
+            self.world.actions(state, &mut self.actions);
+            next.counts.push(self.actions.len());
+            next.facts.push(open.of(self.world, state));
+            for action in self.actions.drain(..) {
+                let after = self.world.next_state(state, action).expect("a listed action can be taken");
+                let labels = labels.number(|| self.world.protocol.labels(state, &action, &after));
+                next.push(fingerprint(&after), after, labels);
+            }
         }
-        open.of(self.world, state)
     }
 }

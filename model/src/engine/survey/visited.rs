@@ -32,60 +32,87 @@ impl Mixed {
     }
 }
 
-pub(super) struct Shard {
-    /// Open addressing with linear probing. Zero is an empty slot.
-    slots: Vec<u64>,
+/// Maps a hash to one of `places`. It keeps the order, so a table that grows is read and written sequentially.
+#[inline]
+pub(super) fn home(hash: u64, places: usize) -> usize {
+    ((u128::from(hash) * places as u128) >> 64) as usize
+}
+
+/// One cache line: up to seven keys, then zeros.
+#[derive(Clone, Copy, Default)]
+#[repr(align(64))]
+struct Bucket {
+    keys: [u64; 7],
     used: usize,
-    /// The keys that do not fit a slot: zero, and those of more than 64 bits.
+}
+
+pub(super) struct Shard {
+    /// A full bucket overflows into its neighbour, which the processor loads with it.
+    buckets: Vec<Bucket>,
+    used: usize,
+    /// The keys that do not fit a bucket: zero, and those of more than 64 bits.
     others: HashSet<Mixed>,
 }
 
 impl Shard {
     pub(super) fn new() -> Self {
-        Self { slots: vec![0; 64], used: 0, others: HashSet::default() }
+        Self { buckets: vec![Bucket::default(); 8], used: 0, others: HashSet::default() }
     }
 
-    /// Keeps the keys nearly sorted, so that growing reads and writes sequentially.
+    /// Reads the bucket that [`Self::insert`] will read.
     #[inline]
-    fn home(&self, key: u64) -> usize {
-        ((u128::from(key) * self.slots.len() as u128) >> 64) as usize
-    }
-
-    /// Reads the first slot that [`Self::insert`] will read.
-    #[inline]
-    pub(super) fn load(&self, key: Mixed) -> u64 {
-        self.slots[self.home(key.low)]
+    pub(super) fn load(&self, key: Mixed) -> usize {
+        self.buckets[home(key.low, self.buckets.len())].used
     }
 
     /// Returns true if the key is new.
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of the search's hottest loop")]
     pub(super) fn insert(&mut self, key: Mixed) -> bool {
         if key.high != 0 || key.low == 0 {
-            return self.others.insert(key);
+            return self.insert_other(key);
         }
-        let new = std::mem::replace(self.slot(key.low), key.low) == 0;
+        let new = place(&mut self.buckets, key.low);
         self.used += usize::from(new);
-        if self.used * 4 > self.slots.len() * 3 {
+        if self.used > self.buckets.len() * 5 {
             self.grow();
         }
         new
     }
 
-    #[inline]
-    fn slot(&mut self, key: u64) -> &mut u64 {
-        let mut at = self.home(key);
-        while self.slots[at] != 0 && self.slots[at] != key {
-            at = (at + 1) & (self.slots.len() - 1);
-        }
-        &mut self.slots[at]
+    #[inline(never)]
+    fn insert_other(&mut self, key: Mixed) -> bool {
+        self.others.insert(key)
     }
 
     #[cold]
     fn grow(&mut self) {
-        let larger = vec![0; self.slots.len() * 2];
-        for key in std::mem::replace(&mut self.slots, larger).into_iter().filter(|key| *key != 0) {
-            *self.slot(key) = key;
+        let mut larger = vec![Bucket::default(); self.buckets.len() * 2];
+        for bucket in &self.buckets {
+            for key in &bucket.keys[..bucket.used] {
+                place(&mut larger, *key);
+            }
         }
+        self.buckets = larger;
+    }
+}
+
+/// Whether a key is new cannot be predicted, so the usual path does not branch on it.
+#[inline]
+fn place(buckets: &mut [Bucket], key: u64) -> bool {
+    let (home, mut tries) = (home(key, buckets.len()), 0);
+    loop {
+        let bucket = &mut buckets[home ^ tries];
+        let new = bucket.keys.iter().map(|other| other ^ key).fold(u64::MAX, u64::min) != 0;
+        if let Some(free) = bucket.keys.get_mut(bucket.used) {
+            *free = key * u64::from(new);
+            bucket.used += usize::from(new);
+            return new;
+        }
+        if !new {
+            return false;
+        }
+        tries += 1;
     }
 }
 

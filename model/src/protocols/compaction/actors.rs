@@ -107,6 +107,12 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
+        if let (ActorState::Broker(broker), Msg::Fetch { from }, Some(isolation)) =
+            (&**state, msg, self.setting.bounds.reader)
+        {
+            // A fetch changes nothing, so the log need not be copied.
+            return out.send(src, broker.read(isolation, from, &mut super::labels::Trail::default()));
+        }
         match state.to_mut() {
             ActorState::Broker(broker) => {
                 if let Some(answer) = broker.receive(&self.setting, msg).sends {

@@ -154,6 +154,15 @@ impl Batch {
             .map(move |(at, record)| (base + at, record))
     }
 
+    /// The offset of a data batch's last record with this key, and whether it is a tombstone.
+    #[inline]
+    pub(super) fn latest(&self, key: u8) -> Option<(u8, bool)> {
+        let has_key = |nibble: u8| nibble & 0b1101 == RECORD | key << 2;
+        let index = u8::from(has_key(self.records >> 4));
+        let nibble = self.records >> (4 * index);
+        (has_key(nibble) && key != UNKEYED).then_some((self.base + index, nibble & 2 != 0))
+    }
+
     /// Drops the record at this place.
     pub fn drop_record(&mut self, at: u8) {
         self.records &= !(0xf << (4 * at));

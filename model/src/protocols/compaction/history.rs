@@ -50,11 +50,7 @@ impl Truth {
     #[must_use]
     pub fn newest(&self, log: &Log, key: u8) -> Option<(u8, bool)> {
         let stable = log.stable();
-        let committed = log.batches.iter().rev().filter(|batch| self.is_committed(stable, batch));
-        committed
-            .filter_map(|batch| batch.keyed().filter(|(_, record)| record.key == key).last())
-            .map(|(offset, record)| (offset, record.tombstone))
-            .next()
+        log.batches.iter().rev().find_map(|batch| batch.latest(key).filter(|_| self.is_committed(stable, batch)))
     }
 
     /// The tombstone that is a key's newest committed record, in the log or gone.

@@ -223,6 +223,11 @@ impl Trail {
 
     /// The indices of the rows, ascending.
     pub fn iter(self) -> impl Iterator<Item = u16> {
-        (0..128).filter(move |index| self.0 >> index & 1 == 1)
+        let mut left = self.0;
+        std::iter::from_fn(move || {
+            let index = u16::try_from(left.trailing_zeros()).ok();
+            left &= left.checked_sub(1)?;
+            index
+        })
     }
 }

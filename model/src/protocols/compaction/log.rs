@@ -128,9 +128,17 @@ impl Log {
 
     /// The batches of the segment at this place.
     pub fn batches_of(&self, at: usize) -> impl Iterator<Item = &Batch> {
+        self.segment_batches(at).iter()
+    }
+
+    pub(super) fn segment_batches(&self, at: usize) -> &[Batch] {
         let (base, end) = (self.segments.get(at).map_or(NONE, |segment| segment.base), self.segment_end(at));
-        let from = self.batches.partition_point(|batch| batch.base < base);
-        self.batches.iter().skip(from).take_while(move |batch| batch.base < end)
+        let (mut from, mut to) = (0, 0);
+        for batch in &self.batches {
+            from += usize::from(batch.base < base);
+            to += usize::from(batch.base < end);
+        }
+        &self.batches[from..to.max(from)]
     }
 
     /// The first offset of the oldest transaction that is not decided.

@@ -23,10 +23,14 @@ impl Share {
     /// The log's, between F and U.
     #[must_use]
     pub fn of(log: &Log, from: u8, bound: u8) -> Self {
-        let count = |at: usize| u16::try_from(log.batches_of(at).count()).unwrap_or(u16::MAX);
-        let place = |below: u8| log.segments.partition_point(|segment| segment.base < below);
-        let clean: u16 = (0..place(from)).map(count).sum();
-        let dirty: u16 = (log.segment_of(from)..place(bound)).map(count).sum();
+        let base = |at: usize| log.segments.get(at).map_or(log.end, |segment| segment.base);
+        let next_base = |offset: u8| base(log.segments.partition_point(|segment| segment.base < offset));
+        let (clean_offsets, dirty_offsets) = (base(0)..next_base(from), base(log.segment_of(from))..next_base(bound));
+        let (mut clean, mut dirty) = (0, 0);
+        for batch in &log.batches {
+            clean += u16::from(clean_offsets.contains(&batch.base));
+            dirty += u16::from(dirty_offsets.contains(&batch.base));
+        }
         Self { dirty, total: clean + dirty }
     }
 

@@ -342,11 +342,12 @@ fn index_complete(broker: &Broker) -> bool {
 fn isolates(broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
-    if !log.batches.iter().any(Batch::is_transactional_data) {
+    // With nothing aborted and nothing listed, no response hides a record, and none should.
+    if broker.truth.aborted == 0 && log.aborted.is_empty() || !log.batches.iter().any(Batch::is_transactional_data) {
         return true;
     }
     (0..log.segments.len()).all(|at| {
-        let batches: SmallVec<[Batch; 8]> = log.batches_of(at).copied().collect();
+        let batches = log.segment_batches(at);
         (0..batches.len()).all(|from| response_is_right(broker, &batches[from..], stable))
     })
 }

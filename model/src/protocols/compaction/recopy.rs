@@ -161,10 +161,12 @@ impl Pass<'_> {
                 self.data(*batch, source, output, trail)
             };
             self.check_batch(batch, left.as_ref(), output);
-            output.batches.extend(left);
+            if let Some(left) = left {
+                output.batches.push(left);
+            }
         }
-        if mutant != Mutant::IndexNotCopied {
-            output.entries.extend(entries);
+        if mutant != Mutant::IndexNotCopied && !entries.is_empty() {
+            output.entries.extend_from_slice(&entries);
         }
     }
 

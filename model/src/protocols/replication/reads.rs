@@ -80,25 +80,17 @@ impl Reads for Replication {
         (!network.is_empty()).then_some(View::Network { fetch_epochs, may_truncate })
     }
 
-    #[inline]
-    fn garbage<'a>(&self, state_of: impl Fn(u8) -> &'a ActorState) -> u64 {
-        let brokers = self.setting.bounds.brokers;
-        let ActorState::Controller(controller) = state_of(brokers) else { unreachable!("the controller is last") };
-        assert!(controller.log.len() < 64, "each unapplied record has a bit");
-        let mut unneeded = (1 << controller.log.len()) - 1;
-        for id in 0..brokers {
-            if unneeded == 0 {
-                break;
-            }
-            let ActorState::Broker(broker) = state_of(id) else { unreachable!("the brokers are first") };
-            for (at, image) in controller.log.iter().enumerate() {
-                unneeded &= !(u64::from(can_apply(id, broker, image)) << at);
-            }
-        }
-        unneeded
+    const PRUNES: bool = true;
+
+    fn unneeded(id: u8, state: &ActorState, last_actor: &ActorState) -> u32 {
+        let (ActorState::Broker(broker), ActorState::Controller(controller)) = (state, last_actor) else {
+            unreachable!("the controller follows the brokers")
+        };
+        assert!(controller.log.len() <= 32, "each unapplied record has a bit");
+        controller.log.iter().rev().fold(0, |bits, image| bits << 1 | u32::from(!can_apply(id, broker, image)))
     }
 
-    fn remove_garbage(last_actor: &mut ActorState, mut entries: u64) {
+    fn prune(last_actor: &mut ActorState, mut entries: u32) {
         let ActorState::Controller(controller) = last_actor else { unreachable!("the controller is last") };
         controller.log.retain(|_| {
             let needed = entries & 1 == 0;

@@ -48,6 +48,11 @@ impl<T, D> Interner<T, D> {
     }
 
     #[inline]
+    pub(super) fn entry(&self, number: u32) -> &(T, D) {
+        &self.entries[number as usize]
+    }
+
+    #[inline]
     pub(super) fn value(&self, number: u32) -> &T {
         &self.entries[number as usize].0
     }
@@ -89,6 +94,41 @@ impl<const N: usize> KeyBits<N> {
             number &= number - 1;
         }
         code
+    }
+}
+
+/// One thread's tables of [`KeyBits::code`]: one for a number's lowest byte and one for the rest.
+pub(super) struct Codes<'a, const N: usize> {
+    bits: &'a KeyBits<N>,
+    tables: [[Vec<Key>; 2]; N],
+}
+
+impl<'a, const N: usize> Codes<'a, N> {
+    pub(super) fn new(bits: &'a KeyBits<N>) -> Self {
+        Self { bits, tables: std::array::from_fn(|_| Default::default()) }
+    }
+
+    #[inline]
+    pub(super) fn of(&mut self, part: usize, number: u32) -> Key {
+        let [low, high] = &self.tables[part];
+        match (low.get(number as usize % 256), high.get(number as usize / 256)) {
+            (Some(low), Some(high)) => low | high,
+            _ => self.extend(part, number),
+        }
+    }
+
+    /// For a part that is a set of flags, usually empty.
+    #[inline]
+    pub(super) fn sparse(&self, part: usize, flags: u32) -> Key {
+        if flags == 0 { 0 } else { self.bits.code(part, flags) }
+    }
+
+    #[cold]
+    fn extend(&mut self, part: usize, number: u32) -> Key {
+        let [low, high] = &mut self.tables[part];
+        low.extend((narrow(low.len())..=number % 256).map(|number| self.bits.code(part, number)));
+        high.extend((narrow(high.len())..=number / 256).map(|number| self.bits.code(part, number * 256)));
+        self.bits.code(part, number)
     }
 }
 

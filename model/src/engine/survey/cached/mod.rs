@@ -5,6 +5,8 @@
 
 mod expander;
 mod interner;
+mod memo;
+mod misses;
 pub(super) mod reads;
 
 use smallvec::SmallVec;
@@ -21,29 +23,30 @@ const NETWORK: usize = 6;
 const VIOLATED: usize = 7;
 const NONE: u32 = u32::MAX;
 
-/// Messages, by the numbers of the events that deliver them.
-type Messages = SmallVec<[u32; 6]>;
+/// Numbers of events. A message in flight is stored as the event that delivers it.
+type Events = SmallVec<[u32; 6]>;
+/// Equal for parts that the properties cannot tell apart. [`NONE`] if the properties cannot be cached.
+type ViewNumber = u32;
 
-/// What is stored with a local state or a network.
-#[derive(Clone, Copy)]
-#[repr(C, packed(4))]
-struct Part {
-    /// Its bits in a state's key.
-    code: Key,
-    /// Equal for parts that the properties cannot tell apart. [`NONE`] if the properties cannot be cached.
-    view: u32,
+/// In place of an actor: the event's result cannot be cached.
+const UNCACHED: u32 = 7;
+
+/// The inputs of an event in a state.
+#[inline]
+fn step_key(event: u32, node: &Node) -> [u32; 3] {
+    let (actor, other) = (event & 7, event >> 3 & 7);
+    [if other == UNCACHED { NONE } else { event }, node[actor as usize], node[other as usize]]
 }
 
 pub(super) struct Tables<P: Reads> {
     world: World<P>,
     bits: KeyBits<8>,
-    locals: Vec<Interner<P::ActorState, Part>>,
+    locals: Vec<Interner<P::ActorState, ViewNumber>>,
     /// Each network is in the order of its envelopes.
-    networks: Interner<Messages, Part>,
-    /// With the actor that handles each event.
-    events: Interner<ActionOf<P>, (u8, Scope)>,
+    networks: Interner<Events, ViewNumber>,
+    events: Interner<ActionOf<P>>,
     /// What a handler sends. Number 0 is nothing.
-    outputs: Interner<Messages>,
+    outputs: Interner<Events>,
     views: Interner<P::View>,
 }
 
@@ -66,8 +69,8 @@ impl<P: Reads> Tables<P> {
             tables.local(actor, tables.world.protocol.actor_state(&initial.actors, actor));
         }
         let messages = initial.network.iter().map(|envelope| tables.event(Action::Deliver(*envelope)));
-        tables.network(&messages.collect::<Messages>());
-        tables.outputs.intern(Messages::new());
+        tables.network(&messages.collect::<Events>());
+        tables.outputs.intern(Events::new());
         tables
     }
 
@@ -80,7 +83,7 @@ impl<P: Reads> Tables<P> {
             // Odd numbers stand for whole states, even ones for views.
             let view =
                 self.world.protocol.actor_view(&state).map_or(2 * number + 1, |view| 2 * self.views.intern(view));
-            (state, Part { code: self.bits.code(actor.into(), number), view })
+            (state, view)
         })
     }
 
@@ -90,20 +93,30 @@ impl<P: Reads> Tables<P> {
     }
 
     fn network(&self, messages: &[u32]) -> u32 {
-        self.networks.number::<[u32], _>(messages, |messages, number| {
+        self.networks.number::<[u32], _>(messages, |messages, _| {
             let view = self.world.protocol.network_view(&self.envelopes(messages));
             let view = view.map_or(NONE, |view| self.views.intern(view));
-            (Messages::from_slice(messages), Part { code: self.bits.code(NETWORK, number), view })
+            (Events::from_slice(messages), view)
         })
     }
 
+    /// The lowest byte of an event holds the two actors whose states decide its result, for [`step_key`].
     fn event(&self, action: ActionOf<P>) -> u32 {
-        let entry = |action: ActionOf<P>, _| (action, (action.actor(), self.world.protocol.step_reads(&action)));
-        self.events.number::<ActionOf<P>, _>(action, entry)
+        let number = self.events.intern(action).checked_mul(256).expect("there are fewer than 2^24 distinct events");
+        let other = match self.world.protocol.step_reads(&action) {
+            Scope::Own => action.actor().into(),
+            Scope::Actor(other) => other.into(),
+            Scope::Everything => UNCACHED,
+        };
+        number | other << 3 | u32::from(action.actor())
+    }
+
+    fn action(&self, event: u32) -> &ActionOf<P> {
+        self.events.value(event / 256)
     }
 
     fn envelope(&self, event: u32) -> &Envelope<P::Msg> {
-        let Action::Deliver(envelope) = self.events.value(event) else { unreachable!("only messages are in flight") };
+        let Action::Deliver(envelope) = self.action(event) else { unreachable!("only messages are in flight") };
         envelope
     }
 
@@ -116,7 +129,9 @@ impl<P: Reads> Tables<P> {
         let mut changed = false;
         for actor in self.actors() {
             // Setting an earlier actor may have removed entries from the last one.
-            if from[usize::from(actor)] != to[usize::from(actor)] || changed && actor + 1 == self.actors().end {
+            if from[usize::from(actor)] != to[usize::from(actor)]
+                || P::PRUNES && changed && actor + 1 == self.actors().end
+            {
                 self.world.protocol.set_actor_state(&mut state.actors, actor, self.local_state(to, actor).clone());
                 changed = true;
             }

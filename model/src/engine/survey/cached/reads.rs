@@ -37,15 +37,17 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
     /// What the properties read of the network. `None` means that with this network they may read the whole state.
     fn network_view(&self, network: &[Envelope<Self::Msg>]) -> Option<Self::View>;
 
-    /// If [`Protocol::set_actor_state`] removes entries from the last actor that no other actor needs: those entries, one
-    /// bit each. This is not cached.
-    fn garbage<'a>(&self, state_of: impl Fn(u8) -> &'a Self::ActorState) -> u64 {
-        let _ = state_of;
+    /// True if [`Protocol::set_actor_state`] removes those entries of the last actor that no other actor needs.
+    const PRUNES: bool = false;
+
+    /// The last actor's entries that the actor `id` does not need, one bit each.
+    fn unneeded(id: u8, state: &Self::ActorState, last_actor: &Self::ActorState) -> u32 {
+        let _ = (id, state, last_actor);
         0
     }
 
-    /// Removes the entries that [`Self::garbage`] selected.
-    fn remove_garbage(last_actor: &mut Self::ActorState, entries: u64) {
+    /// Removes these entries.
+    fn prune(last_actor: &mut Self::ActorState, entries: u32) {
         let _ = (last_actor, entries);
     }
 }
