@@ -40,21 +40,20 @@ nightly:
 fuzz SECONDS="60":
     FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
 
-# Measure what states cost, and write the table of docs/performance.md.
-bench *CONFIGS="fencing/assignment-epoch-owned/* compaction/delete-horizon-repaired/any-map compaction/delete-horizon-repaired/reader-crash-two-producers":
-    cargo run --release -p fencepost-model -- measure --table docs/performance.md {{CONFIGS}}
-    cargo bench -p fencepost-model --bench parts
-    cargo bench -p fencepost-reference --bench clean
+# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler); see docs/performance.md.
+bench *ARGS="default mid spin threads plot":
+    cargo build --release -p fencepost-model
+    python3 model/benches/compare.py {{ARGS}}
 
 # TLC and our checker on the same TLA+ modules, side by side (needs a JVM, TLA_JAR=tla2tools.jar, TLA_DIR=kafka-specification).
 bench-tla *CONFIGS:
     cargo build --release -p fencepost-model
-    python3 model/benches/tla.py --table docs/performance.md {{CONFIGS}}
+    python3 model/benches/tla.py {{CONFIGS}}
 
 # The local search against the dataflow of several workers, interleaved.
 bench-spread *CONFIGS:
     cargo build --release -p fencepost-model
-    python3 model/benches/spread.py --table docs/performance.md {{CONFIGS}}
+    python3 model/benches/spread.py {{CONFIGS}}
 
 # The class-level driver of Apache Kafka: build it, replay every fixture on it, and compare with its expectation list.
 kafka VERSION="4.4.0":

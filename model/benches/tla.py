@@ -9,6 +9,7 @@ measures nothing. Both run breadth first with one worker. Time is user CPU time,
 collector. It fails where the two do not count the same states.
 """
 import argparse
+import json
 import os
 import pathlib
 import re
@@ -91,11 +92,12 @@ def tlc(configuration):
 
 
 def ours(configuration):
-    text, code, user, peak = run([str(BINARY), "measure", "--breadth-first", configuration])
-    counted = re.search(r'"unique":(\d+),"generated":(\d+)', text)
-    if code != 0 or not counted:
-        raise SystemExit(f"fencepost-model did not exhaust {configuration}:\n{text}")
-    return int(counted[1]), int(counted[2]), user, peak, "fencepost-model"
+    with tempfile.TemporaryDirectory() as scratch:
+        text, code, user, peak = run([str(BINARY), "check", "--threads=1", "--report=r.json", configuration], scratch)
+        if code > 1:
+            raise SystemExit(f"fencepost-model did not exhaust {configuration}:\n{text}")
+        counted = json.loads(pathlib.Path(scratch, "r.json").read_text())["verdicts"][0]
+    return counted["unique"], counted["generated"], user, peak, "fencepost-model"
 
 
 def table(configurations):

@@ -12,8 +12,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::process::ExitCode;
 
-use clap::Parser;
-use fencepost_model::cli::{self, Cli};
+use fencepost_model::cli;
 use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier};
 use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_model::registry::Registry;
@@ -211,11 +210,5 @@ impl Catalogue for Lease {
 impl Exported for Lease {}
 
 fn main() -> ExitCode {
-    match cli::run(&Cli::parse(), &Registry::default().with::<Lease>()) {
-        Ok(code) => ExitCode::from(code),
-        Err(error) => {
-            eprintln!("{error}");
-            ExitCode::from(error.exit_code())
-        }
-    }
+    cli::main(&Registry::default().with::<Lease>())
 }

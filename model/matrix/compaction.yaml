@@ -954,6 +954,32 @@ rows:
   - L4
   - L6
   - L7
+- configuration: compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone
+  unique: 1301978
+  generated: 5199088
+  fails:
+    S13: 19
+    S2: 21
+  vacuous:
+  - S3
+  - S3'
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/repaired-n2/crash-inside-merged-protocol-1-tombstone
+  unique: 1301622
+  generated: 5198052
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
 - configuration: compaction/kafka-4.4/abort-inside-merged-protocol-2
   unique: 53886
   generated: 126356

@@ -77,9 +77,9 @@ pub static FINDINGS: &[Finding] = &[
         alias: None,
         title: "A deleted key comes back after a crash during cleaning",
         impact: "A committed deletion is permanently undone",
-        configuration: "compaction/kafka-4.4/crash-inside-merged-protocol-1",
-        properties: &["S13"],
-        path: "0/0/1/1/1/1/1/0/3/0/2/2/2/1/1/4/1/1/1/1",
+        configuration: "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone",
+        properties: &["S2", "S13"],
+        path: "0/2/4/4/0/5/4/4/4/4/4/4/7/3/6/5/1/1/4/1/1/1",
     },
     Finding {
         name: "late-commit-after-second-revocation",

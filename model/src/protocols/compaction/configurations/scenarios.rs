@@ -180,6 +180,15 @@ pub(super) fn questions(list: &mut List) {
             "a crash leaves the first dirty offset inside a merged segment",
             Bounds { crashes: true, ..alone },
         );
+        if protocol == 1 {
+            list.add_variants(
+                Full,
+                &[KAFKA, "repaired-n2"],
+                "crash-inside-merged-protocol-1-tombstone",
+                "a deleted key reappears after a crash between the segment swap and the checkpoint",
+                Bounds { crashes: true, plain: true, deletable: 1, retention: 0, offsets: 5, rolls: 4, ..alone },
+            );
+        }
     }
 }
 

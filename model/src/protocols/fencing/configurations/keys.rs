@@ -62,7 +62,7 @@ impl Tunable for Fencing {
             Key::flag("interval", &mut bounds.interval, "A new target waits for the assignment interval")
                 .kafka_as("group.consumer.assignment.interval.ms", positive),
             Key::set("statics", &mut bounds.statics, &["a", "b", "c"], "The static members"),
-            Key::number("outside", &mut bounds.outside, 0..=2, "Members that have not joined at the start"),
+            Key::number("outside", &mut bounds.outside, 0..=3, "Members that have not joined at the start"),
             Key::flag("stuck", &mut bounds.stuck, "Member a never revokes a partition"),
             Key::choice("other", &mut bounds.other, RELEASES, "A second release that the coordinator can fail over to"),
             Key::number("max_size", &mut bounds.max_size, 0..=4, "Maximum group size, or 0 for no limit")
@@ -75,7 +75,7 @@ impl Tunable for Fencing {
         let Bounds { members, targets, leaves, subscriptions, give_ups, .. } = *bounds;
         within("partitions + other_partitions", bounds.topics.count(), 1..=4)?;
         within("the number of member ids, members * (1 + restarts),", bounds.slots(), 1..=4)?;
-        within("outside", bounds.outside, 0..=members - 1)?;
+        within("outside", bounds.outside, 0..=members)?;
         require(bounds.statics >> members == 0, "statics names a member that does not exist")?;
         if bounds.max_size > 0 {
             within("max_size", bounds.max_size, members - bounds.outside..=4)?;
