@@ -1,14 +1,13 @@
 //! What is in a partition's directory, and what the checkpoints beside it say of the partition.
 
-use std::collections::BTreeMap;
+use std::io;
 use std::path::{Path, PathBuf};
 
-use fencepost_reference::storage::checkpoint::TopicPartition;
-use fencepost_reference::storage::segment_files::{FileKind, FileName, FileStage};
-use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
+use fencepost_reference::storage::segment_files::FileKind;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
-use super::VerifyError;
+use super::listing::{Listing, SegmentFile};
+use super::{VerifyError, indexes};
 
 /// A segment's files.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,49 +41,25 @@ pub struct Directory {
     pub unfinished: Vec<PathBuf>,
 }
 
-/// Reads what the error is about.
-fn io<T>(path: &Path, result: std::io::Result<T>) -> Result<T, VerifyError> {
-    result.map_err(|source| VerifyError::Io { path: path.to_owned(), source })
-}
-
 impl Directory {
-    /// Looks at `path` and the checkpoints beside it.
+    /// Lists `path`, and reads its transaction indexes and the checkpoints beside it.
     pub fn open(path: &Path) -> Result<Self, VerifyError> {
-        let (mut segments, mut unfinished) = (Vec::new(), Vec::new());
-        for entry in io(path, std::fs::read_dir(path))? {
-            let entry = io(path, entry)?;
-            let Some(name) = entry.file_name().to_str().and_then(FileName::parse) else { continue };
-            match (name.kind, name.stage) {
-                (FileKind::Log, FileStage::Final) => {
-                    let log = entry.path();
-                    let bytes = io(&log, entry.metadata())?.len();
-                    let index = FileName::new(name.base_offset, FileKind::TransactionIndex).path(path);
-                    let aborted = aborted(&index)?;
-                    segments.push(Segment { base: name.base_offset.0, log, bytes, index, aborted });
-                }
-                (_, FileStage::Cleaned | FileStage::Swap) => unfinished.push(entry.path()),
-                _ => {}
-            }
+        let mut listing = Listing::read(path)?;
+        if let Some((path, error)) = listing.bad_checkpoints.pop() {
+            return Err(unusable(path, error));
         }
-        if segments.is_empty() {
-            return Err(VerifyError::NoSegments(path.to_owned()));
-        }
-        segments.sort_by_key(|segment| segment.base);
-        unfinished.sort();
-        let partition = partition(path);
-        // `Path::parent` only removes the last component, which is wrong for `.` and `..`.
-        let parent = if path.file_name().is_some() { path.parent().map(Path::to_owned) } else { Some(path.join("..")) };
-        let of = |file: &str| match (&partition, &parent) {
-            (Some(partition), Some(parent)) => checkpoint(&parent.join(file), partition),
-            _ => Ok(None),
+        let segment = |file: &SegmentFile| {
+            let index = listing.file(file.base, FileKind::TransactionIndex);
+            let aborted = indexes::aborted(&index).map_err(|error| unusable(index.clone(), error))?;
+            Ok(Segment { base: file.base, log: file.log.clone(), bytes: file.stamp.bytes, index, aborted })
         };
         Ok(Self {
             path: path.to_owned(),
-            segments,
-            first_dirty: of("cleaner-offset-checkpoint")?,
-            high_watermark: of("replication-offset-checkpoint")?,
-            log_start: of("log-start-offset-checkpoint")?,
-            unfinished,
+            segments: listing.segments.iter().map(segment).collect::<Result<_, _>>()?,
+            first_dirty: listing.first_dirty,
+            high_watermark: listing.high_watermark,
+            log_start: listing.log_start,
+            unfinished: listing.unfinished(),
         })
     }
 
@@ -95,53 +70,9 @@ impl Directory {
     }
 }
 
-/// The partition whose directory this is, by its name.
-fn partition(path: &Path) -> Option<TopicPartition> {
-    let path = path.canonicalize().ok()?;
-    let (topic, partition) = path.file_name()?.to_str()?.rsplit_once('-')?;
-    Some(TopicPartition::new(topic, partition.parse().ok()?))
-}
-
-/// What a checkpoint says of a partition. Only its own line has to be right.
-fn checkpoint(path: &Path, partition: &TopicPartition) -> Result<Option<i64>, VerifyError> {
-    let text = match std::fs::read_to_string(path) {
-        Ok(text) => text,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-        Err(source) => return Err(VerifyError::Io { path: path.to_owned(), source }),
-    };
-    let number = partition.partition.to_string();
-    let lines: BTreeMap<_, _> = text.lines().skip(2).filter_map(|line| line.rsplit_once(' ')).collect();
-    match lines.get(format!("{} {number}", partition.topic).as_str()) {
-        None => Ok(None),
-        Some(offset) => offset
-            .parse()
-            .map(Some)
-            .map_err(|_| VerifyError::Damaged(format!("{}: `{offset}` is not an offset", path.display()))),
+fn unusable(path: PathBuf, source: io::Error) -> VerifyError {
+    match source.kind() {
+        io::ErrorKind::InvalidData => VerifyError::Damaged(format!("{}: {source}", path.display())),
+        _ => VerifyError::Io { path, source },
     }
-}
-
-/// The entries of a transaction index.
-fn aborted(path: &Path) -> Result<Vec<AbortedTxn>, VerifyError> {
-    let bytes = match std::fs::read(path) {
-        Ok(bytes) => bytes,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
-        Err(source) => return Err(VerifyError::Io { path: path.to_owned(), source }),
-    };
-    let (entries, rest) = bytes.as_chunks::<ENTRY_BYTES>();
-    if !rest.is_empty() {
-        let text = format!(
-            "{}, byte {}: {} bytes are left over; an entry has {ENTRY_BYTES}",
-            path.display(),
-            entries.len() * ENTRY_BYTES,
-            rest.len()
-        );
-        return Err(VerifyError::Damaged(text));
-    }
-    let entry = |(number, bytes): (usize, &[u8; ENTRY_BYTES])| {
-        AbortedTxn::from_bytes(bytes).ok_or_else(|| {
-            let at = number * ENTRY_BYTES;
-            VerifyError::Damaged(format!("{}, byte {at}: unsupported entry version (expected 0)", path.display()))
-        })
-    };
-    entries.iter().enumerate().map(entry).collect()
 }

@@ -1,30 +1,44 @@
 //! Whether the clean part of a log has each key once (S13).
 
-use std::collections::HashMap;
+use twox_hash::XxHash3_128;
 
 /// The keys of committed records below the first dirty offset.
+///
+/// A key is stored as 80 bits of its hash: 16 choose a sorted bucket, and 64 are kept in it. That takes about 20 bytes per
+/// key, where a hash table would take up to three times as much while it grows.
 #[derive(Debug, Default)]
 pub struct Keys {
-    newest: HashMap<Box<[u8]>, i64>,
+    /// Each hash with its newest offset.
+    buckets: Vec<Vec<(u64, i64)>>,
 }
 
 impl Keys {
-    /// Takes a committed record; the offset of another of its key, if there is one. Records come in any order: those of a
-    /// transaction only when its marker is read.
+    /// Adds a committed record, and returns the newest other offset of its key. Records may come in any order, because
+    /// those of a transaction count only when its marker is read.
     pub fn take(&mut self, key: &[u8], offset: i64) -> Option<i64> {
-        match self.newest.get_mut(key) {
-            None => {
-                self.newest.insert(key.into(), offset);
+        let [first, second, _, _, _, _, _, _, hash @ ..] = XxHash3_128::oneshot(key).to_le_bytes();
+        let hash = u64::from_le_bytes(hash);
+        self.buckets.resize_with(1 << u16::BITS, Vec::new);
+        let bucket = &mut self.buckets[usize::from(u16::from_le_bytes([first, second]))];
+        match bucket.binary_search_by_key(&hash, |(hash, _)| *hash) {
+            Ok(index) => {
+                let (_, newest) = &mut bucket[index];
+                Some(std::mem::replace(newest, offset.max(*newest)))
+            }
+            Err(index) => {
+                if bucket.len() == bucket.capacity() {
+                    bucket.reserve_exact(bucket.len() / 8 + 4);
+                }
+                bucket.insert(index, (hash, offset));
                 None
             }
-            Some(newest) => Some(std::mem::replace(newest, offset.max(*newest))),
         }
     }
 
     /// How many keys there are.
     #[must_use]
     pub fn count(&self) -> usize {
-        self.newest.len()
+        self.buckets.iter().map(Vec::len).sum()
     }
 }
 

@@ -1,21 +1,23 @@
-//! Reads a partition's directory of a Kafka broker, changes nothing, and tells what in it breaks the rules of
-//! compaction that show in one look (docs/compaction.md 7).
+//! Checks a Kafka partition directory for damage, lost data and compaction errors. It never writes to the directory.
 //!
-//! | Module | Subject |
-//! | --- | --- |
-//! | [`directory`] | which files there are, and what the checkpoints beside them say |
-//! | [`pass`] | one pass over the batches, in order |
-//! | [`transactions`] | which transactions are open, and whether markers, entries and data fit together |
-//! | [`keys`] | whether the clean part has each key once |
-//! | [`report`] | what was found, for a person and for a program |
-//!
-//! A broker that is running may append, roll, or swap while the files are read: the end of the last segment may then look
-//! torn, and a segment that goes away in between is an error that says so. Stop the broker, or look at a copy.
+//! [`pass::verify`] checks the eight [`Rule`]s in one scan. The `verify-log` command also reports missing data and wrong
+//! indexes or checkpoints, repeats a scan that a running broker has disturbed, and compares replicas.
 
+pub(crate) mod compare;
+mod contents;
 pub mod directory;
+mod epochs;
+mod gaps;
+mod indexes;
+pub(crate) mod inspection;
 pub mod keys;
+pub(crate) mod listing;
+pub(crate) mod live;
 pub mod pass;
+mod problems;
 pub mod report;
+mod scan;
+mod segment_reader;
 pub mod transactions;
 
 use std::path::PathBuf;
@@ -116,7 +118,7 @@ pub enum VerifyError {
     },
     /// No segment is there.
     #[error(
-        "{} has no segment; pass a TOPIC-PARTITION directory, such as /var/lib/kafka/orders-0",
+        "{} has no segment; pass a log.dirs folder or a TOPIC-PARTITION directory, such as /var/lib/kafka/orders-0",
         .0.display()
     )]
     NoSegments(PathBuf),

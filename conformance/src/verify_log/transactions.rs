@@ -115,6 +115,11 @@ impl Transactions {
         .collect()
     }
 
+    /// Forgets the open transactions, because their markers may be in unread batches. Returns true if there were any.
+    pub(super) fn forget_open(&mut self) -> bool {
+        !std::mem::take(&mut self.open).is_empty()
+    }
+
     /// The first offset of the oldest transaction that is open.
     #[must_use]
     pub fn first_open(&self) -> Option<i64> {

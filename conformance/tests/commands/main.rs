@@ -13,3 +13,4 @@ mod sandbox;
 mod schema;
 mod verdicts;
 mod verify_log;
+mod verify_log_command;

@@ -291,7 +291,7 @@ fn one_fault_in_a_directory_that_kafka_wrote_is_found() {
     };
     assert_eq!(plant(segment, &|bytes| bytes[64] ^= 1), [Rule::Checksum, Rule::N2]);
     assert_eq!(plant(segment, &|bytes| bytes.truncate(bytes.len() - 1)), [Rule::Batch, Rule::N2]);
-    assert_eq!(plant(segment, &|bytes| bytes[7] = 9), [Rule::Offsets, Rule::Offsets, Rule::N2]);
+    assert_eq!(plant(segment, &|bytes| bytes[7] = 9), [Rule::Offsets, Rule::N2]);
     // The marker's offset in the entry: no ABORT is at 3.
     assert_eq!(plant("t-0/00000000000000000000.txnindex", &|bytes| bytes[25] = 3), [Rule::S11, Rule::N2]);
     // A checkpoint beyond what was mapped: `b` is at 4 and at 5, `a` at 3 and at 6. The segment that holds 8 has no entry.

@@ -1,0 +1,168 @@
+//! Checks the records of intact batches against the rules of transactions and compaction (docs/compaction.md 7).
+
+use std::path::Path;
+
+use fencepost_reference::storage::batch_reader::LogBatch;
+use fencepost_reference::storage::control::Marker;
+use fencepost_reference::storage::record_view::RecordView;
+use fencepost_reference::storage::segment_files::FileKind;
+use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
+use fencepost_reference::storage::transaction_tracker::AbortedTxn;
+
+use super::keys::{Keys, shown};
+use super::listing::{Listing, SegmentFile};
+use super::problems::{Problem, Problems};
+use super::transactions::{Broken, Transactions};
+use super::{Rule, indexes};
+
+const BELOW_THE_EPOCHS: &str = "records lie below the first leader epoch, as after DeleteRecords";
+
+/// A file and a position in it.
+type Place<'a> = (&'a Path, u64);
+
+pub(super) struct Contents<'a> {
+    listing: &'a Listing,
+    /// The log start offset may have moved up to here since its checkpoint was written.
+    latest_start: i64,
+    pub(super) transactions: Transactions,
+    pub(super) keys: Keys,
+    /// The ABORT markers of this segment that end a transaction with records: producer, offset and position.
+    aborts: Vec<(i64, i64, u64)>,
+}
+
+fn problem((file, position): Place<'_>, (rule, offset, text): Broken) -> Problem {
+    Problem::new(rule, file, position, Some(offset), text)
+}
+
+fn marker_of(entry: &AbortedTxn) -> (i64, i64) {
+    (entry.producer_id.0, entry.last_offset.0)
+}
+
+fn and_more(count: usize) -> String {
+    if count == 0 { String::new() } else { format!(" (and {count} more in this segment)") }
+}
+
+impl<'a> Contents<'a> {
+    pub(super) fn new(listing: &'a Listing, first_epoch_start: Option<i64>) -> Self {
+        let latest_start = listing.start().max(first_epoch_start.unwrap_or(0));
+        Self { listing, latest_start, transactions: Transactions::default(), keys: Keys::default(), aborts: Vec::new() }
+    }
+
+    pub(super) fn take(
+        &mut self,
+        batch: &LogBatch<'_>,
+        records: &[RecordView<'_>],
+        at: Place<'_>,
+        problems: &mut Problems,
+    ) {
+        let (producer, offset) = (batch.producer_id().0, batch.base_offset().0);
+        // The cleaner never maps the records below the log start offset.
+        let clean = self.listing.start()..self.listing.first_dirty.unwrap_or(0);
+        let clean = records.iter().filter(|record| clean.contains(&record.offset.0));
+        let keys = clean.filter_map(|record| Some((record.key?, record.offset.0)));
+        let mut broken = None;
+        if batch.is_control() {
+            match records.first().map(|record| Marker::of(&record.to_record())) {
+                None => broken = self.transactions.emptied_marker(producer, offset),
+                Some(Err(error)) => broken = Some((Rule::Batch, offset, error.to_string())),
+                Some(Ok(Some(Marker { commit: true, .. }))) => {
+                    for (key, offset) in self.transactions.commit(producer) {
+                        self.take_key(&key, offset, at, problems);
+                    }
+                }
+                Some(Ok(Some(_))) => {
+                    let needs_entry = self.transactions.abort(producer, offset, false).is_some();
+                    self.aborts.extend(needs_entry.then_some((producer, offset, at.1)));
+                }
+                Some(Ok(None)) => {}
+            }
+        } else if batch.is_transactional() && batch.last_offset().0 < self.latest_start {
+            // Nobody can read these records, and the cleaner drops their index entries and markers.
+            if offset >= self.listing.start() {
+                for rule in [Rule::S8, Rule::S9, Rule::S13] {
+                    problems.skip(rule, BELOW_THE_EPOCHS);
+                }
+            }
+        } else if batch.is_transactional() {
+            let (epoch, range) = (batch.producer_epoch().0, (offset, batch.last_offset().0));
+            let keys = keys.map(|(key, offset)| (key.into(), offset));
+            broken = self.transactions.data(producer, epoch, range, records.len(), keys);
+        } else {
+            keys.for_each(|(key, offset)| self.take_key(key, offset, at, problems));
+        }
+        problems.extend(broken.map(|broken| problem(at, broken)));
+    }
+
+    fn take_key(&mut self, key: &[u8], offset: i64, at: Place<'_>, problems: &mut Problems) {
+        let Some(other) = self.keys.take(key, offset) else { return };
+        let (older, newer) = (other.min(offset), other.max(offset));
+        if older < self.latest_start {
+            return problems.skip(Rule::S13, BELOW_THE_EPOCHS);
+        }
+        let text = format!("key {} appears at offsets {older} and {newer}, both below the checkpoint", shown(key));
+        problems.add(problem(at, (Rule::S13, newer, text)));
+    }
+
+    /// Compares the segment's markers with its transaction index, if that is usable.
+    ///
+    /// A broker writes a marker before its entry. So entries that were read `before` the batches must have their
+    /// markers, and markers must have their entries in a second read.
+    pub(super) fn end_segment(
+        &mut self,
+        segment: &SegmentFile,
+        before: Option<&[AbortedTxn]>,
+        problems: &mut Problems,
+    ) {
+        let path = self.listing.file(segment.base, FileKind::TransactionIndex);
+        let mut aborts = std::mem::take(&mut self.aborts);
+        let mut unmarked = self.transactions.end_of_segment(before.into_iter().flatten().map(marker_of)).into_iter();
+        let after = indexes::aborted(&path).ok().filter(|_| !segment.is_gone());
+        let (Some(before), Some(after)) = (before, after) else {
+            for rule in [Rule::S9, Rule::S11] {
+                problems.skip(rule, "a segment or its transaction index is damaged or was replaced");
+            }
+            return;
+        };
+        let listed: std::collections::BTreeSet<_> = after.iter().map(marker_of).collect();
+        aborts.retain(|&(producer, offset, _)| !listed.contains(&(producer, offset)));
+        if let [(producer, offset, position), others @ ..] = aborts.as_slice() {
+            let lack = if path.exists() { "has no entry for it" } else { "file is missing" };
+            let more = and_more(others.len());
+            let text =
+                format!("producer {producer} aborted at offset {offset}{more}, but the transaction index {lack}");
+            problems.add(problem((&segment.log, *position), (Rule::S9, *offset, text)));
+        } else if let Some((rule, offset, text)) = unmarked.next() {
+            let number = before.iter().position(|entry| entry.last_offset.0 == offset).unwrap_or(0);
+            let text = text + &and_more(unmarked.len());
+            problems.add(problem((&path, (number * ENTRY_BYTES) as u64), (rule, offset, text)));
+        }
+        if unmarked.len() > 0 && !aborts.is_empty() {
+            problems.skip(Rule::S11, "the same index violates S9");
+        }
+    }
+
+    /// Applies the rules that need the whole log and a valid cleaner checkpoint.
+    pub(super) fn end_log(&self, first_dirty: i64, problems: &mut Problems) {
+        let segment_of = |offset| self.listing.segments.iter().rfind(|segment| segment.base <= offset);
+        // The checkpoint follows the log start offset even past an open transaction.
+        for broken in self.transactions.end(Some(first_dirty).filter(|offset| *offset > self.latest_start)) {
+            let file = segment_of(broken.1).map_or(&self.listing.path, |segment| &segment.log);
+            problems.add(problem((file, 0), broken));
+        }
+        // N2: the next cleaning gets all entries of this segment, but reads no marker below the first dirty offset.
+        let Some(segment) = segment_of(first_dirty) else { return };
+        let path = self.listing.file(segment.base, FileKind::TransactionIndex);
+        let Ok(entries) = indexes::aborted(&path) else {
+            return problems.skip(Rule::N2, "a transaction index is unreadable");
+        };
+        for (number, (producer, last)) in entries.iter().map(marker_of).enumerate() {
+            if last < first_dirty && self.transactions.has_data_from(producer, first_dirty) {
+                let text = format!(
+                    "producer {producer} aborted at {last}, below the first dirty offset {first_dirty}, and has \
+                     transactional data above it: the cleaner may treat that data as aborted"
+                );
+                problems.add(problem((&path, (number * ENTRY_BYTES) as u64), (Rule::N2, last, text)));
+            }
+        }
+    }
+}

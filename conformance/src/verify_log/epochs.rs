@@ -1,0 +1,69 @@
+//! Compares `leader-epoch-checkpoint` with the epochs in the batches (KIP-101).
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use fencepost_reference::storage::leader_epoch_checkpoint::FILE_NAME;
+
+use super::listing::{damaged, if_present, open};
+use super::problems::{Check, Problem};
+
+#[derive(Default)]
+pub(super) struct Epochs {
+    path: PathBuf,
+    /// Each epoch with its start offset.
+    entries: Vec<(i32, i64)>,
+}
+
+impl Epochs {
+    pub(super) fn path(directory: &Path) -> PathBuf {
+        directory.join(FILE_NAME)
+    }
+
+    /// A missing file has no entries.
+    pub(super) fn read(directory: &Path) -> io::Result<Self> {
+        let path = Self::path(directory);
+        let text = if_present(open(&path).and_then(io::read_to_string))?.unwrap_or_default();
+        let parse = |line: &str| {
+            let (epoch, start) = line.split_once(' ')?;
+            epoch.parse().ok().zip(start.parse().ok())
+        };
+        let entries: Option<Vec<(i32, i64)>> = text.lines().skip(2).map(parse).collect();
+        let entries = entries.ok_or_else(|| damaged("an entry is not `EPOCH OFFSET`"))?;
+        if !text.is_empty() && !text.lines().take(2).eq(["0", &entries.len().to_string()]) {
+            return Err(damaged("the file does not start with the version 0 and the number of its entries"));
+        }
+        for ((epoch, start), (next, next_start)) in entries.iter().zip(entries.iter().skip(1)) {
+            if next <= epoch || next_start < start {
+                return Err(damaged(format!(
+                    "epoch {next} at offset {next_start} follows epoch {epoch} at offset {start}"
+                )));
+            }
+        }
+        Ok(Self { path, entries })
+    }
+
+    /// The broker moves the first entry with the log start offset, up to a minute before it checkpoints that offset.
+    pub(super) fn start(&self) -> Option<i64> {
+        self.entries.first().map(|(_, start)| *start)
+    }
+
+    pub(super) fn check(&self, offset: i64, epoch: i32) -> Option<Problem> {
+        let (listed, _) = self.entries[..self.entries.partition_point(|(_, start)| *start <= offset)].last()?;
+        (*listed != epoch).then(|| {
+            self.problem(
+                offset,
+                format!("the file puts offset {offset} in epoch {listed}, but its batch has epoch {epoch}"),
+            )
+        })
+    }
+
+    pub(super) fn check_end(&self, log_end: i64) -> Option<Problem> {
+        let &(epoch, start) = self.entries.last().filter(|(_, start)| *start > log_end)?;
+        Some(self.problem(start, format!("epoch {epoch} starts at offset {start}, but the log ends at {log_end}")))
+    }
+
+    fn problem(&self, offset: i64, text: String) -> Problem {
+        Problem::new(Check::Epochs, &self.path, 0, Some(offset), text)
+    }
+}

@@ -1,0 +1,69 @@
+//! Tells offsets that were lost from offsets that the cleaner removed.
+//!
+//! A lost segment leaves a gap before the next segment's base offset. So does compaction, and not only below the cleaner
+//! checkpoint: a cleaning writes the checkpoint last, and a new follower copies its leader's gaps. But compaction also
+//! leaves gaps inside segments, and files that wait for a swap or deletion.
+
+use std::ops::Range;
+
+use fencepost_reference::storage::segment_files::{FileKind, FileStage};
+
+use super::listing::Listing;
+use super::problems::{Check, Problem, Problems};
+
+#[derive(Default)]
+pub(super) struct Gaps {
+    /// From the end of a segment's last batch to the next base offset.
+    pub(super) between_segments: Vec<Range<i64>>,
+    /// The highest offset that is absent inside a segment.
+    pub(super) last_compacted: Option<i64>,
+}
+
+impl Gaps {
+    /// Reports what is missing, and returns those offsets. `log_end` is `None` if the end could not be read.
+    pub(super) fn report(&self, listing: &Listing, log_end: Option<i64>, problems: &mut Problems) -> Vec<Range<i64>> {
+        let is_valid =
+            |checkpoint: &i64| log_end.is_none_or(|end| *checkpoint <= end.max(listing.high_watermark.unwrap_or(0)));
+        let first_dirty = listing.first_dirty.filter(is_valid).unwrap_or(0);
+        let was_cleaned = |gap: &Range<i64>| {
+            gap.end <= first_dirty
+                || self.last_compacted >= Some(first_dirty)
+                || listing.files.keys().any(|name| match name.stage {
+                    FileStage::Final => false,
+                    FileStage::Cleaned | FileStage::Swap => true,
+                    FileStage::Deleted => name.base_offset.0 >= listing.segments[0].base,
+                })
+        };
+        let mut lost = Vec::new();
+        for gap in self.between_segments.iter().filter(|gap| gap.end > listing.start()) {
+            if was_cleaned(gap) {
+                problems.skip(Check::Missing, "compaction can hide a lost segment");
+            } else {
+                let text = format!("offsets {} to {} are missing, and were not compacted", gap.start, gap.end - 1);
+                problems.add(Problem::new(Check::Missing, &listing.path, 0, Some(gap.start), text));
+                lost.push(gap.clone());
+            }
+        }
+        match (listing.high_watermark, log_end) {
+            (None, _) => problems.skip(Check::Missing, "no entry in replication-offset-checkpoint"),
+            (Some(high_watermark), Some(end)) if high_watermark > end => {
+                let last = high_watermark - 1;
+                let text = format!(
+                    "acknowledged offsets {end} to {last} are missing: the high watermark is above the log end"
+                );
+                problems.add(Problem::new(Check::Missing, &listing.path, 0, Some(end), text));
+                lost.push(end..i64::MAX);
+            }
+            _ => {}
+        }
+        for base in listing.orphans() {
+            let end = listing.segments.iter().map(|segment| segment.base).find(|next| *next > base).unwrap_or(i64::MAX);
+            if Some(end) > listing.log_start && !lost.iter().any(|range| range.contains(&base)) {
+                let text = "the segment is missing, but its indexes are still there".to_owned();
+                problems.add(Problem::new(Check::Missing, &listing.file(base, FileKind::Log), 0, Some(base), text));
+                lost.push(base..end);
+            }
+        }
+        lost
+    }
+}

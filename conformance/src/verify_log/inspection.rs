@@ -1,0 +1,154 @@
+//! The result of checking one partition directory, as text and as JSON.
+
+use std::collections::BTreeSet;
+use std::fmt::{self, Write};
+
+use serde_json::{Value, json};
+
+use super::problems::{Advice, Check, Problems};
+use super::report::{Counts, Report};
+use super::{Rule, VerifyError};
+use crate::exit::Exit;
+
+/// How many problems of each check the text shows.
+const SHOWN: usize = 10;
+const INDENT: &str = "            ";
+pub(crate) const NEVER_CHECKED: &str = "Not checked: producer snapshots, and segments before the first local one.";
+
+pub(crate) struct Inspection {
+    /// Everything but the findings, which are in `problems`.
+    pub(super) facts: Report,
+    pub(super) log_start: i64,
+    pub(super) problems: Problems,
+    /// The files that could not be read.
+    pub(crate) errors: Vec<VerifyError>,
+    /// True if an interruption or a running broker left part of the log unread.
+    pub(super) cut_short: bool,
+}
+
+impl Inspection {
+    pub(crate) fn exit(&self) -> Exit {
+        if !self.errors.is_empty() {
+            Exit::Broken
+        } else if self.cut_short {
+            Exit::CutShort
+        } else if self.problems.has_faults() {
+            Exit::NotAsExpected
+        } else {
+            Exit::AsExpected
+        }
+    }
+
+    /// One line, if there is nothing to report.
+    pub(crate) fn brief(&self) -> Option<String> {
+        let unchecked = Check::all().filter(|check| !self.problems.unchecked(*check).is_empty());
+        let names: Vec<_> = unchecked.map(|check| check.name_and_statement().0).collect();
+        let remark = if names.is_empty() { String::new() } else { format!(" (not checked: {})", names.join(", ")) };
+        let is_clean = self.exit() == Exit::AsExpected && self.problems.kept.is_empty();
+        is_clean.then(|| format!("{}: no findings{remark}\n", self.facts.directory.display()))
+    }
+
+    pub(crate) fn json(&self) -> Value {
+        let checks = Check::all().map(|check| {
+            let (count, unchecked) = (self.problems.count(check), self.problems.unchecked(check));
+            let verdict = verdict(&self.problems, check).to_lowercase();
+            json!({ "rule": check, "verdict": verdict, "found": count, "not_checked": unchecked })
+        });
+        // JSON cannot hold a path that is not UTF-8.
+        let (mut facts, mut findings) = (self.facts.clone(), self.problems.kept.clone());
+        let files = findings.iter_mut().map(|problem| &mut problem.file);
+        for path in files.chain(&mut facts.unfinished).chain([&mut facts.directory]) {
+            *path = path.to_string_lossy().into_owned().into();
+        }
+        let mut value = json!(facts);
+        value["findings"] = json!(findings);
+        value["checks"] = checks.collect();
+        value["log_start"] = self.log_start.into();
+        value["errors"] = self.errors.iter().map(ToString::to_string).collect();
+        value
+    }
+}
+
+impl fmt::Display for Inspection {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_facts(out, &self.facts)?;
+        if self.log_start > 0 {
+            writeln!(out, "the local log starts at {}", self.log_start)?;
+        }
+        write_checks(out, &self.facts, &self.problems, &Vec::from_iter(Check::all()))?;
+        if self.cut_short {
+            writeln!(out, "The check is incomplete. Run it again, or on a stopped broker.")?;
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn counted(count: u64, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
+pub(super) fn write_facts(out: &mut dyn Write, facts: &Report) -> fmt::Result {
+    let Counts { segments, batches, old_batches, records, .. } = facts.counts;
+    let known = |offset: Option<i64>| offset.map_or_else(|| "unknown".to_owned(), |offset| offset.to_string());
+    writeln!(out, "{}", facts.directory.display())?;
+    writeln!(
+        out,
+        "{}, {}, {}; the log ends at {}",
+        counted(segments, "segment", "segments"),
+        counted(batches + old_batches, "batch", "batches"),
+        counted(records, "record", "records"),
+        facts.log_end
+    )?;
+    writeln!(
+        out,
+        "cleaner checkpoint {}, high watermark {}, first open transaction {}",
+        known(facts.first_dirty),
+        known(facts.high_watermark),
+        facts.first_open.map_or_else(|| "none".to_owned(), |offset| format!("at {offset}"))
+    )?;
+    for path in &facts.unfinished {
+        writeln!(
+            out,
+            "{} was not checked: it belongs to a cleaning that the broker will finish or undo",
+            path.display()
+        )?;
+    }
+    Ok(())
+}
+
+fn verdict(problems: &Problems, check: Check) -> &'static str {
+    match problems.count(check) {
+        0 if problems.unchecked(check).is_empty() => "holds",
+        0 => "not checked",
+        _ if check.is_fault() => "VIOLATED",
+        _ => "warning",
+    }
+}
+
+pub(super) fn write_checks(out: &mut dyn Write, facts: &Report, problems: &Problems, checks: &[Check]) -> fmt::Result {
+    writeln!(out)?;
+    for &check in checks {
+        let (name, statement) = check.name_and_statement();
+        let count = problems.count(check);
+        let detail = match problems.unchecked(check).first() {
+            _ if count > 0 => format!(" ({count} found)"),
+            Some(reason) => format!(": {reason}"),
+            None if check == Rule::S13.into() => format!(" for {}", counted(facts.counts.keys, "key", "keys")),
+            None => String::new(),
+        };
+        writeln!(out, "{name:<11} {statement:<57} {}{detail}", verdict(problems, check))?;
+        let shown = problems.kept.iter().filter(|problem| problem.check == check).take(SHOWN);
+        for problem in shown.clone() {
+            let is_in_a_file = problem.position > 0 || matches!(check, Check::Rule(_));
+            let byte = if is_in_a_file { format!(", byte {}", problem.position) } else { String::new() };
+            writeln!(out, "{INDENT}{}{byte}: {}", problem.file.display(), problem.text)?;
+        }
+        if count > SHOWN as u64 {
+            writeln!(out, "{INDENT}and {} more", count - SHOWN as u64)?;
+        }
+        for Advice { impact, action } in shown.map(|problem| problem.advice).collect::<BTreeSet<_>>() {
+            writeln!(out, "{INDENT}Impact: {impact}\n{INDENT}Action: {action}")?;
+        }
+    }
+    Ok(())
+}

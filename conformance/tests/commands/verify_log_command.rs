@@ -1,0 +1,147 @@
+//! The `verify-log` command on directories that Kafka wrote, and on pairs of replicas.
+
+use std::fs;
+
+use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
+use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset};
+use fencepost_reference::storage::record::Record;
+use serde_json::{Value, json};
+
+use crate::sandbox::{Sandbox, assert_contains};
+
+/// A copy of the healthy `log.dirs` folder, after `change` has run in `orders-0`. `poke FILE BYTE` overwrites a byte.
+fn changed(change: &str) -> Sandbox {
+    let sandbox = Sandbox::new();
+    let poke = "poke() { printf '\\177' | dd of=$1 bs=1 seek=$2 conv=notrunc; }";
+    sandbox.run(&format!("{poke}; cp -r \"$CRATE/tests/data/log-dir\" logs && cd logs/orders-0 && {change}"), 0);
+    sandbox
+}
+
+#[track_caller]
+fn verify(sandbox: &Sandbox, arguments: &str, exit: i32) -> Value {
+    sandbox.run(&format!("fencepost-conformance verify-log {arguments} --json report.json"), exit);
+    serde_json::from_str(&sandbox.read("report.json")).unwrap()
+}
+
+fn rules(report: &Value) -> Vec<&str> {
+    report["findings"].as_array().unwrap().iter().map(|finding| finding["rule"].as_str().unwrap()).collect()
+}
+
+fn check<'a>(report: &'a Value, rule: &str) -> &'a Value {
+    report["checks"].as_array().unwrap().iter().find(|check| check["rule"] == rule).unwrap()
+}
+
+#[test]
+fn one_cause_gives_one_finding() {
+    for (change, rule, text) in [
+        ("rm *24.*", "missing", "offsets 24 to 35"),
+        ("rm *24.log", "missing", "offsets 24 to 35"),
+        (": > 00000000000000000012.log", "missing", "offsets 12 to 23"),
+        ("rm *48.*", "missing", "acknowledged offsets 48 to 59"),
+        ("rm *00.log", "missing", "its indexes are still there"),
+        ("printf '0\\n1\\norders 0 61' > ../replication-offset-checkpoint", "missing", "offsets 60 to 60"),
+        ("printf '0\\n2\\n7 30\\n3 900' > leader-epoch-checkpoint", "epochs", "follows epoch 7"),
+        ("printf '0\\n2\\n0 0\\n1 59' > leader-epoch-checkpoint", "epochs", "offset 59 in epoch 1"),
+        ("printf '0\\n2\\n0 0\\n1 61' > leader-epoch-checkpoint", "epochs", "the log ends at 60"),
+        ("poke *12.index 7", "indexes", "at byte 127"),
+        ("poke *12.timeindex 0", "indexes", "with timestamp"),
+        ("poke *12.txnindex 34", "indexes", "1 of 34 bytes"),
+        ("rm *12.txnindex", "s9", "file is missing"),
+        ("poke *12.log 8", "batch", "incomplete batch"),
+        ("poke *12.log 11", "checksum", "checksum"),
+        ("dd if=/dev/zero of=00000000000000000048.log bs=20 count=1 conv=notrunc", "batch", "12 bytes"),
+        ("printf '0\\n1\\norders 0 61' > ../cleaner-offset-checkpoint", "checkpoints", "above the log end"),
+        ("printf '0\\n1\\norders 0 x' > ../cleaner-offset-checkpoint", "checkpoints", "not an offset"),
+    ] {
+        let report = verify(&changed(change), "logs/orders-0", 1);
+        assert_eq!(rules(&report), [rule], "{change}");
+        assert_contains(report["findings"][0]["text"].as_str().unwrap(), text);
+    }
+}
+
+#[test]
+fn what_a_healthy_broker_leaves_is_no_finding() {
+    for change in [
+        "true",
+        "rm *00.*",
+        "for file in *48.log *48.index *48.timeindex; do head -c 2400 /dev/zero >> $file; done",
+        "mv *24.log 00000000000000000024.log.swap",
+        "printf '0\\n2\\n0 0\\n1 60' > leader-epoch-checkpoint",
+        "printf '0\\n0\\n' > ../log-start-offset-checkpoint",
+        "rm *12.txnindex; printf '0\\n1\\n0 23' > leader-epoch-checkpoint",
+        "mkdir ../lost+found ../gone-0.1234-delete",
+    ] {
+        let report = verify(&changed(change), "logs", 0);
+        assert_eq!(report["partitions"].as_array().unwrap().iter().map(rules).collect::<Vec<_>>(), [[""; 0]; 2]);
+    }
+}
+
+#[test]
+fn a_damaged_or_unreadable_file_does_not_stop_the_run() {
+    let sandbox = changed("poke *12.txnindex 34; rm *24.log; mkfifo 00000000000000000024.log; poke *36.log 70");
+    let report = verify(&sandbox, "logs", 2);
+    assert_eq!(rules(&report["partitions"][0]), ["indexes", "checksum"]);
+    assert_eq!(check(&report["partitions"][0], "s9")["verdict"], "not checked");
+    assert_eq!(check(&report["partitions"][1], "s13")["verdict"], "holds");
+}
+
+#[test]
+fn a_link_into_or_out_of_the_log_dir_finds_the_checkpoints() {
+    let sandbox = changed("cd ../..; ln -s logs/purged-case-0 link; mv logs/orders-0 .; ln -s ../orders-0 logs/");
+    assert_eq!(verify(&sandbox, "link", 0)["log_start"], 10);
+    assert_eq!(verify(&sandbox, "logs/orders-0", 0)["high_watermark"], 60);
+}
+
+#[test]
+fn old_message_formats_are_checked() {
+    let text = Sandbox::new().run("fencepost-conformance verify-log \"$CRATE/tests/data/old-format-0\" --json -", 1);
+    let report: Value = serde_json::from_str(&text).unwrap();
+    assert_eq!((rules(&report), &report["log_end"]), (vec!["checksum"], &json!(14318)));
+}
+
+/// Writes a segment. Each word is a leader epoch and a key, `-` for a compacted offset, or `_` for a deleted one.
+fn write_log(sandbox: &Sandbox, directory: &str, words: &str) {
+    let batches = (0..).map(Offset).zip(words.split_whitespace()).filter_map(|(offset, word)| {
+        let (epoch, key) = word.split_at(1);
+        let header = BatchHeader { leader_epoch: LeaderEpoch(epoch.parse().ok()?), ..BatchHeader::plain(offset) };
+        let record = Record::new(offset, Millis(0), Some(key.as_bytes()), Some(b"v"));
+        Some(BatchBuilder::new(header).record(record).build().unwrap())
+    });
+    fs::create_dir_all(sandbox.path(directory)).unwrap();
+    let file = sandbox.path(&format!("{directory}/{:020}.log", words.matches('_').count()));
+    fs::write(file, batches.flatten().collect::<Vec<u8>>()).unwrap();
+}
+
+#[test]
+fn findings_are_counted_beyond_the_cap() {
+    let sandbox = Sandbox::new();
+    write_log(&sandbox, "t-0", &"0k ".repeat(1500));
+    sandbox.write("cleaner-offset-checkpoint", "0\n1\nt 0 1500\n");
+    let report = verify(&sandbox, "t-0", 1);
+    assert_eq!((rules(&report).len(), &check(&report, "s13")["found"]), (1000, &json!(1499)));
+}
+
+#[test]
+fn replicas_diverge_where_compaction_retention_and_lag_explain_nothing() {
+    for (one, other, offset) in [
+        ("0a 0b 0a 0c", "- 0b 0a 0c", None),
+        ("0a 0b 0c", "_ _ 0c 0d", None),
+        // The lagging replica may not have received a's tombstone yet.
+        ("0a 0b", "- 0b - 0c", None),
+        // KIP-279: after two fast leader changes, one offset has records of different epochs.
+        ("1a 1b 3c", "1a 2b 3c", Some(1)),
+        ("0a 0b 0c", "0a 0x 0y", Some(1)),
+        ("0a - 0b 1c", "0a 1c - 1c", Some(1)),
+        // One replica missed a's tombstone.
+        ("0b 0a - 0c", "0b - - 0c", Some(1)),
+    ] {
+        let sandbox = Sandbox::new();
+        write_log(&sandbox, "a/t-0", one);
+        write_log(&sandbox, "b/t-0", other);
+        let exit = i32::from(offset.is_some());
+        let single = verify(&sandbox, "a/t-0 --compare b/t-0", exit);
+        for report in [&single, &verify(&sandbox, "b --compare a", exit)["partitions"][0]] {
+            assert_eq!(report["comparison"]["divergence"]["offset"].as_i64(), offset, "{one} | {other}");
+        }
+    }
+}
