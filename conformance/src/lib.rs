@@ -11,6 +11,7 @@
 //! | `protocols` | per protocol: state comparison, wording, and the adapter to the reference |
 //! | `replay` | the replayer, the runner and expectation lists |
 //! | `bootstrap` | a running broker as a target |
+//! | `serve` | scripted brokers that test an unmodified consumer |
 //! | `report` | terminal, `JUnit`, Markdown and JSON output |
 //! | `commands` | the command line |
 
@@ -22,6 +23,7 @@ mod protocols;
 mod released;
 mod replay;
 pub mod report;
+mod serve;
 pub mod suite;
 mod targets;
 pub mod verify_log;

@@ -10,6 +10,7 @@ pub(crate) mod list;
 mod output;
 pub(crate) mod replay;
 mod reporting;
+mod serve;
 pub(crate) mod show;
 pub(crate) mod smoke;
 mod target;
@@ -39,6 +40,7 @@ pub struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     Replay(Box<replay::ReplayArgs>),
+    Serve(serve::ServeArgs),
     Smoke(smoke::SmokeArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
@@ -61,6 +63,7 @@ pub fn main() -> Exit {
     };
     match cli.command {
         Command::Replay(arguments) => replay::replay(&arguments),
+        Command::Serve(arguments) => serve::run(&arguments),
         Command::Smoke(arguments) => smoke::run(&arguments),
         Command::List(arguments) => list::run(&arguments),
         Command::Show(arguments) => show::run(&arguments),

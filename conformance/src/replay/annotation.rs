@@ -33,6 +33,8 @@ pub(crate) struct Annotation {
     pub(crate) title_states_rule: bool,
     /// The feature or API that the target needs for this trace.
     pub(crate) unlocked_by: Option<String>,
+    /// What a client did or omitted, if that explains its failure.
+    pub(crate) explanation: Vec<String>,
 }
 
 /// A replay with its annotation.
@@ -80,7 +82,7 @@ impl Annotation {
             (shift != 0).then(|| format!("epochs are shifted by {shift:+} from the file's, to match the target's"));
         let recorded =
             self.expected_from.map(|name| format!("the expected responses are those of {name}, not the file's"));
-        shifted.into_iter().chain(recorded)
+        shifted.into_iter().chain(recorded).chain(self.explanation.clone())
     }
 }
 

@@ -11,6 +11,7 @@ mod pinned_lists;
 mod reports;
 mod sandbox;
 mod schema;
+mod serve;
 mod verdicts;
 mod verify_log;
 mod verify_log_command;

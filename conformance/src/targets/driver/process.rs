@@ -66,12 +66,17 @@ pub enum NoLine {
 impl Process {
     /// Starts `program` with `arguments`. `cancelled` ends every wait early.
     pub fn start(program: &str, arguments: &[String], cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
+        let mut command = Command::new(program);
+        command.args(arguments);
+        Self::spawn(command, cancelled)
+    }
+
+    pub(crate) fn spawn(mut command: Command, cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
         let exit_guard = ExitGuard::acquire();
         if cancelled.load(Ordering::SeqCst) {
             return Err(std::io::ErrorKind::Interrupted.into());
         }
-        let mut command = Command::new(program);
-        command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut command = CommandWrap::from(command);
         #[cfg(unix)]
         command.wrap(process_wrap::std::ProcessGroup::leader());

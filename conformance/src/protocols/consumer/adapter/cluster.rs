@@ -127,57 +127,22 @@ impl Cluster {
     ) -> Result<Reply<Consumer>, Fault> {
         let id = self.names.id(at)?;
         let says_topic = self.rules.has_topic_id();
-        let broker = self.broker(id)?;
-        let appended = match operation {
-            Operation::Lead(lead) => {
-                broker.lead(LeaderEpoch(lead.leader_epoch), lead.alone);
-                return Ok(Reply::new(Answered::Nothing));
-            }
-            Operation::Follow(follow) => {
-                let entries = follow.epochs.iter().map(convert::epoch_entry);
-                let epochs = EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))?;
-                broker.follow(Followed {
-                    leader_epoch: LeaderEpoch(follow.leader_epoch),
-                    truncate_to: Offset(follow.truncate_to),
-                    records: follow.records.iter().map(convert::record).collect(),
-                    epochs,
-                    high_watermark: Offset(follow.high_watermark),
-                });
-                return Ok(Reply::new(Answered::Nothing));
-            }
-            Operation::HighWatermark(offset) => {
-                broker.set_high_watermark(Offset(*offset));
-                return Ok(Reply::new(Answered::Nothing));
-            }
-            Operation::Recreate(recreate) => {
-                broker.recreate(TopicId(recreate.topic_id));
-                return Ok(Reply::new(Answered::Nothing));
-            }
-            Operation::Append(append) => {
-                let entries = append.records.iter().map(|id| Entry::Value(id.as_str().to_owned())).collect();
-                broker.append(entries, append.producer.as_ref().map(fencepost_fixtures::names::ProducerName::as_str))
-            }
-            Operation::EndTransaction(end) => {
-                broker.append(vec![Entry::Marker { committed: end.commit }], Some(end.producer.as_str()))
-            }
-            Operation::Deliver(_) => {
-                let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
-                let (correlation, question) = match delivery.label.and_then(|label| self.sent.get(label)) {
-                    Some(Sent::Request(request)) => (request.correlation, request.question),
-                    // Of a client that is not driven: nobody waits for the answer.
-                    _ => (Correlation(u64::MAX), convert::question(&delivery.content.content, says_topic)?),
-                };
-                let answer = self.broker(id)?.answer(&question);
-                let mut reply = Reply::new(Answered::Nothing);
-                let content = self.names.told_answer(answer.clone())?;
-                let answer = Sent::Answer(Replied { from: id, correlation, answer });
-                let label = self.label(answer)?;
-                reply.sends.insert(label, Told { to: CONSUMER.parse().map_err(Fault::broken)?, content });
-                return Ok(reply);
-            }
-            other => return Err(Fault::broken(format!("{} does not go to a broker", other.name()))),
+        if !matches!(operation, Operation::Deliver(_)) {
+            return change_broker(self.broker(id)?, operation);
+        }
+        let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
+        let (correlation, question) = match delivery.label.and_then(|label| self.sent.get(label)) {
+            Some(Sent::Request(request)) => (request.correlation, request.question),
+            // Of a client that is not driven: nobody waits for the answer.
+            _ => (Correlation(u64::MAX), convert::question(&delivery.content.content, says_topic)?),
         };
-        answered(appended)
+        let answer = self.broker(id)?.answer(&question);
+        let mut reply = Reply::new(Answered::Nothing);
+        let content = self.names.told_answer(answer.clone())?;
+        let answer = Sent::Answer(Replied { from: id, correlation, answer });
+        let label = self.label(answer)?;
+        reply.sends.insert(label, Told { to: CONSUMER.parse().map_err(Fault::broken)?, content });
+        Ok(reply)
     }
 
     fn label(&mut self, sent: Sent) -> Result<MessageName, Fault> {
@@ -310,4 +275,43 @@ fn answered(appended: Result<Offset, ReadError>) -> Result<Reply<Consumer>, Faul
         Ok(offset) => Answered::Answer(Answer { offset: Some(offset.0), ..Answer::default() }),
         Err(error) => Answered::Error(convert::error_name(error)?.name().to_owned()),
     }))
+}
+
+/// Applies an operation other than `deliver` to a broker.
+pub(crate) fn change_broker(broker: &mut Broker, operation: &Operation) -> Result<Reply<Consumer>, Fault> {
+    let appended = match operation {
+        Operation::Lead(lead) => {
+            broker.lead(LeaderEpoch(lead.leader_epoch), lead.alone);
+            return Ok(Reply::new(Answered::Nothing));
+        }
+        Operation::Follow(follow) => {
+            let entries = follow.epochs.iter().map(convert::epoch_entry);
+            let epochs = EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))?;
+            broker.follow(Followed {
+                leader_epoch: LeaderEpoch(follow.leader_epoch),
+                truncate_to: Offset(follow.truncate_to),
+                records: follow.records.iter().map(convert::record).collect(),
+                epochs,
+                high_watermark: Offset(follow.high_watermark),
+            });
+            return Ok(Reply::new(Answered::Nothing));
+        }
+        Operation::HighWatermark(offset) => {
+            broker.set_high_watermark(Offset(*offset));
+            return Ok(Reply::new(Answered::Nothing));
+        }
+        Operation::Recreate(recreate) => {
+            broker.recreate(TopicId(recreate.topic_id));
+            return Ok(Reply::new(Answered::Nothing));
+        }
+        Operation::Append(append) => {
+            let entries = append.records.iter().map(|id| Entry::Value(id.as_str().to_owned())).collect();
+            broker.append(entries, append.producer.as_ref().map(fencepost_fixtures::names::ProducerName::as_str))
+        }
+        Operation::EndTransaction(end) => {
+            broker.append(vec![Entry::Marker { committed: end.commit }], Some(end.producer.as_str()))
+        }
+        other => return Err(Fault::broken(format!("{} does not go to a broker", other.name()))),
+    };
+    answered(appended)
 }

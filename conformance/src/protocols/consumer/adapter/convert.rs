@@ -27,20 +27,20 @@ const ABORT: &str = "abort";
 /// The brokers by number: their places in the list of the configuration. A name that is not there has a number behind
 /// them, for a decision may name any.
 #[derive(Clone, Debug)]
-pub(super) struct Brokers {
+pub(crate) struct Brokers {
     names: Vec<BrokerName>,
 }
 
 impl Brokers {
-    pub(super) const fn new(names: Vec<BrokerName>) -> Self {
+    pub(crate) const fn new(names: Vec<BrokerName>) -> Self {
         Self { names }
     }
 
-    pub(super) fn ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
         (0..).map(BrokerId).take(self.names.len())
     }
 
-    pub(super) fn id(&self, name: &BrokerName) -> Result<BrokerId, Fault> {
+    pub(crate) fn id(&self, name: &BrokerName) -> Result<BrokerId, Fault> {
         let place = self.names.iter().position(|known| known == name);
         let id = place.and_then(|place| i32::try_from(place).ok());
         id.map(BrokerId).ok_or_else(|| Fault::broken(format!("there is no broker {name}")))
@@ -190,7 +190,7 @@ const fn told_state(state: state::FetchState) -> FetchState {
     }
 }
 
-pub(super) fn known(epoch: i32) -> Option<LeaderEpoch> {
+pub(crate) fn known(epoch: i32) -> Option<LeaderEpoch> {
     (epoch >= 0).then_some(LeaderEpoch(epoch))
 }
 
@@ -236,7 +236,7 @@ pub(super) fn error_name(error: ReadError) -> Result<KafkaError, Fault> {
     }
 }
 
-pub(super) fn place(position: trace::Position) -> Place {
+pub(crate) fn place(position: trace::Position) -> Place {
     Place { offset: Offset(position.offset), epoch: position.epoch.and_then(known) }
 }
 

@@ -1,14 +1,14 @@
 //! Runs consumer traces on the reference's client and its brokers.
 
 mod cluster;
-mod convert;
+pub(crate) mod convert;
 mod functions;
-mod rules;
+pub(crate) mod rules;
 
 use fencepost_fixtures::consumer::{Configure, Consumer, Operation, Setup, State};
 use fencepost_fixtures::names::BrokerName;
 
-pub(crate) use self::cluster::Cluster;
+pub(crate) use self::cluster::{Cluster, change_broker};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{Decision, Fault, Input, Prepared, Question, Reply, Settings};
 

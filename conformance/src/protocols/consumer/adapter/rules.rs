@@ -15,7 +15,7 @@ use crate::protocols::adapter::{Unavailable, mutant};
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
+pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     let known = variants::find(Protocol::Consumer, name).map(|variant| variant.rules);
     let Some(variants::Rules::Consumer(rules)) = known else {
@@ -75,7 +75,7 @@ fn of_client(rules: &ConsumerRules) -> reference::Rules {
     }
 }
 
-pub(super) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {
+pub(crate) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {
     match policy {
         ResetPolicy::Earliest => reference::ResetPolicy::Earliest,
         ResetPolicy::Latest => reference::ResetPolicy::Latest,

@@ -1,0 +1,29 @@
+"""An example consumer on librdkafka, through confluent-kafka. It joins the group."""
+
+from os import environ
+
+from confluent_kafka import Consumer  # type: ignore[import-not-found, unused-ignore]
+
+
+def main() -> None:
+    consumer = Consumer(
+        {
+            "bootstrap.servers": environ["BOOTSTRAP"],
+            "group.id": environ["GROUP"],
+            "auto.offset.reset": environ["RESET"].replace("none", "error"),
+            "isolation.level": environ["ISOLATION"],
+            "enable.auto.commit": False,
+        }
+    )
+    consumer.subscribe([environ["TOPIC"]])
+    while True:
+        for record in consumer.consume(timeout=1):
+            if record.error():
+                print("error", record.error(), flush=True)
+            else:
+                print("read", record.offset(), (record.value() or b"").decode(), flush=True)
+                consumer.commit(message=record, asynchronous=False)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,136 @@
+//! The reference's brokers in the current phase, and the rule for when the client has reacted to it. There is no I/O here.
+
+use fencepost_reference::client::message::{Answer, Question};
+use fencepost_reference::client::reader::Place;
+use fencepost_reference::replica::error::ErrorCode;
+
+use super::exchange::{Exchange, OUT_OF_RANGE, current_leader_epoch, error_of, refusal};
+use super::experience::Experience;
+use super::phase::{Leader, Phase, Start};
+use super::script::Script;
+
+/// A client may send one fetch before it validates its position, so only the second shows that it is idle.
+const IDLE_FETCHES: usize = 2;
+const EXCHANGES_LIMIT: usize = 1000;
+
+#[derive(Debug)]
+pub(super) struct Cluster {
+    pub(super) phase: Phase,
+    pub(super) committed: Option<Place>,
+    pub(super) experience: Experience,
+    /// The distinct requests for the partition, with their responses.
+    pub(super) exchanges: Vec<Exchange>,
+    /// The leader with the highest epoch that was advertised to this process. A client may stay with it.
+    newest_leader: Leader,
+    metadata_delivered: bool,
+    empty_fetches: usize,
+    /// True if the client got an error that retrying in this phase cannot resolve.
+    blocked: bool,
+}
+
+impl Cluster {
+    pub(super) fn new(script: &Script) -> Self {
+        let phase = script.phases[0].clone();
+        Self {
+            newest_leader: phase.advertised,
+            phase,
+            committed: None,
+            experience: Experience::new(script.configure.reset),
+            exchanges: Vec::new(),
+            metadata_delivered: false,
+            empty_fetches: 0,
+            blocked: false,
+        }
+    }
+
+    pub(super) fn enter(&mut self, phase: &Phase) {
+        match phase.start {
+            Some(Start::At(committed)) => {
+                self.committed = committed;
+                self.experience.start_at(committed, phase);
+            }
+            Some(Start::Resume { keep_epoch: false }) => {
+                self.committed = self.committed.map(|committed| Place { epoch: None, ..committed });
+            }
+            Some(Start::Resume { keep_epoch: true }) | None => {}
+        }
+        let is_stale = phase.advertised.epoch.is_some() && phase.advertised.epoch < self.newest_leader.epoch;
+        if phase.start.is_some() || !is_stale {
+            self.newest_leader = phase.advertised;
+        }
+        self.metadata_delivered &= phase.start.is_none() && phase.advertised == self.phase.advertised;
+        (self.empty_fetches, self.blocked) = (0, false);
+        self.phase = phase.clone();
+    }
+
+    pub(super) fn deliver_metadata(&mut self) -> Leader {
+        self.metadata_delivered = true;
+        self.phase.advertised
+    }
+
+    pub(super) fn deliver_committed(&mut self) -> Option<Place> {
+        self.experience.found_no_offset = self.committed.is_none();
+        self.committed
+    }
+
+    /// True if the client has the current metadata and could have chosen `broker` by it.
+    fn is_informed(&self, broker: usize) -> bool {
+        let is_leader = broker == self.phase.advertised.broker || broker == self.newest_leader.broker;
+        self.metadata_delivered && (is_leader || self.phase.replicas[broker].preferred)
+    }
+
+    /// The response that `broker` would give now.
+    pub(super) fn peek(&self, broker: usize, request: &Question) -> Answer {
+        let replica = &self.phase.replicas[broker];
+        let mut response = replica.respond(request);
+        if !self.is_informed(broker) && error_of(&response) != Some(ErrorCode::FencedLeaderEpoch.into()) {
+            // A broker cannot push metadata, but this error makes every client request it.
+            return refusal(request, ErrorCode::NotLeaderOrFollower);
+        }
+        if let Answer::Fetched(Ok(fetched)) = &mut response
+            && let Some(withheld) = fetched.records.iter().position(|record| record.offset >= replica.released)
+        {
+            fetched.high_watermark = fetched.records[withheld].offset;
+            fetched.records.truncate(withheld);
+        }
+        response
+    }
+
+    pub(super) fn respond(&mut self, broker: usize, request: &Question) -> Answer {
+        let response = self.peek(broker, request);
+        if !self.is_informed(broker) {
+            return response;
+        }
+        let replica = &self.phase.replicas[broker];
+        let is_current = current_leader_epoch(request).is_none_or(|epoch| Some(epoch) >= self.phase.advertised.epoch);
+        match error_of(&response) {
+            None => {}
+            // At a leader the client must reset its position or report the error. A follower may only be lagging.
+            Some(OUT_OF_RANGE) => self.blocked |= replica.preferred && broker != self.phase.advertised.broker,
+            Some(_) => self.blocked |= is_current,
+        }
+        let exchange = Exchange {
+            step: self.phase.step,
+            broker: replica.name.clone(),
+            request: *request,
+            response: response.clone(),
+        };
+        self.empty_fetches += usize::from(exchange.is_empty_fetch());
+        if exchange.shows_the_log() {
+            self.experience.observe(&exchange, &replica.broker, self.phase.real_leader());
+        }
+        if self.exchanges.len() < EXCHANGES_LIMIT && !self.exchanges.iter().any(|known| known.repeats(&exchange)) {
+            self.exchanges.push(exchange);
+        }
+        response
+    }
+
+    /// True if the client can do nothing more in this phase.
+    pub(super) fn is_settled(&self) -> bool {
+        (self.blocked || self.empty_fetches >= IDLE_FETCHES) && self.experience.unprinted().is_none()
+    }
+
+    pub(super) fn has_committed_all(&self) -> bool {
+        self.committed.map(|committed| committed.offset.0) >= self.experience.next_offset()
+    }
+}

@@ -1,0 +1,68 @@
+//! What an application can experience in a scenario.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+/// Expectation lists store the displayed text, so it must not change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// It received every surviving record once.
+    Correct,
+    /// It lost its position, and `earliest` made it read these offsets again.
+    ResetToEarliest(Offsets),
+    /// It had no valid position, and `latest` made it skip these offsets.
+    ResetToLatest(Offsets),
+    /// It got an error after records that it had consumed at these offsets left the log.
+    TruncationReported(Offsets),
+    /// It has no reset policy, and got no error although these offsets left the log.
+    TruncationNotReported(Offsets),
+    Skipped(Offsets),
+    Repeated(Offsets),
+    /// It printed records that were aborted, never sent, or sent in another order.
+    WrongRecords(Offsets),
+    /// It got an error although no broker had shown it a truncation.
+    FalseAlarm,
+    /// It did not get past this offset.
+    Stalled(Option<i64>),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Offsets(pub(super) BTreeSet<i64>);
+
+impl Outcome {
+    pub(super) fn is_safe(&self) -> bool {
+        matches!(self, Self::Correct | Self::ResetToEarliest(_) | Self::ResetToLatest(_) | Self::TruncationReported(_))
+    }
+}
+
+impl Offsets {
+    /// Returns `None` if there are no offsets.
+    pub(super) fn of(offsets: impl IntoIterator<Item = i64>) -> Option<Self> {
+        Some(Self(offsets.into_iter().collect())).filter(|offsets| !offsets.0.is_empty())
+    }
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Correct => write!(out, "correct"),
+            Self::ResetToEarliest(offsets) => write!(out, "correct (the reset policy repeats {offsets})"),
+            Self::ResetToLatest(offsets) => write!(out, "correct (the reset policy skips {offsets})"),
+            Self::TruncationReported(offsets) => write!(out, "truncation reported ({offsets})"),
+            Self::TruncationNotReported(offsets) => write!(out, "truncation not reported ({offsets})"),
+            Self::Skipped(offsets) => write!(out, "records skipped silently ({offsets})"),
+            Self::Repeated(offsets) => write!(out, "records repeated ({offsets})"),
+            Self::WrongRecords(offsets) => write!(out, "wrong records ({offsets})"),
+            Self::FalseAlarm => write!(out, "false alarm"),
+            Self::Stalled(Some(offset)) => write!(out, "stalled (offset {offset})"),
+            Self::Stalled(None) => write!(out, "stalled (no position)"),
+        }
+    }
+}
+
+impl fmt::Display for Offsets {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let offsets: Vec<String> = self.0.iter().map(i64::to_string).collect();
+        write!(out, "{} {}", if offsets.len() == 1 { "offset" } else { "offsets" }, offsets.join(", "))
+    }
+}

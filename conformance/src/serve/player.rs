@@ -1,0 +1,73 @@
+//! Plays a script, phase by phase, to any kind of consumer.
+
+use std::sync::{Mutex, MutexGuard};
+
+use super::cluster::Cluster;
+use super::exchange::Exchange;
+use super::outcome::Outcome;
+use super::phase::{Phase, Start};
+use super::script::Script;
+use crate::targets::Fault;
+
+/// A consuming application.
+pub(super) trait Application {
+    fn start(&mut self) -> Result<(), Fault>;
+    /// Stops the application if it is running.
+    fn stop(&mut self) -> Result<(), Fault>;
+    /// Lets the application run until `reached` holds. Returns false if it does not get there.
+    fn run_until(&mut self, reached: &dyn Fn(&Cluster) -> bool) -> Result<bool, Fault>;
+}
+
+/// The result of playing a script.
+#[derive(Debug)]
+pub(super) struct Play {
+    pub(super) outcome: Outcome,
+    pub(super) last_phase: Phase,
+    pub(super) exchanges: Vec<Exchange>,
+    /// What the program itself did or failed to do, if that explains the outcome.
+    pub(super) cause: Option<String>,
+}
+
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().expect("no thread panics while it holds the lock")
+}
+
+pub(super) fn play(
+    script: &Script,
+    cluster: &Mutex<Cluster>,
+    application: &mut dyn Application,
+) -> Result<Play, Fault> {
+    let reaches = |application: &mut dyn Application, goal: fn(&Cluster) -> bool| {
+        let reached = application.run_until(&|cluster| cluster.experience.is_over() || goal(cluster))?;
+        Ok::<_, Fault>(reached && !lock(cluster).experience.is_over())
+    };
+    let mut uncommitted = None;
+    for (index, phase) in script.phases.iter().enumerate() {
+        if matches!(phase.start, Some(Start::Resume { .. })) && !reaches(application, Cluster::has_committed_all)? {
+            uncommitted = lock(cluster).experience.next_offset();
+            break;
+        }
+        if phase.start.is_some() {
+            application.stop()?;
+        }
+        lock(cluster).enter(phase);
+        if phase.start.is_some() {
+            application.start()?;
+        }
+        // Only the last record or an error ends the last phase.
+        let is_last = index + 1 == script.phases.len();
+        if !reaches(application, if is_last { |_| false } else { Cluster::is_settled })? {
+            break;
+        }
+    }
+    let cluster = lock(cluster);
+    let experience = &cluster.experience;
+    let cause = match (&experience.error, uncommitted, experience.unprinted()) {
+        (Some(error), ..) => Some(format!("printed `error {error}`")),
+        (_, Some(offset), _) => Some(format!("never sent OffsetCommit (offset {offset})")),
+        (.., Some(offset)) => Some(format!("fetched offset {offset} but never printed it; is the output flushed?")),
+        _ => None,
+    };
+    let outcome = experience.outcome(cluster.phase.real_leader());
+    Ok(Play { outcome, last_phase: cluster.phase.clone(), exchanges: cluster.exchanges.clone(), cause })
+}

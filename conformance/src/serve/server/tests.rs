@@ -1,0 +1,121 @@
+//! Sends damaged frames to a server.
+
+use std::io::Read as _;
+
+use bytes::Bytes;
+use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
+use kafka_protocol::messages::join_group_request::JoinGroupRequestProtocol;
+use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
+use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
+use kafka_protocol::messages::*;
+use kafka_protocol::protocol::Request;
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+
+use super::*;
+
+fn server() -> Server {
+    let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
+    Server::start(Cluster::new(&script), 0).unwrap()
+}
+
+fn in_every_version<R: Request>(request: &R) -> Vec<Bytes> {
+    let (_, versions) = apis::APIS.into_iter().find(|(key, _)| *key as i16 == R::KEY).unwrap();
+    versions.map(|version| codec::encode_request(request, version, 1).unwrap()).collect()
+}
+
+fn valid_frames() -> Vec<Bytes> {
+    let topic = || TopicName(TOPIC.into());
+    let fetch = FetchTopic::default().with_topic(topic()).with_partitions(vec![FetchPartition::default()]);
+    let list = ListOffsetsTopic::default().with_name(topic()).with_partitions(vec![ListOffsetsPartition::default()]);
+    let epoch = OffsetForLeaderTopic::default().with_partitions(vec![OffsetForLeaderPartition::default()]);
+    let commit = OffsetCommitRequestTopic::default().with_partitions(vec![OffsetCommitRequestPartition::default()]);
+    [
+        in_every_version(&ApiVersionsRequest::default()),
+        in_every_version(&MetadataRequest::default().with_topics(None)),
+        in_every_version(&FetchRequest::default().with_topics(vec![fetch])),
+        in_every_version(&ListOffsetsRequest::default().with_topics(vec![list])),
+        in_every_version(&OffsetForLeaderEpochRequest::default().with_topics(vec![epoch.with_topic(topic())])),
+        in_every_version(&OffsetCommitRequest::default().with_topics(vec![commit.with_name(topic())])),
+        in_every_version(&OffsetFetchRequest::default().with_topics(None)),
+        in_every_version(&FindCoordinatorRequest::default()),
+        in_every_version(&JoinGroupRequest::default().with_protocols(vec![JoinGroupRequestProtocol::default()])),
+        in_every_version(&SyncGroupRequest::default()),
+        in_every_version(&HeartbeatRequest::default()),
+        in_every_version(&LeaveGroupRequest::default()),
+    ]
+    .concat()
+}
+
+#[test]
+fn a_bad_frame_closes_only_its_own_connection() {
+    let server = server();
+    let mut healthy = TcpStream::connect(server.bootstrap()).unwrap();
+    let huge_array = b"\0\0\0\x0e\0\x03\0\x01\0\0\0\0\0\0\x7f\xff\xff\xff";
+    for frame in [&b"GET "[..], b"\xff\xff\xff\xff", b"\0\0\0\0", b"\0\0\0\x04\x7f\0\0\0", huge_array] {
+        let mut stream = TcpStream::connect(server.bootstrap()).unwrap();
+        stream.write_all(frame).unwrap();
+        assert_eq!(stream.read(&mut [0]).unwrap(), 0, "{frame:?}");
+        assert!(server.traffic().rejected.take().is_some());
+    }
+    for frame in valid_frames() {
+        healthy.write_all(&frame).unwrap();
+        assert!(codec::read_frame(&mut healthy, FRAME_LIMIT).is_ok(), "{:?}", server.traffic());
+    }
+}
+
+#[test]
+fn a_fuzzed_frame_is_rejected_or_gets_a_response_with_its_correlation_id() {
+    let server = server();
+    let byte = prop_oneof![any::<u8>(), select(vec![0, 1, 0x7f, 0x80, 0xff])];
+    let edits = prop::collection::vec((any::<Index>(), byte, 1..6_usize), 1..4);
+    let config = Config { cases: 20_000, failure_persistence: None, ..Config::default() };
+    let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::XorShift));
+    let result = runner.run(&(select(valid_frames()), edits), |(frame, edits)| {
+        let mut bytes = frame.to_vec();
+        for (index, byte, count) in edits {
+            bytes.iter_mut().skip(index.index(frame.len())).take(count).for_each(|old| *old = byte);
+        }
+        match codec::read_frame(&mut &bytes[..], FRAME_LIMIT).and_then(|frame| apis::respond(&server.shared, 0, frame))
+        {
+            Ok(response) => prop_assert_eq!(&response[4..8], &bytes[8..12]),
+            Err(error) => prop_assert!(!matches!(error, CodecError::Unencodable(_)), "{error}"),
+        }
+        Ok(())
+    });
+    result.unwrap();
+}
+
+#[test]
+fn a_fetch_with_a_diverging_epoch_gets_the_end_of_that_epoch() {
+    let server = server();
+    let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
+    lock(server.cluster()).enter(script.phases.last().unwrap());
+    let leader = lock(server.cluster()).deliver_metadata().broker;
+    for (offset, diverges_at) in [(3, -1), (4, 3), (99, 3)] {
+        let partition = FetchPartition::default().with_fetch_offset(offset).with_last_fetched_epoch(1);
+        let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
+        let node = partition::Node { shared: &server.shared, broker: leader, version: 12 };
+        let response = node.fetch(&FetchRequest::default().with_topics(vec![topic]));
+        assert_eq!(response.responses[0].partitions[0].diverging_epoch.end_offset, diverges_at);
+    }
+}
+
+#[test]
+fn a_fetch_session_leaves_out_a_partition_without_news() {
+    let server = server();
+    let broker = lock(server.cluster()).deliver_metadata().broker;
+    let node = partition::Node { shared: &server.shared, broker, version: 12 };
+    let partition = FetchPartition::default().with_fetch_offset(5);
+    let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
+    let full = sessions::fetch(&node, &FetchRequest::default().with_session_epoch(0).with_topics(vec![topic]));
+    let next = FetchRequest::default().with_session_id(full.session_id).with_session_epoch(1);
+    let incremental = sessions::fetch(&node, &next);
+    assert_eq!((full.responses.len(), incremental.responses.len(), incremental.error_code), (1, 0, 0));
+    assert_eq!(
+        sessions::fetch(&node, &next).error_code,
+        kafka_protocol::ResponseError::InvalidFetchSessionEpoch.code()
+    );
+}

@@ -1,0 +1,97 @@
+//! Plays the built-in traces to the reference's client, with and without mutants.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::trace::Body;
+use fencepost_reference::client::rules::Rules;
+use fencepost_reference::client::slip::Slip;
+
+use super::outcome::Outcome;
+use super::script::Unplayable;
+use super::simulation::simulate;
+use super::*;
+use crate::replay::selection::select;
+
+pub(super) fn script(id: &str) -> Result<Script, Unplayable> {
+    Script::of(&select(&[format!("consumer/{id}")]).unwrap()[0].document)
+}
+
+#[test]
+fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
+    let mut played = BTreeSet::new();
+    for fixture in select(&["consumer/*".to_owned()]).unwrap() {
+        let (Ok(script), Document::Consumer(trace)) = (Script::of(&fixture.document), &fixture.document) else {
+            continue;
+        };
+        let Body::Behaviour(behaviour) = &trace.body else { unreachable!() };
+        let id = trace.header.id.to_string();
+        let mut answers = behaviour.steps[..trace.header.decisive.unwrap()].iter().flat_map(|step| &step.answer);
+        let records_an_error = answers.any(|answer| answer.exception.is_some());
+        for (variant, rules) in [("strict", Rules::STRICT), ("kip-320", Rules::KIP_320), ("no-epoch", Rules::NO_EPOCH)]
+        {
+            let play = simulate(&script, rules);
+            assert!(
+                !matches!(play.outcome, Outcome::Stalled(_) | Outcome::WrongRecords(_)),
+                "{id}, {variant}: {play:?}"
+            );
+            if records_an_error && trace.header.holds_for.iter().any(|name| name == variant) {
+                assert!(play.cause.is_some_and(|cause| cause.starts_with("printed `error")), "{id}, {variant}");
+            }
+        }
+        played.insert(id);
+    }
+    assert!(played.len() >= 80, "{}", played.len());
+    assert!(DEFAULT_TRACES.iter().all(|id| played.contains(*id)));
+}
+
+#[test]
+fn outcomes_name_the_offsets() {
+    let (java, old) = (Rules::KIP_320, Rules::NO_EPOCH);
+    for (id, rules, passes, outcome) in [
+        ("s20/goes-where-the-logs-part-earliest", java, true, "correct"),
+        ("s20/goes-where-the-logs-part-earliest", old, false, "records skipped silently (offsets 3, 4)"),
+        ("s20/goes-where-the-logs-part-latest", old, false, "records skipped silently (offsets 3, 4)"),
+        ("s20/truncation-is-seen", java, true, "truncation reported (offsets 3, 4)"),
+        ("reset/none", java, true, "correct"),
+        ("regression/kafka-19902-*-epoch-latest", java, true, "correct (the reset policy skips offset 2)"),
+        ("regression/kafka-19902-*-epoch-earliest", java, true, "correct (the reset policy repeats offsets 0, 1)"),
+        ("transactions/aborted", java.with(Slip::AbortedHandedOut), false, "wrong records (offset 1)"),
+        (
+            "commit/offset-alone-restarts-unvalidated",
+            java,
+            true,
+            "records skipped silently (offsets 3, 4); the fixed variant cannot avoid this either",
+        ),
+    ] {
+        let script = script(id).unwrap();
+        let judgement = verdict::judge(&script, &simulate(&script, rules), "kip-320", None);
+        assert_eq!(
+            (judgement.verdict == Verdict::Passed, judgement.outcome.unwrap().as_str()),
+            (passes, outcome),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn s15_is_a_known_bug_of_kafka_and_fails_against_the_fixed_variant() {
+    let script = script("s15/replaced-record-accepted-earliest").unwrap();
+    let play = simulate(&script, Rules::KIP_320);
+    let known = verdict::judge(&script, &play, "kip-320", None);
+    assert_eq!(known.verdict, Verdict::Passed);
+    assert!(known.outcome.unwrap().starts_with("records skipped silently (offset 2); known bug S15"));
+    assert!(matches!(verdict::judge(&script, &play, FIXED_VARIANT, None).verdict, Verdict::Failed(_)));
+}
+
+#[test]
+fn an_unplayable_trace_says_why() {
+    for (id, reason) in [
+        ("s16/late-answer-taken", Unplayable::LateResponse),
+        ("commit/after-a-seek", Unplayable::Seek),
+        ("commit/epoch-before-any-metadata", Unplayable::StartOrder),
+        ("truncation/grown-since", Unplayable::AfterError),
+        ("new-leader/row-1-no-leader", Unplayable::Function),
+    ] {
+        assert_eq!(script(id).unwrap_err(), reason, "{id}");
+    }
+}

@@ -1,0 +1,109 @@
+//! Decides whether an outcome passes, and explains one that does not.
+
+use fencepost_fixtures::consumer::ResetPolicy;
+use fencepost_reference::client::rules::{Confirmation, Rules};
+
+use super::Options;
+use super::exchange::Exchange;
+use super::outcome::Outcome;
+use super::player::Play;
+use super::script::Script;
+use super::server::Traffic;
+use super::simulation::simulate;
+use crate::protocols::consumer::adapter::rules;
+use crate::protocols::replayable::Difference;
+use crate::replay::annotation::Annotation;
+use crate::replay::replayer::{Failure, PastStep, Verdict};
+use crate::targets::Place;
+
+pub(super) struct Judgement {
+    pub(super) verdict: Verdict,
+    /// The outcome as the report shows it, if there is one.
+    pub(super) outcome: Option<String>,
+    pub(super) annotation: Annotation,
+}
+
+impl From<Verdict> for Judgement {
+    fn from(verdict: Verdict) -> Self {
+        Self { verdict, outcome: None, annotation: Annotation::default() }
+    }
+}
+
+/// The reason why the outcome says nothing about the client, if there is one.
+pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options: &Options<'_>) -> Option<&'static str> {
+    let configure = &script.configure;
+    let may_have_reported = configure.reset == ResetPolicy::None && !play.outcome.is_safe();
+    if script.has_transactions() && traffic.read_committed == Some(!configure.read_committed) {
+        Some("the program does not use the isolation level in $ISOLATION")
+    } else if configure.preferred_replica.is_some() && traffic.ignores_preferred_replica {
+        Some("the client cannot fetch from a follower (Fetch version 11)")
+    } else if options.command.is_empty() && may_have_reported {
+        Some("the client may have reported an error; pass it as a command, so that its output is visible")
+    } else {
+        None
+    }
+}
+
+/// `rejected` describes a request that the brokers could not serve.
+pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
+    let outcome = &play.outcome;
+    let passed = |remark: &str| Judgement { outcome: Some(format!("{outcome}{remark}")), ..Verdict::Passed.into() };
+    if outcome.is_safe() {
+        return passed("");
+    }
+    let fixed = simulate(script, Rules::STRICT);
+    // A program that does nothing can stall or print an error too, so it must have come as far as the reference.
+    let last_contact = |play: &Play| play.exchanges.last().map(|exchange| (exchange.step, exchange.broker.clone()));
+    let shares = |reference: &Play| {
+        reference.outcome == *outcome
+            && (!matches!(outcome, Outcome::Stalled(_) | Outcome::FalseAlarm)
+                || (!play.exchanges.is_empty() && last_contact(play) == last_contact(reference)))
+    };
+    if shares(&fixed) {
+        return passed("; the fixed variant cannot avoid this either");
+    }
+    let Ok(released) = rules::of(Some(variant), None) else { panic!("{variant} is not a consumer variant") };
+    if shares(&simulate(script, released)) {
+        let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..released });
+        let mut judgement = if without_s15.outcome == *outcome {
+            passed(&format!("; known bug of the variant {variant}"))
+        } else {
+            passed("; known bug S15")
+        };
+        judgement.annotation.has_known_bug = true;
+        return judgement;
+    }
+
+    let missing = missing_request(play, &fixed).map(|request| format!("never sent {}", request.describe_request()));
+    let explanation: Vec<String> = play.cause.clone().or(missing).into_iter().chain(rejected).collect();
+    let past = |exchange: &Exchange| PastStep {
+        step: exchange.step,
+        doing: exchange.describe_request(),
+        answered: exchange.describe_response(),
+    };
+    let failure = Failure {
+        // Expectation lists store the step, so it must not depend on when a line of output arrived.
+        at: Place::step(script.steps),
+        steps: script.steps,
+        doing: play.last_phase.to_string(),
+        differences: vec![Difference {
+            part: "outcome".into(),
+            expected: fixed.outcome.to_string(),
+            got: outcome.to_string(),
+        }],
+        before: play.exchanges.iter().filter(|exchange| !exchange.is_empty_fetch()).map(past).collect(),
+        state_before: Vec::new(),
+        state_at: None,
+    };
+    Judgement {
+        verdict: Verdict::Failed(Box::new(failure)),
+        outcome: Some(outcome.to_string()),
+        annotation: Annotation { explanation, title_states_rule: true, ..Annotation::default() },
+    }
+}
+
+/// The first request that the reference's client sent and this client did not.
+fn missing_request<'a>(play: &Play, reference: &'a Play) -> Option<&'a Exchange> {
+    let mut expected = reference.exchanges.iter().filter(|exchange| exchange.shows_the_log());
+    expected.find(|expected| !play.exchanges.iter().any(|sent| sent.asks_the_same(expected)))
+}

@@ -1,0 +1,99 @@
+//! `serve` with a small consumer that knows no leader epochs, and with programs that misbehave.
+
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
+
+use crate::sandbox::{Sandbox, assert_contains};
+
+const CONSUMER: &str = "python3 \"$CRATE/tests/data/naive_consumer.py\"";
+const CONTROL: &str = "consumer/regression/kafka-7747-position-is-validated";
+const TRUNCATION: &str = "consumer/s20/truncation-is-seen";
+const RESTART: &str = "consumer/commit/pair-restarts-validated";
+
+#[track_caller]
+fn serve(arguments: &str, exit: i32) -> String {
+    Sandbox::new().run(&format!("fencepost-conformance serve {arguments}"), exit)
+}
+
+#[test]
+fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncation() {
+    let report = serve(&format!("-- {CONSUMER}"), 1);
+    assert_contains(&report, &format!("{CONTROL}: correct"));
+    assert_contains(&report, &format!("{TRUNCATION}: records skipped silently (offsets 3, 4)"));
+    assert_contains(&report, &format!("{RESTART}: truncation reported (offsets 3, 4)"));
+    assert_contains(&report, "never sent OffsetsForLeaderEpoch (epoch 1) to C");
+    assert_contains(&report, "known bug S15");
+    assert_contains(&report, "12 planned = 8 passed + 4 failed");
+}
+
+#[test]
+fn each_planted_bug_gets_its_outcome() {
+    for (trace, bug, outcome) in [
+        (CONTROL, "repeat", "records repeated (offsets 0, 1, 2)"),
+        (CONTROL, "alarm", "false alarm"),
+        (TRUNCATION, "alarm", "false alarm"),
+        (RESTART, "quiet-reset", "truncation not reported (offsets 3, 4)"),
+    ] {
+        assert_contains(&serve(&format!("{trace} -- {CONSUMER} {bug}"), 1), outcome);
+    }
+    for bug in ["silent", "no-commit"] {
+        assert_contains(&serve(&format!("{RESTART} --step-timeout 1 -- {CONSUMER} {bug}"), 1), "stalled");
+    }
+}
+
+#[test]
+fn a_program_that_only_prints_passes_no_trace() {
+    for line in ["error truncated", "read 0 r0"] {
+        assert_contains(&serve(&format!("-- yes {line}"), 1), "= 0 passed");
+    }
+}
+
+#[test]
+fn a_program_that_cannot_start_or_crashes_is_an_error() {
+    assert_contains(&serve("-- ./missing", 2), "cannot start ./missing");
+    assert_contains(&serve("--start-timeout 0.1 -- cat", 2), "sent no Kafka request");
+    assert_contains(&serve(&format!("{CONTROL} -- {CONSUMER} crash"), 2), "out of memory");
+}
+
+#[test]
+fn the_children_of_the_program_are_killed() {
+    // The child holds the pipe of the report open as descriptor 3, so its line would arrive if it survived.
+    let report = serve(&format!("{CONTROL} -- sh -c '(sleep 60; echo survived >&3) & echo error' 3>&1"), 1);
+    assert!(!report.contains("survived"));
+}
+
+#[test]
+fn an_unplayable_trace_is_inconclusive_with_its_reason() {
+    assert_contains(&serve("consumer/commit/after-a-seek -- true", 2), "the application must seek");
+    assert_contains(&serve(&format!("consumer/transactions/aborted -- {CONSUMER}"), 2), "$ISOLATION");
+}
+
+#[test]
+fn an_expectation_list_allows_exactly_the_recorded_outcome() {
+    let sandbox = Sandbox::new();
+    let command = format!("fencepost-conformance serve {TRUNCATION} --expect list.yaml --junit report.xml");
+    sandbox.command(&format!("{command} --update-expect -- {CONSUMER}")).output().unwrap();
+    let list = sandbox.read("list.yaml");
+    let lines = list.lines().map(|line| match line.split_once("reason:") {
+        Some((indent, _)) => format!("{indent}reason: The client has no leader epochs.\n"),
+        None => format!("{line}\n"),
+    });
+    sandbox.write("list.yaml", &lines.collect::<String>());
+    sandbox.run(&format!("{command} -- {CONSUMER}"), 0);
+    sandbox.run(&format!("{command} -- {CONSUMER} alarm"), 3);
+    assert_contains(&sandbox.read("report.xml"), "false alarm");
+}
+
+#[test]
+fn without_a_command_it_prints_the_address_and_judges_the_fetches() {
+    let sandbox = Sandbox::new();
+    let mut command = sandbox.command("exec fencepost-conformance serve");
+    let mut server = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(server.stderr.take().unwrap()).lines().map(Result::unwrap);
+    let settings = lines.find(|line| line.starts_with("BOOTSTRAP=127.0.0.1:")).unwrap();
+    // The consumer fails when the brokers go away.
+    sandbox.run(&format!("{settings} {CONSUMER}"), 1);
+    let report = server.wait_with_output().unwrap();
+    assert_eq!(report.status.code(), Some(1));
+    assert_contains(&String::from_utf8_lossy(&report.stdout), "records skipped silently (offsets 3, 4)");
+}
