@@ -12,6 +12,7 @@
 //! | `replay` | the replayer, the runner and expectation lists |
 //! | `bootstrap` | a running broker as a target |
 //! | `serve` | scripted brokers that test an unmodified consumer |
+//! | `fuzz` | random differential testing |
 //! | `report` | terminal, `JUnit`, Markdown and JSON output |
 //! | `commands` | the command line |
 
@@ -19,6 +20,7 @@ mod bootstrap;
 mod codec;
 mod commands;
 pub mod exit;
+mod fuzz;
 mod protocols;
 mod released;
 mod replay;

@@ -5,6 +5,7 @@
 
 mod bootstrap;
 pub(crate) mod completions;
+mod fuzz;
 mod input;
 pub(crate) mod list;
 mod output;
@@ -41,6 +42,7 @@ pub struct Cli {
 enum Command {
     Replay(Box<replay::ReplayArgs>),
     Serve(serve::ServeArgs),
+    Fuzz(fuzz::FuzzArgs),
     Smoke(smoke::SmokeArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
@@ -64,6 +66,7 @@ pub fn main() -> Exit {
     match cli.command {
         Command::Replay(arguments) => replay::replay(&arguments),
         Command::Serve(arguments) => serve::run(&arguments),
+        Command::Fuzz(arguments) => fuzz::run(&arguments),
         Command::Smoke(arguments) => smoke::run(&arguments),
         Command::List(arguments) => list::run(&arguments),
         Command::Show(arguments) => show::run(&arguments),

@@ -5,6 +5,7 @@ mod causes;
 mod command_line;
 mod compatibility;
 mod expectations;
+mod fuzz;
 mod help_examples;
 mod inputs;
 mod pinned_lists;

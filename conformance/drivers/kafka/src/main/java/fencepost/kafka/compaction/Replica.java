@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import fencepost.kafka.InlineScheduler;
 import fencepost.kafka.ManualClock;
 import fencepost.kafka.Skipped;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.SkimpyOffsetMap;
@@ -40,6 +42,7 @@ final class Replica {
     private static final int LARGEST_COPY_BUFFER_BYTES = 4 * 1024 * 1024;
     private static final int TRANSACTION_TIMEOUT_MS = 15 * 60 * 1000;
     private static final int EXPIRY_CHECK_MS = 10 * 60 * 1000;
+    private static final int RECENT_MS = 10 * 60 * 1000;
     /** Metrics are kept by the process; one of each will do. */
     private static final BrokerTopicStats STATISTICS = new BrokerTopicStats();
     private static final Throttler NO_THROTTLE =
@@ -71,6 +74,7 @@ final class Replica {
             throw new UncheckedIOException(problem);
         }
         open(config, 0, 0, true);
+        useTraceClockForFiles();
     }
 
     UnifiedLog log() {
@@ -194,6 +198,17 @@ final class Replica {
     /** Does what Kafka does a while after a step: files of old segments are deleted. */
     void settle() {
         scheduler.runDelayed();
+        useTraceClockForFiles();
+    }
+
+    /** Kafka dates an empty segment by its file. Files that were just written have the real time, which no trace can predict. */
+    private void useTraceClockForFiles() {
+        for (LogSegment segment : log.logSegments()) {
+            File file = segment.log().file();
+            if (Math.abs(file.lastModified() - System.currentTimeMillis()) < RECENT_MS) {
+                file.setLastModified(Math.max(0, clock.milliseconds()));
+            }
+        }
     }
 
     /** Gives up the log and its files. */

@@ -1,0 +1,8 @@
+#!/usr/bin/env bash
+# Usage: fuzz-kafka.sh [COUNT]. Compares Kafka 4.4.0's classes with the reference on seeded random operations.
+set -euo pipefail
+driver=conformance/drivers/kafka
+jar=$driver/target-4.4.0/fencepost-kafka-driver.jar
+[ -f "$jar" ] || mvn -q -B -f "$driver" package -Dkafka.version=4.4.0 -Dmaven.test.skip
+exec "$FENCEPOST_CONFORMANCE" fuzz --seed 0 --count "${1:-200}" --out "$(dirname "$jar")" --step-timeout 60 \
+  --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"

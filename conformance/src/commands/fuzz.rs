@@ -1,0 +1,146 @@
+//! `fuzz`: compares a target with the reference on random operations.
+
+use std::path::PathBuf;
+use std::sync::atomic::Ordering;
+
+use clap::Args;
+use fencepost_fixtures::program::{interruption_flag, write_file};
+use fencepost_fixtures::{Protocol, reader, variants};
+use fencepost_reference::{coordinator, storage};
+use indicatif::ProgressBar;
+
+use super::output::{cannot_write, check_output, fail, finish};
+use super::target::{TargetArgs, launcher};
+use crate::exit::Exit;
+use crate::fuzz::{Campaign, Difference, Fuzzer, PROTOCOLS};
+use crate::replay::replayer::Verdict;
+use crate::report::{printable_lines, terminal};
+
+/// Compare a target with the reference on random operations
+///
+/// Runs sequences of fencing and compaction operations on both. The first difference in each protocol is
+/// shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
+///
+/// Example:
+///   fencepost-conformance fuzz --target reference --variant kafka-4.4 --seed 1 --count 10
+///
+/// Exit codes: 0 no difference, 1 a difference, 2 usage or driver error, or nothing was compared, 4 interrupted.
+#[derive(Debug, Args)]
+#[command(verbatim_doc_comment)]
+pub(super) struct FuzzArgs {
+    #[command(flatten)]
+    target: TargetArgs,
+    /// The variant that the target must match
+    #[arg(long, value_name = "VARIANT", default_value = "kafka-4.4")]
+    variant: String,
+    /// Test only this protocol [default: those that the target and the variant have]
+    #[arg(long, value_name = "NAME", value_parser = PROTOCOLS.map(Protocol::name))]
+    protocol: Option<String>,
+    /// The seed of the first sequence; each further sequence uses the next number
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u64,
+    /// Number of sequences per protocol
+    #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u64).range(1..))]
+    count: u64,
+    /// Plant this bug in the target; the reference supports that
+    #[arg(long, value_name = "NAME")]
+    mutant: Option<String>,
+    /// The folder for the trace of a difference
+    #[arg(long, value_name = "DIR", default_value = ".")]
+    out: PathBuf,
+}
+
+pub(super) fn run(arguments: &FuzzArgs) -> Exit {
+    let result = fuzz(arguments);
+    let was_interrupted = interruption_flag().load(Ordering::Relaxed);
+    let exit = result.unwrap_or_else(fail);
+    if was_interrupted { finish("The run was interrupted.\n", Exit::CutShort) } else { exit }
+}
+
+fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
+    let mut protocols = Vec::from(PROTOCOLS);
+    protocols.retain(|protocol| arguments.protocol.as_ref().is_none_or(|name| name == protocol.name()));
+    narrow(&mut protocols, "variant", &arguments.variant, |protocol| {
+        variants::of(protocol).map(|known| known.name).collect()
+    })?;
+    if let Some(mutant) = &arguments.mutant {
+        narrow(&mut protocols, "mutant", mutant, mutants)?;
+    }
+    check_output(&trace_file(arguments, protocols[0], arguments.seed))?;
+
+    let cancelled = interruption_flag();
+    let launcher = launcher(&arguments.target, &cancelled)?;
+    let mut target = launcher.launch().map_err(|fault| fault.with_standard_error())?;
+    let hello = target.hello().map_err(|fault| fault.with_standard_error())?;
+    if arguments.mutant.is_some() && hello.variants.is_empty() {
+        return Err(format!("{} has no mutants; remove --mutant", hello.title()));
+    }
+    let wanted = protocols[0];
+    protocols.retain(|protocol| hello.protocols.contains(protocol));
+    if protocols.is_empty() {
+        return Err(format!("{} does not have {wanted}", hello.title()));
+    }
+    let (variant, mutant) = (&arguments.variant, arguments.mutant.as_deref());
+    let mut fuzzer = Fuzzer { launcher: launcher.as_ref(), target, hello, variant, mutant, cancelled: &cancelled };
+    let mut exit = Exit::AsExpected;
+    for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
+        let bar = ProgressBar::new(arguments.count);
+        let seeds = (0..arguments.count).map(|index| arguments.seed.wrapping_add(index));
+        let campaign = fuzzer.run(protocol, &mut bar.wrap_iter(seeds));
+        bar.finish_and_clear();
+        exit = exit.min(report(arguments, protocol, campaign.map_err(|fault| fault.with_standard_error())?));
+    }
+    let _ = fuzzer.target.bye();
+    Ok(exit)
+}
+
+/// Keeps the protocols whose `names` include `name`.
+fn narrow(
+    protocols: &mut Vec<Protocol>,
+    kind: &str,
+    name: &str,
+    names: fn(Protocol) -> Vec<&'static str>,
+) -> Result<(), String> {
+    let known: std::collections::BTreeSet<_> = protocols.iter().copied().flat_map(names).collect();
+    protocols.retain(|protocol| names(*protocol).contains(&name));
+    if protocols.is_empty() {
+        return Err(format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", ")));
+    }
+    Ok(())
+}
+
+fn mutants(protocol: Protocol) -> Vec<&'static str> {
+    match protocol {
+        Protocol::Fencing => coordinator::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
+        _ => storage::mutation::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
+    }
+}
+
+fn trace_file(arguments: &FuzzArgs, protocol: Protocol, seed: u64) -> PathBuf {
+    arguments.out.join(format!("fuzz-{protocol}-{seed}.yaml"))
+}
+
+fn report(arguments: &FuzzArgs, protocol: Protocol, campaign: Campaign) -> Exit {
+    let Campaign { agreed, operations, inconclusive, difference } = campaign;
+    let (variant, skipped) = (&arguments.variant, inconclusive.values().sum::<u64>());
+    let mut lines =
+        vec![format!("{protocol} ({variant}): {agreed} agreed, {skipped} inconclusive, {operations} operations")];
+    let most_common = inconclusive.iter().max_by_key(|(_, count)| **count);
+    lines.extend(most_common.map(|(reason, _)| format!("Most common reason: {reason}")));
+    let mut exit = if agreed == 0 { Exit::Broken } else { Exit::AsExpected };
+    if let Some(Difference { seed, original_steps, trace, verdict }) = difference {
+        let details;
+        (exit, details) = match &verdict {
+            Verdict::Failed(failure) => (Exit::NotAsExpected, terminal::failure(&trace.header().id, failure)),
+            Verdict::Broken(breakdown) => (Exit::Broken, breakdown.fault.with_standard_error()),
+            Verdict::Passed | Verdict::Inconclusive(_) => unreachable!("these are no differences"),
+        };
+        lines.push(format!("Seed {seed} differs after {original_steps} operations.\n{}", details.trim_end()));
+        let path = trace_file(arguments, protocol, seed);
+        match write_file(&path, reader::to_yaml(&trace).expect("a trace can be written as YAML")) {
+            Ok(()) => lines.push(format!("Saved as {}", path.display())),
+            Err(error) => exit = fail(cannot_write(&path, &error)),
+        }
+    }
+    finish(&printable_lines(&(lines.join("\n") + "\n")), exit)
+}

@@ -1,0 +1,115 @@
+//! A workload for one log and its cleaner: three keys, two transactional producers, restarts and truncations.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::compaction::{Compaction, State};
+use serde_json::{Value, json};
+
+use super::dice::Dice;
+use super::workload::Workload;
+use crate::protocols::reference::Reference;
+use crate::targets::implementation::Implementation;
+use crate::targets::{Feature, Target};
+
+const START_MS: i64 = 5000;
+/// Every time limit has this length, so that the clock's steps land below, at and above all of them.
+const LIMIT_MS: i64 = 100;
+const CLOCK_STEPS_MS: [i64; 5] = [LIMIT_MS, LIMIT_MS + 1, LIMIT_MS - 1, LIMIT_MS / 2, 1];
+const PRODUCERS: [&str; 2] = ["p", "q"];
+const POLICIES: [&[&str]; 3] = [&["compact"], &["compact", "delete"], &["delete"]];
+
+pub(super) struct Log {
+    now_ms: i64,
+    /// The cleanup policies that the target supports.
+    policies: &'static [&'static [&'static str]],
+    policy: &'static [&'static str],
+    in_transaction: BTreeSet<&'static str>,
+}
+
+impl Workload for Log {
+    type Protocol = Compaction;
+
+    fn reference(reference: &mut Reference) -> Option<&mut dyn Target<Compaction>> {
+        reference.compaction()
+    }
+
+    fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value) {
+        let can_delete = features.contains(&Feature::SegmentDeletion);
+        let policy = POLICIES[usize::from(dice.one_in(2) && can_delete)];
+        let mut configure = json!({
+            "now_ms": START_MS,
+            "cleanup_policy": policy,
+            "delete_retention_ms": dice.pick(&[LIMIT_MS, 0]),
+            "map_entries": dice.pick(&[100, 3, 2, 1]),
+            "index_interval_bytes": dice.pick(&[0, 0, 100]),
+            "transaction_protocol": dice.pick(&[2, 1]),
+        });
+        for limit in ["min_compaction_lag_ms", "retention_ms", "producer_expiration_ms"] {
+            if dice.one_in(5) {
+                configure[limit] = json!(LIMIT_MS);
+            }
+        }
+        if dice.one_in(5) {
+            configure["segment_bytes"] = json!(300);
+        }
+        let policies = if can_delete { &POLICIES[..] } else { &POLICIES[..1] };
+        (Self { now_ms: START_MS, policies, policy, in_transaction: BTreeSet::new() }, configure)
+    }
+
+    fn operations(&mut self, dice: &mut Dice<'_>, state: &State, _: i32) -> Vec<Value> {
+        let (start, end) = (state.log_start.unwrap_or(0), state.log_end.unwrap_or(0));
+        let replicate = json!({ "high_watermark": end });
+        let (kind, producer) = (dice.below(100), dice.pick(&PRODUCERS));
+        vec![match kind {
+            0..16 => json!({ "append": { "records": records(dice) } }),
+            16..38 if self.in_transaction.remove(producer) => {
+                json!({ "end_transaction": { "producer": producer, "result": dice.pick(&["commit", "abort"]) } })
+            }
+            16..42 => {
+                self.in_transaction.insert(producer);
+                json!({ "append": { "producer": producer, "transactional": true, "records": records(dice) } })
+            }
+            42..48 => json!({ "roll": {} }),
+            48..52 => replicate,
+            52..58 => json!({ "clean": {} }),
+            58..68 => return vec![json!({ "roll": {} }), replicate, json!({ "clean": {} })],
+            68..76 => {
+                self.now_ms += dice.pick(&CLOCK_STEPS_MS);
+                json!({ "clock_ms": self.now_ms })
+            }
+            76..80 => {
+                let isolation = dice.pick(&["read_committed", "read_uncommitted"]);
+                json!({ "read": { "isolation": isolation, "from": dice.within(start..=end) } })
+            }
+            80..83 => json!({ "look_up_ms": dice.pick(&[START_MS, START_MS + 1, self.now_ms, self.now_ms + 1]) }),
+            83..85 => json!({ "restart": {} }),
+            85..87 => json!({ "crash": {} }),
+            87..90 => json!({ "truncate": dice.within(start.max(end - 3)..=end) }),
+            90..93 if self.policy.contains(&"delete") => {
+                return vec![replicate, json!({ "delete_records": dice.within(start..=end) })];
+            }
+            90..95 => json!({ "delete_segments": {} }),
+            95..97 => json!({ "expire_producers": {} }),
+            97 => json!({ "lose_checkpoint": {} }),
+            _ => {
+                self.policy = dice.pick(self.policies);
+                json!({ "alter": { "cleanup_policy": self.policy } })
+            }
+        }]
+    }
+
+    fn last_operation(state: &State) -> Value {
+        json!({ "read": { "isolation": "read_committed", "from": state.log_start.unwrap_or(0) } })
+    }
+
+    fn expected(state: State) -> State {
+        // The bytes hold producer ids, which a target may choose.
+        State { bytes: None, ..state }
+    }
+}
+
+fn records(dice: &mut Dice<'_>) -> Vec<Value> {
+    (0..dice.pick(&[1, 1, 2, 3]))
+        .map(|_| json!({ "key": dice.pick(&["a", "b", "c"]), "value": dice.pick(&[Some("v"), Some("w"), None]) }))
+        .collect()
+}

@@ -1,0 +1,163 @@
+//! Random differential testing: runs the same operations on the reference and a target, and shrinks a difference.
+//!
+//! proptest generates rolls of dice. A workload turns each roll into operations that suit the reference's current state,
+//! so a sequence stays meaningful when shrinking removes part of it. The reference's responses make the sequence a
+//! trace, and the ordinary replayer compares the target with that trace.
+
+mod compaction;
+mod dice;
+mod fencing;
+mod workload;
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use fencepost_fixtures::trace::{Header, Origin};
+use fencepost_fixtures::{Document, Protocol};
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::{Config, RngSeed, TestRunner};
+
+use self::dice::Roll;
+use self::workload::{Recording, record};
+use crate::replay::document::replay_document;
+use crate::replay::replayer::{Replay, Verdict};
+use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::{Fault, FaultKind, Hello, Settings};
+
+pub(crate) const PROTOCOLS: [Protocol; 2] = [Protocol::Fencing, Protocol::Compaction];
+/// The first roll chooses the configuration.
+const ROLLS: std::ops::RangeInclusive<usize> = 1..=60;
+const SHRINK_ATTEMPTS: usize = 1000;
+/// Reading the state costs more than an operation, so the search compares it only this often and at the end.
+const STATE_INTERVAL: usize = 5;
+
+pub(crate) struct Fuzzer<'a> {
+    pub(crate) launcher: &'a dyn Launcher,
+    pub(crate) target: Box<dyn Implementation>,
+    pub(crate) hello: Hello,
+    pub(crate) variant: &'a str,
+    /// The mutant to plant in the target.
+    pub(crate) mutant: Option<&'a str>,
+    pub(crate) cancelled: &'a AtomicBool,
+}
+
+#[derive(Default)]
+pub(crate) struct Campaign {
+    pub(crate) agreed: u64,
+    pub(crate) operations: usize,
+    /// The number of sequences that the target could not run, by reason.
+    pub(crate) inconclusive: BTreeMap<String, u64>,
+    pub(crate) difference: Option<Difference>,
+}
+
+pub(crate) struct Difference {
+    pub(crate) seed: u64,
+    pub(crate) original_steps: usize,
+    pub(crate) trace: Document,
+    /// `Failed` or `Broken`.
+    pub(crate) verdict: Verdict,
+}
+
+impl Fuzzer<'_> {
+    /// Runs one sequence per seed, up to the first difference.
+    pub(crate) fn run(&mut self, protocol: Protocol, seeds: &mut dyn Iterator<Item = u64>) -> Result<Campaign, Fault> {
+        let mut campaign = Campaign::default();
+        for seed in seeds {
+            let header = self.header(protocol, seed);
+            let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
+            let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), ROLLS);
+            let mut tree = strategy.new_tree(&mut runner).expect("the strategy rejects nothing");
+            let (trace, replay) = self.attempt(&header, &tree.current(), STATE_INTERVAL, usize::MAX)?;
+            campaign.operations += replay.operations;
+            match replay.verdict {
+                _ if self.cancelled.load(Ordering::Relaxed) => break,
+                Verdict::Passed => campaign.agreed += 1,
+                Verdict::Inconclusive(reason) => *campaign.inconclusive.entry(reason).or_default() += 1,
+                verdict => {
+                    // Shrinking a hang or a crash would cost a timeout or a restart per attempt.
+                    let shrunk = matches!(verdict, Verdict::Failed(_)).then(|| self.shrink(&header, &mut tree));
+                    let (trace, verdict) = shrunk.flatten().unwrap_or((trace, verdict));
+                    campaign.difference = Some(Difference { seed, original_steps: replay.operations, trace, verdict });
+                    break;
+                }
+            }
+        }
+        Ok(campaign)
+    }
+
+    fn header(&self, protocol: Protocol, seed: u64) -> Header {
+        Header {
+            id: format!("{protocol}/fuzz/seed-{seed}").parse().expect("a valid id"),
+            title: "Random operations, with the responses of the reference".to_owned(),
+            protocol,
+            variant: self.variant.to_owned(),
+            mutant: None,
+            holds_for: vec![self.variant.to_owned()],
+            origin: Origin::Written { source: format!("fencepost-conformance fuzz --seed {seed} --count 1") },
+            twin: None,
+            rests_on: vec![format!("docs/{protocol}.md")],
+            decisive: None,
+        }
+    }
+
+    fn attempt(
+        &mut self,
+        header: &Header,
+        rolls: &[Roll],
+        state_interval: usize,
+        max_steps: usize,
+    ) -> Result<(Document, Replay), Fault> {
+        let recording = Recording { header, rolls, features: &self.hello.features, state_interval, max_steps };
+        let trace = match header.protocol {
+            Protocol::Fencing => record::<fencing::Group>(&recording).map(Document::Fencing),
+            _ => record::<compaction::Log>(&recording).map(Document::Compaction),
+        };
+        let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
+        let settings = Settings { variant: Some(self.variant), slip: self.mutant, only: None };
+        let replay = replay_document(&trace, &self.hello, self.target.as_mut(), settings);
+        if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
+            && let Ok(mut restarted) = self.launcher.launch()
+            && restarted.hello().is_ok()
+        {
+            self.target = restarted;
+        }
+        Ok((trace, replay))
+    }
+
+    /// The first wrong step.
+    fn failure(&mut self, header: &Header, rolls: &[Roll]) -> Option<usize> {
+        if self.cancelled.load(Ordering::Relaxed) {
+            return None;
+        }
+        match self.attempt(header, rolls, 1, usize::MAX).ok()?.1.verdict {
+            Verdict::Failed(failure) => Some(failure.at.step),
+            _ => None,
+        }
+    }
+
+    /// Returns `None` if the difference does not repeat.
+    fn shrink(&mut self, header: &Header, tree: &mut dyn ValueTree<Value = Vec<Roll>>) -> Option<(Document, Verdict)> {
+        let mut rolls = tree.current();
+        let mut steps = self.failure(header, &rolls)?;
+        let mut still_fails = true;
+        for _ in 0..SHRINK_ATTEMPTS {
+            if !(if still_fails { tree.simplify() } else { tree.complicate() }) {
+                break;
+            }
+            let failure = self.failure(header, &tree.current()).filter(|step| *step <= steps);
+            still_fails = failure.is_some();
+            if let Some(step) = failure {
+                (rolls, steps) = (tree.current(), step);
+            }
+        }
+        // proptest tries to remove each roll only once, before it simplifies the others.
+        while let Some(smaller) = (1..rolls.len()).rev().find_map(|index| {
+            let fewer = [&rolls[..index], &rolls[index + 1..]].concat();
+            self.failure(header, &fewer).map(|step| (fewer, step))
+        }) {
+            (rolls, steps) = smaller;
+        }
+        let (trace, replay) = self.attempt(header, &rolls, 1, steps).ok()?;
+        matches!(replay.verdict, Verdict::Failed(_)).then_some((trace, replay.verdict))
+    }
+}

@@ -1,0 +1,93 @@
+//! Runs a workload on the reference, and records it as a trace.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::Trace;
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Step, Vocabulary};
+use serde_json::Value;
+
+use super::dice::{Dice, Roll};
+use crate::protocols::reference::Reference;
+use crate::protocols::replayable::Replayable;
+use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Settings, Target};
+
+pub(super) type StateOf<W> = <<W as Workload>::Protocol as Vocabulary>::State;
+
+/// Chooses the inputs of one protocol. It writes them as in a trace file.
+pub(super) trait Workload: Sized {
+    type Protocol: Replayable;
+
+    fn reference(reference: &mut Reference) -> Option<&mut dyn Target<Self::Protocol>>;
+    /// Returns the workload and its configuration, for a target with these features.
+    fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value);
+    /// `first_epoch` is the epoch of a new group's first member.
+    fn operations(&mut self, dice: &mut Dice<'_>, state: &StateOf<Self>, first_epoch: i32) -> Vec<Value>;
+    /// A read that shows the result of the sequence on a target that cannot show its state.
+    fn last_operation(state: &StateOf<Self>) -> Value;
+    /// What the trace expects of the reference's `state`.
+    fn expected(state: StateOf<Self>) -> StateOf<Self>;
+}
+
+pub(super) struct Recording<'a> {
+    pub(super) header: &'a Header,
+    pub(super) rolls: &'a [Roll],
+    /// Operations that need other features are left out.
+    pub(super) features: &'a BTreeSet<Feature>,
+    pub(super) state_interval: usize,
+    pub(super) max_steps: usize,
+}
+
+pub(super) fn record<W: Workload>(recording: &Recording<'_>) -> Result<Trace<W::Protocol>, Fault> {
+    let &Recording { header, rolls, features, state_interval, max_steps } = recording;
+    let mut reference = Reference::default();
+    let target = W::reference(&mut reference).expect("the reference has every protocol");
+    let (mut workload, configure) = W::new(&mut Dice(rolls[0].iter()), features);
+    let configure = serde_json::from_value(configure).expect("a workload writes a valid configuration");
+    let settings = Settings { variant: Some(&header.variant), ..Settings::default() };
+    let first_epoch = match target.reset(&Reset { trace: &header.id, configure: &configure, settings })? {
+        Ready::Ok(prepared) => prepared.first_epoch.unwrap_or(1),
+        Ready::Skipped(reason) => return Err(Fault::broken(reason)),
+    };
+    let mut send = |action: Action<'_, W::Protocol>| {
+        target.step(&Input { trace: &header.id, at: Place::START, broker: None, action, message: None, observe: true })
+    };
+    let mut state = send(Action::Observe)?.state.expect("the reference shows its state");
+    let start = W::expected(state.clone());
+    let mut steps = Vec::new();
+    for roll in rolls[1..].iter().map(Some).chain([None]) {
+        let operations = match roll {
+            Some(roll) => workload.operations(&mut Dice(roll.iter()), &state, first_epoch),
+            None => vec![W::last_operation(&state)],
+        };
+        for operation in operations {
+            let operation = serde_json::from_value(operation).expect("a workload writes valid operations");
+            if steps.len() == max_steps || W::Protocol::operation_lacks(&operation, &configure, features).is_some() {
+                continue;
+            }
+            let reply = send(Action::Operation(&operation))?;
+            let (answer, error) = match reply.answered {
+                Answered::Answer(answer) => (Some(answer), None),
+                Answered::Error(error) => (None, Some(error.parse().map_err(Fault::broken)?)),
+                Answered::Nothing => (None, None),
+                Answered::Skipped(_) => continue,
+            };
+            state = reply.state.expect("the reference shows its state");
+            let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
+            steps.push(Step {
+                at: None,
+                operation,
+                answer,
+                error,
+                sends: BTreeMap::new(),
+                completes: reply.completes,
+                state: is_compared.then(|| W::expected(state.clone())),
+                refuse: Vec::new(),
+                note: None,
+            });
+        }
+    }
+    let header = Header { decisive: Some(steps.len()), ..header.clone() };
+    // In a trace, the first epoch is always 1.
+    let behaviour = W::Protocol::shift(&Behaviour { configure, setup: Vec::new(), start, steps }, 1 - first_epoch);
+    Ok(Trace { header, body: Body::Behaviour(behaviour) })
+}

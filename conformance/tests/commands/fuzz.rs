@@ -1,0 +1,37 @@
+//! `fuzz` finds planted mutants, shrinks them, and saves traces that replay.
+
+use crate::sandbox::{Sandbox, assert_contains};
+
+#[test]
+fn a_planted_mutant_is_found_shrunk_and_saved() {
+    for (mutant, max_steps) in
+        [("abort-commits", 3), ("granted-at-once", 4), ("aborted-records-kept", 6), ("tombstones-dropped-at-once", 5)]
+    {
+        let sandbox = Sandbox::new();
+        sandbox.run(&format!("fencepost-conformance fuzz --mutant {mutant}"), 1);
+        let trace = sandbox.run("cat fuzz-*.yaml", 0);
+        assert!(trace.matches("- do:").count() <= max_steps, "{trace}");
+        sandbox.run("fencepost-conformance replay fuzz-*.yaml", 0);
+        sandbox.write("planted.yaml", &format!("{trace}mutant: {mutant}\n"));
+        sandbox.run("fencepost-conformance replay planted.yaml", 1);
+    }
+}
+
+#[test]
+fn the_seed_decides_the_sequences() {
+    let run = |seed| Sandbox::new().run(&format!("fencepost-conformance fuzz --count 5 --seed {seed}"), 0);
+    assert_eq!(run(7), run(7));
+    assert_ne!(run(7), run(70));
+}
+
+#[test]
+fn a_run_that_compares_nothing_is_an_error() {
+    for (arguments, message) in [
+        ("--target 'python3 faulty.py fence' --count 2", "0 agreed, 2 inconclusive"),
+        ("--variant kafka-9", "unknown variant"),
+        ("--mutant typo", "unknown mutant"),
+        ("--out missing", "cannot write"),
+    ] {
+        assert_contains(&Sandbox::new().run(&format!("fencepost-conformance fuzz {arguments}"), 2), message);
+    }
+}
