@@ -44,5 +44,5 @@ url=$(grep -m 1 '^http://' "$work/explorer")
 # The successors of the last state but one include the violation.
 path=${url#*#/steps/}
 curl --silent --show-error --fail --noproxy '*' --retry 5 --retry-connrefused --output states.json "${url%%#*}.states/${path%/*}"
-grep -q 'VIOLATES S3' states.json
+grep -q 'VIOLATES no-zombie-commit' states.json
 echo "the installed programs work without their sources"

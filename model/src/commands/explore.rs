@@ -1,17 +1,20 @@
 //! `fencepost-model explore`.
 
-use std::io::Write;
+use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::process::{Command, Stdio};
 
 use clap::Args;
+use clap::builder::Resettable;
 
-use super::CliError;
 use super::overrides::Overrides;
-use super::show::counterexample;
+use super::selection::Selection;
+use super::{CliError, print, warn};
 use crate::engine::path::Indices;
-use crate::explorer::address;
+use crate::explorer::proxy::View;
+use crate::explorer::{address, backend, server};
 use crate::registry::{Registry, RenderError};
-use crate::render::show::{self};
+use crate::render::show;
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -37,51 +40,96 @@ pub struct ExploreArgs {
 }
 
 #[derive(Debug, Args)]
-#[command(mut_arg("config", |arg| arg.required_unless_present("files")))]
+#[command(mut_arg("config", |arg| arg.required_unless_present(Resettable::Reset).value_name("NAME")))]
+#[command(mut_arg("config", |arg| arg.help("A finding, a trace id, a trace file, or a configuration")))]
+#[command(after_help = "\
+Examples:
+  fencepost-model explore
+  fencepost-model explore lost-ack
+  fencepost-model explore fencing/kafka-4.3/two-members-two-targets --violates S3
+  fencepost-model show lost-ack --format yaml > lost-ack.yaml
+  fencepost-model explore --trace lost-ack.yaml")]
 pub(super) struct Arguments {
     #[command(flatten)]
     released: ExploreArgs,
+    /// Open the page in $BROWSER, or else in the default browser
+    #[arg(long)]
+    open: bool,
+    /// Serve this configuration for a parent process
+    #[arg(long, hide = true)]
+    backend: Option<String>,
     #[command(flatten)]
     overrides: Overrides,
 }
 
 impl Arguments {
-    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        let name = self.overrides.name(self.released.config.as_deref().unwrap_or(""), registry)?;
-        self.released.config = Some(name).filter(|name| !name.is_empty());
-        run(&self.released, registry)
+    pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
+        if let Some(configuration) = &self.backend {
+            backend::serve(registry.resolve(configuration)?.as_ref())?;
+            return Ok(0);
+        }
+        let args = &self.released;
+        let mut view = None;
+        if args.config.is_some() || args.trace.is_some() || args.violates.is_some() || !self.overrides.is_empty() {
+            view = select(args, &self.overrides, registry)?;
+            if view.is_none() {
+                return Ok(1);
+            }
+        }
+        let (listener, address) = address::listen(&args.address)?;
+        let url = announce(address, view.as_ref())?;
+        if self.open {
+            std::thread::spawn(move || open_browser(&url));
+        }
+        server::serve(listener, registry, view).map_err(|source| address::ServeError::Bind { address, source })?;
+        Ok(0)
     }
 }
 
+/// Serves Stateright's explorer in this process. The index needs child processes, and the caller of the released
+/// `cli::run` may be a program that cannot be started with our arguments.
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
-    let (subject, path) = match (&args.config, &args.trace) {
-        (config, Some(file)) => {
-            let source = show::source(file, &show::read(file)?)?;
-            let name = config.as_ref().unwrap_or(&source.configuration);
-            let in_file = |source| CliError::in_file(file, source);
-            let subject = registry.resolve(name).map_err(in_file)?;
-            show::fits(file, subject.as_ref(), &source)?;
-            (subject, source.path)
-        }
-        (Some(config), None) => {
-            let subject = registry.resolve(config)?;
-            let path = match &args.violates {
-                Some(property) => counterexample(subject.as_ref(), property)?,
-                None => Some(Indices(vec![0])),
-            };
-            let Some(path) = path else { return Ok(1) };
-            (subject, path)
-        }
-        (None, None) => return Err(CliError::Usage("name a configuration, or a file with --trace")),
-    };
+    let Some(view) = select(args, &Overrides::default(), registry)? else { return Ok(1) };
     let address = address::free_address(&args.address)?;
-    let mut out = Vec::new();
-    for claim in subject.violated(&path).map_err(RenderError::Path)? {
-        writeln!(out, "{} \"{}\" is violated after {} steps.", claim.id, claim.statement, path.steps())?;
-    }
-    writeln!(out, "{}", address::page(address, &path))?;
-    writeln!(out, "Press Ctrl-C to stop.")?;
-    super::print(out)?;
-    subject.serve(address);
+    announce(address, Some(&view))?;
+    view.subject.serve(address);
     Ok(0)
+}
+
+/// Returns `None` if the requested property has no counterexample.
+fn select(args: &ExploreArgs, overrides: &Overrides, registry: &Registry) -> Result<Option<View>, CliError> {
+    let name = args.config.as_deref().unwrap_or("");
+    let Selection { subject, path, property } = match &args.trace {
+        Some(file) => {
+            let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
+            Selection::of_trace(file, &show::read(file)?, configuration.as_deref(), registry)?
+        }
+        None if name.is_empty() && overrides.is_empty() => {
+            return Err(CliError::Usage("name a configuration, or a file with --trace"));
+        }
+        None => Selection::named(name, args.violates.as_deref(), overrides, registry)?,
+    };
+    let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
+    Ok(path.map(|path| View { subject, path, property }))
+}
+
+/// Prints and returns the URL to open.
+fn announce(address: SocketAddr, view: Option<&View>) -> Result<String, CliError> {
+    if let Some(View { subject, path, .. }) = view {
+        for claim in subject.violated(path).map_err(RenderError::Path)? {
+            let title = subject.property_title(claim.id);
+            print(format!("{title} \"{}\" is violated after {} steps.\n", claim.statement, path.steps()))?;
+        }
+    }
+    let url = address::page(address, view.map_or(&Indices::default(), |view| &view.path));
+    print(format!("{url}\nPress Ctrl-C to stop.\n"))?;
+    Ok(url)
+}
+
+fn open_browser(url: &str) {
+    let default = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
+    let browser = std::env::var("BROWSER").ok().filter(|name| !name.is_empty()).unwrap_or_else(|| default.to_owned());
+    if !Command::new(&browser).arg(url).stdin(Stdio::null()).status().is_ok_and(|status| status.success()) {
+        warn(&format!("`{browser}` could not open the page; paste the URL into a browser"));
+    }
 }

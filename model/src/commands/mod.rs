@@ -6,11 +6,13 @@ mod config_file;
 pub(crate) mod error;
 pub(crate) mod explore;
 pub(crate) mod export;
+mod gallery;
 pub(crate) mod limits;
 mod listings;
 pub(crate) mod measure;
 mod overrides;
 pub(crate) mod parser;
+mod selection;
 pub(crate) mod show;
 pub(crate) mod simulate;
 

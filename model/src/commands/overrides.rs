@@ -34,6 +34,10 @@ impl Overrides {
         !self.set.is_empty() || !self.rule.is_empty()
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        !self.change_keys() && self.files.is_empty()
+    }
+
     /// Applies the flags to the named configurations and to those in the files.
     pub(super) fn checks(
         &self,
@@ -62,7 +66,7 @@ impl Overrides {
 
     /// The full name of the one configuration that `given` and the flags describe. Without flags it is `given`.
     pub(super) fn name(&self, given: &str, registry: &Registry) -> Result<String, CliError> {
-        if !self.change_keys() && self.files.is_empty() {
+        if self.is_empty() {
             return Ok(given.to_owned());
         }
         let names = Some(given).filter(|name| !name.is_empty());

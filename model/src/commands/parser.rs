@@ -5,7 +5,9 @@ use std::process::ExitCode;
 use clap::{CommandFactory, Parser, Subcommand};
 use fencepost_fixtures::program::printable;
 
-use super::{CliError, PROGRAM, audit, check, completions, explore, export, listings, measure, show, simulate, warn};
+use super::{
+    CliError, PROGRAM, audit, check, completions, explore, export, gallery, listings, measure, show, simulate, warn,
+};
 use crate::registry::Registry;
 
 /// Model-checks Kafka's replication, compaction and fencing protocols, shows counterexamples and exports traces.
@@ -28,13 +30,15 @@ enum Command {
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated.
     Check(Box<check::Arguments>),
-    /// Open a configuration or a counterexample in Stateright's explorer
+    /// Browse counterexamples in Stateright's explorer
     ///
-    /// Finds the shortest counterexample, or reads a stored trace, and prints the URL of its last state. Serves the
-    /// explorer until Ctrl-C.
+    /// Without arguments, serves an index of the known counterexamples. Otherwise prints the URL of the last state of a
+    /// finding, a trace or the shortest counterexample. Serves until Ctrl-C.
     Explore(explore::Arguments),
     /// Print a counterexample or a stored trace as steps, a diagram or YAML
     Show(show::Arguments),
+    /// Write the counterexamples as web pages that work offline
+    Gallery(gallery::Arguments),
     /// Write the generated traces, or check that they match the models
     ///
     /// Writes the shortest trace to each goal, unless it is a prefix of another trace. Removes a file only if an earlier
@@ -82,6 +86,7 @@ fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
         Command::Check(arguments) => arguments.run(registry),
         Command::Explore(arguments) => arguments.run(registry),
         Command::Show(arguments) => arguments.run(registry),
+        Command::Gallery(arguments) => arguments.run(registry),
         Command::Export(args) => export::run(&args, registry),
         Command::Simulate(arguments) => arguments.run(registry),
         Command::Properties(arguments) => listings::properties(&arguments, registry),

@@ -1,17 +1,20 @@
 //! `fencepost-model show`.
 
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::fmt::Write;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use fencepost_fixtures::reader;
 
 use super::overrides::{Overrides, optional_with_file};
-use super::{CliError, print, warn};
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::path::Indices;
-use crate::engine::runs::Order;
+use super::selection::{self, Selection};
+use super::{CliError, PROGRAM, print};
+use crate::engine::limits::Silent;
+use crate::findings::FINDINGS;
+use crate::matrix::Matrix;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::show::{self, Format};
+use crate::render::steps::{self, Detail};
 
 /// Arguments of `show`.
 #[derive(Debug, Args)]
@@ -33,86 +36,131 @@ pub struct ShowArgs {
 }
 
 #[derive(Debug, Args)]
-#[command(mut_arg("what", optional_with_file))]
+#[command(
+    mut_arg("what", optional_with_file),
+    after_help = "\
+Examples:
+  fencepost-model show lost-ack
+  fencepost-model show lost-ack --format svg > lost-ack.svg
+  fencepost-model show replication/kafka-4.4/skipped-epoch
+  fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3 --format yaml > late-commit.yaml
+  fencepost-model show late-commit.yaml --format mermaid"
+)]
 pub(super) struct Arguments {
-    #[command(flatten)]
-    released: ShowArgs,
+    /// A finding, a trace id, a trace file, or a configuration
+    #[arg(value_name = "NAME|FILE")]
+    what: String,
+    /// Show the shortest violation of this property; without it, a configuration's violations are listed
+    #[arg(long, value_name = "PROPERTY")]
+    violates: Option<String>,
+    /// Output format
+    #[arg(long, value_enum, default_value = "text")]
+    format: Output,
+    /// Print the whole state after each step, and the rules that applied
+    #[arg(short, long)]
+    verbose: bool,
     #[command(flatten)]
     overrides: Overrides,
 }
 
-impl Arguments {
-    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        self.released.what = self.overrides.name(&self.released.what, registry)?;
-        run(&self.released, registry)
-    }
+/// The released [`Format`] and the later formats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Output {
+    /// Numbered steps with their changes
+    Text,
+    /// A sequence diagram, as Mermaid text
+    Mermaid,
+    /// A trace
+    Yaml,
+    /// A picture of the last state, above a sequence diagram
+    Svg,
 }
 
 pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> {
-    let file = Path::new(&args.what);
-    // A configuration takes precedence over a file of the same name.
-    if registry.resolve(&args.what).is_err()
-        && (file.exists() || file.extension().is_some_and(|extension| extension == "yaml" || extension == "yml"))
-    {
-        if args.violates.is_some() {
-            warn("--violates is ignored, because the trace already has a path");
-        }
-        let document = show::read(file)?;
-        if args.format == Format::Yaml {
-            let text = reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?;
-            print(text)?;
+    let format = match args.format {
+        Format::Text => Output::Text,
+        Format::Mermaid => Output::Mermaid,
+        Format::Yaml => Output::Yaml,
+    };
+    let (what, violates) = (args.what.clone(), args.violates.clone());
+    Arguments { what, violates, format, verbose: false, overrides: Overrides::default() }.run(registry)
+}
+
+impl Arguments {
+    pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
+        let (name, violates) = (self.what.as_str(), self.violates.as_deref());
+        // This also works for a trace that has no path in the model.
+        if self.format == Output::Yaml
+            && let Some(document) = selection::stored(name, violates, &self.overrides, registry)?
+        {
+            print(reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?)?;
             return Ok(0);
         }
-        let source = show::source(file, &document)?;
-        let in_file = |source| CliError::in_file(file, source);
-        let subject = registry.resolve(&source.configuration).map_err(in_file)?;
-        show::fits(file, subject.as_ref(), &source)?;
-        let text = shown(subject.as_ref(), &source.path, source.property.as_deref(), args.format)?;
-        print(text)?;
-        return Ok(0);
+        let Selection { subject, path, property } = Selection::named(name, violates, &self.overrides, registry)?;
+        let (subject, detail) = (subject.as_ref(), if self.verbose { Detail::Full } else { Detail::Changes });
+        print(match (self.format, &path, property.as_deref()) {
+            (_, None, Some(_)) => return Ok(1),
+            (Output::Text, None, None) => violations(subject, registry)?,
+            (Output::Text, Some(path), property) => {
+                steps::text(subject, path, property, detail).map_err(RenderError::Path)?
+            }
+            (Output::Mermaid, Some(path), _) => subject.mermaid(path).map_err(RenderError::Path)?,
+            (Output::Svg, Some(path), property) => {
+                subject.story(path).ok_or(CliError::Usage("this configuration has no pictures"))?.svg(property)
+            }
+            (Output::Yaml, Some(path), Some(property)) => show::yaml(subject, path, property)?,
+            (_, _, None) => return Err(CliError::Usage("name the violated property with --violates PROPERTY")),
+        })?;
+        Ok(0)
     }
-    let subject = registry.resolve(&args.what)?;
-    let Some(property) = &args.violates else {
-        return Err(CliError::Usage("name the violated property with --violates PROPERTY"));
+}
+
+/// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
+fn violations(subject: &dyn Subject, registry: &Registry) -> Result<String, CliError> {
+    let name = subject.name();
+    let entry = registry.protocols.iter().find(|entry| entry.subject(name).is_some());
+    let row = entry.and_then(|entry| Matrix::embedded(entry.name).row(name).cloned());
+    let source = match (subject.walks(), &row) {
+        (Some(_), _) => "on random walks, which prove nothing about other paths",
+        (None, Some(_)) => "according to the stored results",
+        (None, None) => "within its bounds",
     };
-    let property = subject.properties()[subject.find_property(property)?].id;
-    let Some(path) = counterexample(subject.as_ref(), property)? else { return Ok(1) };
-    print(shown(subject.as_ref(), &path, Some(property), args.format)?)?;
-    Ok(0)
+    let fails = row.map_or_else(|| search(subject), |row| Ok(row.fails))?;
+    let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
+    let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n")) };
+    let mut text = format!("{name} violates these properties {source}:\n");
+    for property in &failing {
+        let finding =
+            FINDINGS.iter().find(|finding| finding.configuration == name && finding.properties.contains(&property.id));
+        let finding = finding.map(|finding| format!(", finding {}", finding.name)).unwrap_or_default();
+        let _ = writeln!(text, "  {}: {} steps{finding}", subject.property_title(property.id), fails[property.id]);
+        let _ = writeln!(text, "      {}", property.statement);
+    }
+    let _ = writeln!(text, "\nTo see one: {PROGRAM} show {name} --violates {}", subject.property_name(first.id));
+    Ok(text)
 }
 
-fn shown(subject: &dyn Subject, path: &Indices, violates: Option<&str>, format: Format) -> Result<String, CliError> {
-    Ok(match (format, violates) {
-        (Format::Text, _) => show::text(subject, path, violates).map_err(RenderError::Path)?,
-        (Format::Mermaid, _) => subject.mermaid(path).map_err(RenderError::Path)?,
-        (Format::Yaml, Some(property)) => show::yaml(subject, path, property)?,
-        (Format::Yaml, None) => String::new(),
-    })
-}
-
-/// Finds the shortest counterexample of a property.
-///
-/// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
-pub(super) fn counterexample(subject: &dyn Subject, property: &str) -> Result<Option<Indices>, CliError> {
-    let index = subject.find_property(property)?;
-    let (property, configuration) = (property.to_owned(), subject.name().to_owned());
-    let found = subject.shortest(index, &Limits::default(), &Silent);
-    if found.path.is_some() {
-        return Ok(found.path);
+/// The length of the shortest counterexample of each violated property.
+fn search(subject: &dyn Subject) -> Result<BTreeMap<String, u64>, CliError> {
+    let undecided = |cut| {
+        Err(CliError::Undecided {
+            property: "the list of violations".to_owned(),
+            configuration: subject.name().to_owned(),
+            cut,
+        })
+    };
+    let (counted, survey) = selection::count(subject);
+    counted.cut.map_or(Ok(()), undecided)?;
+    let mut fails = BTreeMap::new();
+    for (index, property) in
+        subject.properties().iter().enumerate().filter(|(index, _)| counted.failed >> index & 1 == 1)
+    {
+        let found = match &survey {
+            Some(survey) => survey.shortest(index),
+            None => subject.shortest(index, &selection::limits(), &Silent),
+        };
+        found.cut.map_or(Ok(()), undecided)?;
+        fails.extend(found.path.map(|path| (property.id.to_owned(), path.steps() as u64)));
     }
-    let counted = subject.count(Order::DepthFirst, 1, &Limits::default(), &Silent);
-    if let Some(cut) = found.cut.or(counted.cut) {
-        return Err(CliError::Undecided { property, configuration, cut });
-    }
-    if counted.applied & (1 << index) == 0 {
-        warn(&format!("{property} is not exercised in {configuration}: no explored state meets its antecedent"));
-    } else if let Some(walks) = subject.walks() {
-        warn(&format!(
-            "{} random walks of {configuration} did not violate {property}; this is not a proof",
-            walks.number
-        ));
-    } else {
-        return Err(CliError::Holds { property, configuration });
-    }
-    Ok(None)
+    Ok(fails)
 }

@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
 
+use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
 
 /// A state with the action taken from it; the last state of a path has none. As Stateright's `Path::into_vec`.
@@ -96,7 +97,15 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     }
     /// A message by name, for an arrow of a diagram: `heartbeat 2 {t-0}`.
     fn describe_message(&self, msg: &Self::Msg) -> String;
-    /// A sequence diagram of a path, as SVG. The default draws one line an actor and one arrow a delivery.
+    /// The last state of a path, for its picture and for the list of what a step changed.
+    fn scene(&self, _walk: &Walk<Self>) -> Scene {
+        Scene::default()
+    }
+    /// How the last step of a path violated the property with this id, in concrete values.
+    fn harm(&self, _walk: &Walk<Self>, _property: &str) -> Option<Harm> {
+        None
+    }
+    /// The picture of a path's last state and its sequence diagram, as SVG.
     fn diagram(&self, walk: &Walk<Self>) -> Option<String> {
         crate::render::diagram::svg(self, walk)
     }

@@ -282,7 +282,7 @@ impl<P: Protocol> Model for World<P> {
         let after = self.next_state(before, action)?;
         let mut text = self.protocol.describe_step(before, &action, &after);
         for claim in self.violations(&after) {
-            let _ = write!(text, "\n\nVIOLATES {} \"{}\"", claim.id, claim.statement);
+            let _ = write!(text, "\n\nVIOLATES {} \"{}\"", claim.name(), claim.statement);
         }
         Some(format!("{text}\n\n{after:#?}"))
     }

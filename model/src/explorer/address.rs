@@ -1,7 +1,4 @@
-//! `explore`: Stateright's explorer, opened at the last state of a path.
-//!
-//! The explorer's own search finds violations too, but not the shortest; so the path is found first, and the address that
-//! is printed opens the page at its end.
+//! The explorer's address, and the URL that opens it at the last state of a path.
 
 use std::io;
 use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
@@ -34,13 +31,18 @@ pub enum ServeError {
 
 /// The address to serve at. Stateright panics where it can't; here that is an error. Port 0 stands for any that is free.
 pub fn free_address(text: &str) -> Result<SocketAddr, ServeError> {
+    listen(text).map(|(_, address)| address)
+}
+
+pub(crate) fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError> {
     let unknown = |source| ServeError::Address { address: text.to_owned(), source };
     let address = text
         .to_socket_addrs()
         .map_err(unknown)?
         .next()
         .ok_or_else(|| unknown(io::Error::from(io::ErrorKind::AddrNotAvailable)))?;
-    let bound = TcpListener::bind(address).and_then(|listener| listener.local_addr());
+    let bound =
+        TcpListener::bind(address).and_then(|listener| listener.local_addr().map(|address| (listener, address)));
     bound.map_err(|source| match source.kind() {
         io::ErrorKind::AddrInUse => ServeError::InUse(address),
         _ => ServeError::Bind { address, source },

@@ -1,3 +1,13 @@
-//! Serves counterexamples in Stateright's explorer.
+//! Counterexamples in a browser: an index, one page each, and Stateright's explorer.
+//!
+//! ```text
+//! browser --> server --> pages     the index and the step-by-step pages, which `gallery` also writes to files
+//!                    \-> proxy --> backend    a child process that runs Stateright's explorer for one configuration
+//! ```
 
 pub mod address;
+pub(crate) mod backend;
+pub(crate) mod catalogue;
+pub(crate) mod pages;
+pub(crate) mod proxy;
+pub(crate) mod server;

@@ -16,6 +16,7 @@ use crate::engine::path::{Indices, PathError};
 use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::search::Labels;
+use crate::engine::story::{FixedStory, Story};
 use crate::engine::survey::StateSpace;
 
 /// A property, for a report.
@@ -86,6 +87,14 @@ pub trait Subject: Send + Sync {
     /// The descriptive name of the property with this id.
     fn property_name(&self, id: &'static str) -> &'static str {
         id
+    }
+    /// A path with the picture of each state. Returns `None` if the path does not fit.
+    fn story(&self, _path: &Indices) -> Option<Story> {
+        None
+    }
+    /// The same choices under the fixed variant, if the protocol has one.
+    fn fixed_story(&self, _path: &Indices) -> Option<FixedStory> {
+        None
     }
     /// Its states for the one-pass search. With `None`, a check uses [`Self::count`] and [`Self::shortest`].
     fn state_space(&self) -> Option<StateSpace> {

@@ -21,6 +21,7 @@ use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protoco
 use crate::engine::runs::{self, Counted, Order, Shortest};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::random_path;
+use crate::engine::story::{FixedStory, Story};
 use crate::engine::survey::{Request, StateSpace, Survey};
 use crate::engine::walks::{self, Walks};
 use crate::engine::world::{World, WorldState};
@@ -123,6 +124,14 @@ impl<P: Exported> Subject for Typed<P> {
         Ok(world.protocol.diagram(&states))
     }
 
+    fn story(&self, path: &Indices) -> Option<Story> {
+        Some(Story::new(&self.0.protocol, &self.walked(path).ok()?.1))
+    }
+
+    fn fixed_story(&self, path: &Indices) -> Option<FixedStory> {
+        FixedStory::new(&self.0.protocol, &self.walked(path).ok()?.1)
+    }
+
     fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
         let (world, states) = self.walked(path)?;
         Ok(diagram::mermaid(&world.protocol, &states))
@@ -213,7 +222,6 @@ impl<P: Exported> Subject for Typed<P> {
     fn serve(&self, address: SocketAddr) {
         let mut world = World::new(self.0.protocol.clone());
         let claims = self.0.protocol.properties().iter();
-        // By their ids alone: longer names would push the state and its diagram, which say it all, below the list.
         world.properties = claims.map(|claim| Always::always(claim.id, claim.holds)).collect();
         world.checker().serve(address);
     }

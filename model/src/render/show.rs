@@ -1,6 +1,5 @@
 //! `show`: a path as numbered steps, as a sequence diagram in Mermaid's text, or as a trace.
 
-use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::Document;
@@ -8,7 +7,7 @@ use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::{self, Reader};
 use fencepost_fixtures::trace::Origin;
 
-use crate::check::report::numbered;
+use super::steps::{self, Detail};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::{RenderError, Subject, UnknownName};
@@ -137,20 +136,9 @@ pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), S
     }
 }
 
-/// A path as numbered steps, under a line that says what it shows: a violation of `property`, or just the path.
+/// A path as numbered steps with their changes. If it violates `property`, the text ends with the harm.
 pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Result<String, PathError> {
-    let mut text = String::new();
-    let steps = path.steps();
-    let violated = subject.violated(path)?;
-    let _ = match violated.iter().find(|claim| property == Some(claim.id)) {
-        Some(claim) => writeln!(text, "{} \"{}\" fails in {steps} steps:", claim.id, claim.statement),
-        None => writeln!(text, "{steps} steps of {}:", subject.name()),
-    };
-    text.push_str(&numbered(&subject.narrate(path)?));
-    for claim in violated.iter().filter(|claim| property != Some(claim.id)) {
-        let _ = writeln!(text, "The last state violates {} \"{}\", too.", claim.id, claim.statement);
-    }
-    Ok(text)
+    steps::text(subject, path, property, Detail::Changes)
 }
 
 /// The trace of a counterexample that is no goal of the exporter (yet): its id is made of the configuration's name.

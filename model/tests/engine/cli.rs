@@ -26,7 +26,7 @@ fn code(arguments: &[&str]) -> (u8, String) {
 fn the_help_texts_are_as_they_were_reviewed() {
     let mut command = fencepost_model::cli::command().term_width(100);
     insta::assert_snapshot!("help", command.render_long_help().to_string());
-    for name in ["check", "explore", "show", "export", "simulate"] {
+    for name in ["check", "explore", "show", "gallery", "export", "simulate"] {
         let sub = command.find_subcommand_mut(name).expect("a command");
         let mut sub = std::mem::take(sub).term_width(100).bin_name(format!("fencepost-model {name}"));
         insta::assert_snapshot!(format!("help_{name}"), sub.render_long_help().to_string());
@@ -56,7 +56,7 @@ fn an_unknown_name_has_the_nearest_ones() {
 fn what_can_not_be_shown_is_an_error() {
     let (exit, message) = code(&["show", "toy/polite/one-ask", "--violates", "T1"]);
     assert_eq!((exit, message.as_str()), (1, "T1 holds in toy/polite/one-ask: there is no counterexample"));
-    let (exit, message) = code(&["show", "toy/polite/one-ask"]);
+    let (exit, message) = code(&["show", "toy/polite/one-ask", "--format", "yaml"]);
     assert_eq!(exit, 2);
     assert!(message.contains("--violates"), "{message}");
     let (exit, message) = code(&["show", "no/such/file.yaml"]);

@@ -4,6 +4,7 @@ mod browser;
 mod caching;
 mod check;
 mod cli;
+mod counterexamples;
 mod export;
 mod names;
 mod path;

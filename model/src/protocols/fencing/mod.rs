@@ -88,7 +88,8 @@ use self::consumer::Consumer;
 use self::labels::{NAMES, Trail};
 use self::message::{Msg, Timer};
 use self::producer::Producer;
-use crate::engine::protocol::{Claim, Protocol};
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 /// The protocol under one configuration.
@@ -221,6 +222,14 @@ impl Protocol for Fencing {
 
     fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
         display::text::step(self, before, action, after)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm::harm(self, walk, property)
     }
 
     fn actor_name(&self, id: u8) -> String {

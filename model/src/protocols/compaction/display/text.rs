@@ -27,7 +27,7 @@ pub fn producer(producer: u8) -> &'static str {
     }
 }
 
-fn record(offset: u8, at: crate::protocols::compaction::batch::Record) -> String {
+pub(super) fn record(offset: u8, at: crate::protocols::compaction::batch::Record) -> String {
     if at.tombstone { format!("{}=null", key(at.key)) } else { format!("{}=v{offset}", key(at.key)) }
 }
 
@@ -157,8 +157,8 @@ pub fn state(state: &WorldState<Compaction>, formatter: &mut fmt::Formatter<'_>)
 #[must_use]
 pub fn actor(protocol: &Compaction, id: u8) -> String {
     match protocol.part(id) {
-        Part::Broker(0) => "a".to_owned(),
-        Part::Broker(_) => "b".to_owned(),
+        Part::Broker(0) => "log a".to_owned(),
+        Part::Broker(_) => "log b".to_owned(),
         Part::Reader => "consumer".to_owned(),
     }
 }

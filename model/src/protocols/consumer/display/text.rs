@@ -50,11 +50,11 @@ pub fn place_of_timer(timer: &Timer) -> u8 {
     }
 }
 
-fn epoch(epoch: Epoch) -> String {
-    if epoch == UNDEFINED { "no epoch".to_owned() } else { format!("e{epoch}") }
+pub(super) fn epoch(epoch: Epoch) -> String {
+    if epoch == UNDEFINED { "no epoch".to_owned() } else { format!("epoch {epoch}") }
 }
 
-fn leader(id: u8) -> String {
+pub(super) fn leader(id: u8) -> String {
     if id == NOBODY { "nobody".to_owned() } else { broker(id) }
 }
 
@@ -138,13 +138,17 @@ fn replica(one: &Broker) -> String {
     words
 }
 
-fn client(one: &Client) -> String {
-    let state = match one.state {
+pub(super) fn position_state(state: State) -> &'static str {
+    match state {
         State::Initializing => "INITIALIZING",
         State::Fetching => "FETCHING",
         State::AwaitReset => "AWAIT_RESET",
         State::AwaitValidation => "AWAIT_VALIDATION",
-    };
+    }
+}
+
+fn client(one: &Client) -> String {
+    let state = position_state(one.state);
     let mut words = format!("{state}, {}", position(&one.position));
     if one.known.leader != NOBODY {
         let _ = write!(words, ", metadata: {}", heard(&one.known));
@@ -192,12 +196,12 @@ pub fn message(msg: &Msg) -> String {
             } else {
                 format!(", last {}", epoch(fetch.last_epoch))
             };
-            format!("fetch from {}{last}, in {}", fetch.offset, epoch(fetch.leader_epoch))
+            format!("fetch from offset {} ({}{last})", fetch.offset, epoch(fetch.leader_epoch))
         }
         Msg::FetchReply(_, fetch, fetched) => match fetched {
             Fetched::Records { log, high, to, .. } => {
                 let sent = log.iter().filter(|(offset, _)| (fetch.offset..*to).contains(offset));
-                format!("{}, hw {high}", records(sent))
+                format!("records {}, high watermark {high}", records(sent))
             }
             Fetched::Preferred(replica) => format!("fetch from {}", broker(*replica)),
             Fetched::Error(error) => refusal(*error).to_owned(),
@@ -275,7 +279,7 @@ pub fn action(action: &ActionOf<Consumer>) -> String {
 }
 
 /// What a step of the consumer makes known to its application.
-fn told(effect: &Effect) -> Vec<String> {
+pub(super) fn told(effect: &Effect) -> Vec<String> {
     let mut lines = Vec::new();
     if !effect.records.is_empty() {
         lines.push(format!("poll returns {}", records(effect.records.iter().copied())));

@@ -23,7 +23,7 @@ pub fn member(members: u8, slot: u8) -> String {
     }
 }
 
-fn phase(phase: Phase) -> &'static str {
+pub(super) fn phase(phase: Phase) -> &'static str {
     match phase {
         Phase::Stable => "stable",
         Phase::Unrevoked => "unrevoked",
@@ -99,7 +99,7 @@ fn coordinator_words(
     Ok(())
 }
 
-fn client(topics: Topics, consumer: &Consumer) -> String {
+pub(super) fn client(topics: Topics, consumer: &Consumer) -> String {
     let life = match consumer.life {
         Life::Unused => return "unused".to_owned(),
         Life::Outside => return "has not joined yet".to_owned(),

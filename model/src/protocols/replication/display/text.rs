@@ -10,7 +10,7 @@ use crate::protocols::replication::broker::{Broker, Effect, Entry, Phase, Role};
 use crate::protocols::replication::controller::{Image, NOBODY, members};
 use crate::protocols::replication::future_replica::{Disk, Future};
 use crate::protocols::replication::labels::description;
-use crate::protocols::replication::log::{Epoch, Log, Offset, UNDEFINED};
+use crate::protocols::replication::log::{Epoch, Log, Offset, Record, UNDEFINED};
 use crate::protocols::replication::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
 use crate::protocols::replication::{Done, Replication};
 
@@ -29,20 +29,20 @@ pub fn actor(protocol: &Replication, id: u8) -> String {
     }
 }
 
-fn set(brokers: u8) -> String {
+pub(super) fn set(brokers: u8) -> String {
     let names: Vec<String> = members(brokers).map(broker).collect();
     format!("{{{}}}", names.join(" "))
 }
 
-fn epoch(epoch: Epoch) -> String {
-    if epoch == UNDEFINED { "no epoch".to_owned() } else { format!("e{epoch}") }
+pub(super) fn epoch(epoch: Epoch) -> String {
+    if epoch == UNDEFINED { "no epoch".to_owned() } else { format!("epoch {epoch}") }
 }
 
-fn leader(id: u8) -> String {
+pub(super) fn leader(id: u8) -> String {
     if id == NOBODY { "nobody".to_owned() } else { broker(id) }
 }
 
-fn end(end: Offset) -> String {
+pub(super) fn end(end: Offset) -> String {
     if end == UNDEFINED { "?".to_owned() } else { end.to_string() }
 }
 
@@ -101,7 +101,7 @@ fn replica(id: u8, one: &Broker, brokers: u8) -> String {
         let _ = write!(words, ", epochs {}", epochs.join(", "));
     }
     if one.leads() {
-        let _ = write!(words, ", isr {}", set(one.isr));
+        let _ = write!(words, ", ISR {}", set(one.isr));
         if one.pending != 0 {
             let _ = write!(words, ", proposes {}", set(one.pending));
         }
@@ -134,7 +134,7 @@ fn future(future: &Future) -> String {
 
 fn image(image: &Image) -> String {
     let mut words = format!(
-        "{} leads in {}, isr {}, partition epoch {}",
+        "{} leads in {}, ISR {}, partition epoch {}",
         leader(image.leader),
         epoch(image.epoch),
         set(image.isr),
@@ -179,13 +179,18 @@ pub fn state(state: &WorldState<Replication>, formatter: &mut fmt::Formatter<'_>
 pub fn message(msg: &Msg) -> String {
     match msg {
         Msg::Fetch { sent, .. } => {
-            format!("fetch from {}, last {}, in {}", sent.offset, epoch(sent.last), epoch(sent.epoch))
+            let last =
+                if sent.last == UNDEFINED { String::new() } else { format!(", last fetched epoch {}", sent.last) };
+            format!("fetch from offset {} ({}{last})", sent.offset, epoch(sent.epoch))
         }
         Msg::FetchReply { answer, .. } => match answer {
             Fetched::Records { records, high, .. } if records.iter().next().is_none() => {
-                format!("no records, hw {high}")
+                format!("no records, high watermark {high}")
             }
-            Fetched::Records { records, high, .. } => format!("{}, hw {high}", log(records)),
+            Fetched::Records { records, high, .. } => {
+                let names: Vec<_> = records.iter().map(|(_, record)| name(record)).collect();
+                format!("{}, high watermark {high}", names.join(", "))
+            }
             Fetched::Diverging { at, .. } => format!("diverging: {} ends at {}", epoch(at.epoch), at.end),
             Fetched::Error(error) => refusal(*error).to_owned(),
         },
@@ -200,10 +205,10 @@ pub fn message(msg: &Msg) -> String {
             format!("{} offset {offset}", if *earliest { "earliest" } else { "latest" })
         }
         Msg::AlterPartition { epoch: of, partition_epoch, isr, .. } => {
-            format!("AlterPartition to isr {}, in {}, partition epoch {partition_epoch}", set(*isr), epoch(*of))
+            format!("AlterPartition to ISR {}, in {}, partition epoch {partition_epoch}", set(*isr), epoch(*of))
         }
         Msg::AlterPartitionReply { answer: Ok(altered), .. } => {
-            format!("isr {}, partition epoch {}", set(altered.isr), altered.partition_epoch)
+            format!("ISR {}, partition epoch {}", set(altered.isr), altered.partition_epoch)
         }
         Msg::EpochEndReply { answer: Err(error), .. }
         | Msg::ListOffsetsReply { answer: Err(error), .. }
@@ -305,4 +310,9 @@ pub fn step(
         let _ = write!(words, "\n  {}", rows.join("; "));
     }
     words
+}
+
+/// `record B0` is the first that B appended as a leader.
+pub(super) fn name(record: Record) -> String {
+    format!("record {}{}", broker(record.writer()), record.id() & 0b11)
 }

@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Tests the index, Stateright's explorer and the gallery in Chromium. Needs Linux, Node.js 20 and `chromium` on the PATH.
+# Leaves the gallery in target/gallery and screenshots in target/screenshots.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+FENCEPOST_MODEL=$(realpath "${FENCEPOST_MODEL:-target/debug/fencepost-model}")
+CHROMIUM=$(command -v chromium) || { echo "chromium is not on the PATH" >&2; exit 1; }
+export FENCEPOST_MODEL CHROMIUM NODE_PATH=$PWD/target/browser/node_modules
+
+npm install --silent --no-audit --ignore-scripts --prefix target/browser playwright-core@1.66.1
+"$FENCEPOST_MODEL" gallery --out target/gallery
+node --test --test-reporter=spec model/tests/browser/explorer.test.cjs

@@ -1,0 +1,127 @@
+//! A state as a table of named values, from which the pictures and the lists of changes are derived.
+//!
+//! Columns are offsets or partitions, and rows are replicas, members or clients. Two scenes are compared by the names of
+//! their rows, facts and pointers, so a protocol only describes the present.
+
+use std::fmt::Display;
+use std::ops::Range;
+
+/// A state, and what the step that led to it did. A protocol without pictures uses the empty default.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Scene {
+    pub(crate) columns: Vec<String>,
+    pub(crate) rows: Vec<Row>,
+    /// Who caused the step, if the model has no message for that: a producer, the cleaner or the controller.
+    pub(crate) cause: Option<&'static str>,
+    pub(crate) events: Vec<Event>,
+}
+
+impl Scene {
+    /// A scene with one column per offset below `end`, and at least one.
+    pub(crate) fn of_offsets(end: u8) -> Self {
+        Self { columns: (0..end.max(1)).map(|offset| format!("offset {offset}")).collect(), ..Self::default() }
+    }
+
+    pub(crate) fn add_row(&mut self, name: impl Display) -> &mut Row {
+        self.rows.push(Row { name: name.to_string(), ..Row::default() });
+        self.rows.last_mut().expect("a row was just added")
+    }
+
+    pub(crate) fn row(&self, name: &str) -> Option<&Row> {
+        self.rows.iter().find(|row| row.name == name)
+    }
+
+    /// Notes a decision or an effect that the state alone does not explain.
+    pub(crate) fn note(&mut self, text: String) {
+        self.events.push(Event { text, to: None });
+    }
+
+    /// Notes an output to a party that is not an actor of the model.
+    pub(crate) fn output(&mut self, to: &'static str, text: String) {
+        self.events.push(Event { text, to: Some(to) });
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Event {
+    pub(crate) text: String,
+    pub(crate) to: Option<&'static str>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Row {
+    pub(crate) name: String,
+    /// Named values, such as the leader epoch.
+    pub(crate) facts: Vec<(&'static str, String)>,
+    /// Named positions at the left edge of a column, such as the high watermark.
+    pub(crate) pointers: Vec<(&'static str, u8)>,
+    /// Named groups of columns, such as segments.
+    pub(crate) spans: Vec<(String, Range<u8>)>,
+    pub(crate) cells: Vec<Cell>,
+    /// If set, a cell that disappears stays visible, struck out and labelled with this word.
+    pub(crate) removal: Option<&'static str>,
+}
+
+impl Row {
+    pub(crate) fn fact(&mut self, name: &'static str, value: impl Display) -> &mut Self {
+        self.facts.push((name, value.to_string()));
+        self
+    }
+
+    pub(crate) fn fact_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
+        if shown { self.fact(name, value) } else { self }
+    }
+
+    pub(crate) fn add_cell(&mut self, column: u8, colour: u8, text: impl Display, notes: Vec<String>) {
+        self.cells.push(Cell { column, colour, text: text.to_string(), notes, removed: false });
+    }
+
+    pub(crate) fn cell(&self, column: u8) -> Option<&Cell> {
+        self.cells.iter().find(|cell| cell.column == column)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Cell {
+    pub(crate) column: u8,
+    /// An index into the palette. The text or the notes must say the same in words.
+    pub(crate) colour: u8,
+    pub(crate) text: String,
+    pub(crate) notes: Vec<String>,
+    pub(crate) removed: bool,
+}
+
+/// A violation in concrete values.
+#[derive(Clone, Debug)]
+pub struct Harm {
+    pub(crate) text: String,
+    /// The offending cells: a row's name, a column and a short label.
+    pub(crate) marks: Vec<(String, u8, &'static str)>,
+    /// The message whose arrival would do the harm, as an index into the network, and the result of its arrival.
+    pub(crate) delivery: Option<(usize, &'static str)>,
+}
+
+impl Harm {
+    /// A harm that is described by one or two sentences.
+    #[must_use]
+    pub fn new(text: String) -> Self {
+        Self { text, marks: Vec::new(), delivery: None }
+    }
+
+    pub(crate) fn mark(mut self, row: impl Display, column: u8, label: &'static str) -> Self {
+        self.marks.push((row.to_string(), column, label));
+        self
+    }
+}
+
+/// The last step of a path: the state before it, its action and the state after it.
+pub(crate) fn last_step<S, A>(walk: &[(S, Option<A>)]) -> Option<(&S, &A, &S)> {
+    let [.., (before, Some(action)), (after, _)] = walk else { return None };
+    Some((before, action, after))
+}
+
+/// Says when `holds` last became true: "at step 3", or "before step 1".
+pub(crate) fn when<S, A>(walk: &[(S, A)], holds: impl Fn(&S) -> bool) -> String {
+    let step = walk.windows(2).rposition(|pair| !holds(&pair[0].0) && holds(&pair[1].0));
+    step.map_or_else(|| "before step 1".to_owned(), |index| format!("at step {}", index + 1))
+}

@@ -1,0 +1,173 @@
+//! A path as plain data that no longer depends on the protocol's types. All text and pictures are made from it.
+
+mod changes;
+
+use self::changes::{changes, keep_removed};
+use crate::engine::protocol::{Exported, Protocol, Walk};
+use crate::engine::repeat::Repetition;
+use crate::engine::scene::{Harm, Scene, last_step};
+use crate::engine::world::{Action, Envelope, World};
+
+/// A path, ready to be shown.
+#[derive(Debug)]
+pub struct Story {
+    /// The columns of the sequence diagram.
+    pub(crate) lanes: Vec<String>,
+    /// The initial state, then one frame per step.
+    pub(crate) frames: Vec<Frame>,
+    pub(crate) messages: Vec<Message>,
+}
+
+/// A step and the state after it.
+#[derive(Debug, Default)]
+pub(crate) struct Frame {
+    pub(crate) action: String,
+    /// The lane of the actor that takes the step.
+    pub(crate) lane: u8,
+    /// The index of the message that arrives or is lost.
+    pub(crate) message: Option<usize>,
+    pub(crate) scene: Scene,
+    /// The whole state as text.
+    pub(crate) state: String,
+    pub(crate) violations: Vec<Violation>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Message {
+    pub(crate) src: u8,
+    pub(crate) dst: u8,
+    pub(crate) text: String,
+    /// The step that sent it.
+    pub(crate) sent: usize,
+    /// The step at which it arrived or was lost.
+    pub(crate) ended: Option<usize>,
+    pub(crate) lost: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Violation {
+    pub(crate) id: &'static str,
+    pub(crate) name: &'static str,
+    pub(crate) statement: &'static str,
+    /// The step that violated the property.
+    pub(crate) since: usize,
+    /// The harm as of that step. Its `delivery` is an index into [`Story::messages`].
+    pub(crate) harm: Option<Harm>,
+}
+
+/// The same choices under the fixed variant.
+#[derive(Debug)]
+pub struct FixedStory {
+    pub(crate) variant: &'static str,
+    /// Its steps have the same numbers as the original's.
+    pub(crate) story: Story,
+}
+
+impl FixedStory {
+    pub(crate) fn new<P: Exported>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
+        let (variant, fixed) = protocol.fixed()?;
+        let world = World::new(fixed);
+        let mut repetition = Repetition::new(&world);
+        for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
+            if !repetition.repeat(action) {
+                repetition.walk.push((repetition.state().clone(), None));
+            }
+        }
+        Some(Self { variant, story: Story::new(&world.protocol, &repetition.walk) })
+    }
+}
+
+impl Story {
+    /// A state without an action in the middle of `walk` stands for a step that is skipped.
+    pub(crate) fn new<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Self {
+        let world = World::new(protocol.clone());
+        let mut story = Self { lanes: protocol.lanes(), frames: Vec::new(), messages: Vec::new() };
+        // Each envelope of the network with the index of its message. Of two equal ones, the older arrives first.
+        let mut in_flight: Vec<(Envelope<P::Msg>, usize)> = Vec::new();
+        let take = |from: &mut Vec<(Envelope<P::Msg>, usize)>, envelope: &Envelope<P::Msg>| {
+            from.iter().position(|(other, _)| other == envelope).map(|at| from.remove(at).1)
+        };
+        for (step, (state, _)) in walk.iter().enumerate() {
+            let walk = &walk[..=step];
+            let mut frame = Frame { scene: protocol.scene(walk), state: format!("{state:#?}"), ..Frame::default() };
+            match last_step(walk).map(|(_, action, _)| action) {
+                None => frame.action += if step == 0 { "initial state" } else { "this step cannot happen" },
+                Some(action @ Action::Timeout(id, timer)) => {
+                    frame.action += protocol.describe_action(action).lines().next().unwrap_or_default();
+                    frame.lane = protocol.lane_of_timer(*id, timer);
+                }
+                Some(action @ (Action::Deliver(envelope) | Action::Drop(envelope))) => {
+                    let index = take(&mut in_flight, envelope).expect("only a message in flight arrives");
+                    let message = &mut story.messages[index];
+                    (message.ended, message.lost) = (Some(step), matches!(action, Action::Drop(_)));
+                    (frame.lane, frame.message) = (message.dst, Some(index));
+                    frame.action = story.arrival(index);
+                }
+            }
+            let mut earlier = std::mem::take(&mut in_flight);
+            for envelope in &state.network {
+                let index = take(&mut earlier, envelope).unwrap_or_else(|| {
+                    let [src, dst] = [envelope.src, envelope.dst].map(|id| protocol.lane(id, &envelope.msg));
+                    let text = protocol.describe_message(&envelope.msg);
+                    story.messages.push(Message { src, dst, text, sent: step, ended: None, lost: false });
+                    story.messages.len() - 1
+                });
+                in_flight.push((*envelope, index));
+            }
+            let previous = story.frames.last();
+            for claim in world.violations(state) {
+                let known = previous.and_then(|frame| frame.violations.iter().find(|known| known.id == claim.id));
+                frame.violations.push(known.cloned().unwrap_or_else(|| {
+                    let harm = protocol.harm(walk, claim.id).map(|harm| Harm {
+                        delivery: harm.delivery.map(|(at, result)| (in_flight[at].1, result)),
+                        ..harm
+                    });
+                    Violation { id: claim.id, name: claim.name(), statement: claim.statement, since: step, harm }
+                }));
+            }
+            if let Some(previous) = previous {
+                keep_removed(&previous.scene, &mut frame.scene, step);
+            }
+            story.frames.push(frame);
+        }
+        story
+    }
+
+    pub(crate) fn steps(&self) -> usize {
+        self.frames.len() - 1
+    }
+
+    pub(crate) fn has_pictures(&self) -> bool {
+        !self.frames[0].scene.rows.is_empty()
+    }
+
+    /// Describes the arrival or the loss of a message.
+    pub(crate) fn arrival(&self, index: usize) -> String {
+        let Message { src, dst, text, lost, .. } = &self.messages[index];
+        let (src, dst) = (&self.lanes[usize::from(*src)], &self.lanes[usize::from(*dst)]);
+        if *lost { format!("lost from {src} to {dst}: {text}") } else { format!("{dst} receives from {src}: {text}") }
+    }
+
+    /// What a step changed, one line per replica or member. For step 0, this is the initial state.
+    pub(crate) fn changes(&self, step: usize) -> Vec<String> {
+        changes(self.frames[..step].last().map_or(&Scene::default(), |frame| &frame.scene), &self.frames[step].scene)
+    }
+
+    /// The violation to explain at a step: that of the property `focus`, or else the most recent one.
+    pub(crate) fn violation(&self, step: usize, focus: Option<&str>) -> Option<&Violation> {
+        self.frames[step].violations.iter().rev().max_by_key(|violation| (Some(violation.id) == focus, violation.since))
+    }
+
+    /// A violation in concrete values, for a reader of `step`. Without a description, it quotes the violating step.
+    pub(crate) fn explain(&self, step: usize, violation: &Violation) -> String {
+        let since = violation.since;
+        match &violation.harm {
+            Some(harm) if since == step => harm.text.clone(),
+            Some(harm) => format!("As of step {since}: {}", harm.text),
+            None => {
+                let lines = [vec![self.frames[since].action.clone()], self.changes(since)].concat();
+                format!("Step {since} violates it: {}.", lines.join("; "))
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Stateright's explorer in child processes.
+//!
+//! Stateright's server takes one model and never returns, so only the end of its process frees it. A child exits when its
+//! standard input closes, which also happens if the parent is killed.
+
+use std::collections::VecDeque;
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+use crate::registry::Subject;
+
+/// The most children at a time. A page whose child has ended gets a new one with its next request.
+const CAPACITY: usize = 4;
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The child's side: prints its address, then serves until standard input closes.
+pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
+    // Stateright prefers files in `./ui` to its own assets. The directory is deleted at once, so it stays empty.
+    std::env::set_current_dir(tempfile::tempdir()?)?;
+    let address = TcpListener::bind("127.0.0.1:0")?.local_addr()?;
+    writeln!(io::stdout(), "{address}")?;
+    std::thread::spawn(|| {
+        let _ = io::copy(&mut io::stdin(), &mut io::sink());
+        std::process::exit(0)
+    });
+    subject.serve(address);
+    Ok(())
+}
+
+/// The running children, most recently used first.
+#[derive(Default)]
+pub(super) struct Backends(VecDeque<Backend>);
+
+impl Backends {
+    /// Sends a request to the explorer of a configuration. Returns the body, or `None` for an unknown route.
+    pub(super) fn request(&mut self, configuration: &str, method: &str, route: &str) -> io::Result<Option<String>> {
+        let mut attempt = || {
+            let running = self
+                .0
+                .iter()
+                .position(|backend| backend.configuration == configuration)
+                .and_then(|index| self.0.remove(index));
+            self.0.truncate(CAPACITY - 1);
+            let mut backend = running.map_or_else(|| Backend::start(configuration), Ok)?;
+            let body = backend.request(method, route)?;
+            self.0.push_front(backend);
+            Ok(body)
+        };
+        // The child may have been killed, or may have lost its port to another process.
+        attempt().or_else(|_: io::Error| attempt())
+    }
+}
+
+struct Backend {
+    configuration: String,
+    address: SocketAddr,
+    process: Process,
+}
+
+struct Process(Child);
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+impl Backend {
+    fn start(configuration: &str) -> io::Result<Self> {
+        let mut command = Command::new(std::env::current_exe()?);
+        command.args(["explore", "--backend", configuration]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let (mut process, mut line) = (Process(command.spawn()?), String::new());
+        BufReader::new(process.0.stdout.as_mut().expect("the output is piped")).read_line(&mut line)?;
+        let address = line.trim().parse().map_err(|_| io::Error::other("the explorer's process did not start"))?;
+        Ok(Self { configuration: configuration.to_owned(), address, process })
+    }
+
+    /// Stateright does not signal when it listens, so this retries while the process runs.
+    fn connect(&mut self) -> io::Result<TcpStream> {
+        while self.process.0.try_wait()?.is_none() {
+            match TcpStream::connect(self.address) {
+                Err(error) if error.kind() == io::ErrorKind::ConnectionRefused => {
+                    std::thread::sleep(Duration::from_millis(5));
+                }
+                result => return result,
+            }
+        }
+        Err(io::Error::other("the explorer's process has ended"))
+    }
+
+    /// With HTTP/1.0 the response is not chunked, and it ends when the connection closes.
+    fn request(&mut self, method: &str, route: &str) -> io::Result<Option<String>> {
+        let (mut stream, mut response) = (self.connect()?, String::new());
+        stream.set_read_timeout(Some(TIMEOUT))?;
+        stream.write_all(format!("{method} /{route} HTTP/1.0\r\n\r\n").as_bytes())?;
+        stream.read_to_string(&mut response)?;
+        let (head, body) = response.split_once("\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
+        Ok((head.split(' ').nth(1) == Some("200")).then(|| body.to_owned()))
+    }
+}

@@ -1,0 +1,102 @@
+//! The HTTP server of `explore`.
+//!
+//! | route | response |
+//! |---|---|
+//! | `/index.html` | the index |
+//! | `/SLUG.html` | a counterexample, step by step |
+//! | `/explore/SLUG` | a redirect to its last state in Stateright's explorer |
+//! | `/explore/SLUG/...` | Stateright's routes for its configuration |
+//! | `/...` | Stateright's routes for the configuration on the command line; without one, `/` is the index |
+
+use std::io::{self, Write};
+use std::net::TcpListener;
+use std::sync::Arc;
+
+use super::backend::Backends;
+use super::catalogue::{Counterexample, counterexamples};
+use super::pages::{ASSETS, Mode, Pages};
+use super::proxy::View;
+use crate::registry::Registry;
+
+enum Response {
+    Content(String),
+    Redirect(String),
+    NotFound,
+}
+
+/// Serves until the process ends. `root` is the explorer at `/`.
+pub(crate) fn serve(listener: TcpListener, registry: &Registry, root: Option<View>) -> io::Result<()> {
+    let server = tiny_http::Server::from_listener(listener, None).map_err(io::Error::other)?;
+    let mut site = Site {
+        entries: counterexamples(registry),
+        pages: Pages::new(Mode::Served),
+        backends: Backends::default(),
+        root,
+    };
+    loop {
+        let request = server.recv()?;
+        let route = request.url().split('?').next().unwrap_or_default().trim_start_matches('/');
+        let content = |kind| format!("Content-Type: {kind}; charset=utf-8");
+        let (status, header, body) = match site.respond(request.method().as_str(), route) {
+            Ok(Response::Content(body)) => ("200 OK", content(content_type(route)), body),
+            Ok(Response::Redirect(url)) => ("302 Found", format!("Location: {url}"), String::new()),
+            Ok(Response::NotFound) => {
+                ("404 Not Found", content("text/plain"), "Not found. The index is at /index.html.\n".to_owned())
+            }
+            Err(error) => ("500 Internal Server Error", content("text/plain"), format!("{error}\n")),
+        };
+        // tiny_http can leave a connection waiting while others stay open, and its own responses cannot ask to close.
+        let response = format!(
+            "HTTP/1.1 {status}\r\n{header}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}",
+            body.len()
+        );
+        // A client that stops reading must not block the others, and one that has left is not an error.
+        std::thread::spawn(move || {
+            let mut writer = request.into_writer();
+            writer.write_all(response.as_bytes()).and_then(|()| writer.flush())
+        });
+    }
+}
+
+fn content_type(route: &str) -> &'static str {
+    match route.rsplit('.').next() {
+        Some("css") => "text/css",
+        Some("js") => "text/javascript",
+        Some(end) if end == "status" || end.starts_with("states") => "application/json",
+        _ => "text/html",
+    }
+}
+
+struct Site {
+    entries: Vec<Counterexample>,
+    pages: Pages,
+    backends: Backends,
+    root: Option<View>,
+}
+
+impl Site {
+    fn respond(&mut self, method: &str, route: &str) -> io::Result<Response> {
+        let entry = |slug: &str| self.entries.iter().find(|entry| entry.slug == slug);
+        let mut forward = |view: &View, route: &str| match self.backends.request(view.subject.name(), method, route)? {
+            Some(body) => Ok(Response::Content(view.correct(route, body)?)),
+            None => Ok(Response::NotFound),
+        };
+        if route == "index.html" || route.is_empty() && self.root.is_none() {
+            return Ok(Response::Content(self.pages.index(&self.entries)));
+        }
+        if let Some((_, text)) = ASSETS.into_iter().find(|(name, _)| *name == route) {
+            return Ok(Response::Content(text.to_owned()));
+        }
+        if let Some(entry) = route.strip_suffix(".html").and_then(entry) {
+            return self.pages.counterexample(entry).map(Response::Content).map_err(io::Error::other);
+        }
+        let mut parts = route.splitn(3, '/');
+        if let (Some("explore"), Some(entry)) = (parts.next(), parts.next().and_then(entry)) {
+            let path = entry.path().map_err(io::Error::other)?;
+            let Some(inner) = parts.next() else { return Ok(Response::Redirect(format!("/{route}/#/steps/{path}"))) };
+            let property = Some(entry.property_id.to_owned());
+            return forward(&View { subject: Arc::clone(&entry.subject), path, property }, inner);
+        }
+        self.root.as_ref().map_or(Ok(Response::NotFound), |root| forward(root, route))
+    }
+}

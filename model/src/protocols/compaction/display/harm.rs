@@ -1,0 +1,164 @@
+//! States a violation of compaction's properties in terms of keys, offsets and times.
+
+use super::scene::{CONSUMER, LOGS, entries, removed};
+use super::text::{key, producer};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::{Harm, last_step, when};
+use crate::engine::world::WorldState;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::{Batch, Kind, NONE};
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::log::is_listed;
+
+/// Describes how the last step of `walk` violated `property`.
+pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &str) -> Option<Harm> {
+    let (before, _, state) = last_step(walk)?;
+    if matches!(property, "S3" | "S3'") {
+        return missed_deletion(state);
+    }
+    let (row, (old, new)) =
+        LOGS.into_iter().zip(before.actors.brokers().zip(state.actors.brokers())).find(|(_, (old, new))| old != new)?;
+    let log = &new.log;
+    let dirty = if log.checkpoint == NONE { log.start } else { log.checkpoint };
+    let text = match property {
+        "S2" => return resurrected(walk, row, new),
+        "S13" => return duplicate(row, new),
+        "S12" => format!(
+            "The cleaner's range reaches offset {}, but the last stable offset is {}.",
+            new.round.map_or(dirty, |round| round.bound),
+            log.stable()
+        ),
+        "S11" => {
+            let entry = log
+                .aborted
+                .iter()
+                .find(|entry| !entries(log).any(|(at, _, batch)| at == entry.last && batch.kind() == Kind::Abort))?;
+            format!("The abort index lists offsets {} to {}, but their ABORT marker is gone.", entry.first, entry.last)
+        }
+        "S16" | "S16'" => return forgotten_producer(protocol, row, new, property == "S16"),
+        "S17" => format!(
+            "The high watermark is {}, but a follower that copies the log stops at offset {}.",
+            log.high,
+            log.batches.last().map_or(log.start, Batch::next)
+        ),
+        "L5" => format!("The cleaning round made no progress: the first dirty offset is still {dirty}."),
+        "L7" => {
+            let text = format!(
+                "Offset {dirty} was written at time {} and is still dirty at time {}. The cleaner may never choose this log.",
+                log.written_at(dirty),
+                new.clock
+            );
+            return Some(Harm::new(text).mark(row, dirty, "not cleaned"));
+        }
+        _ => return removed_wrongly(row, old, new, property).or_else(|| left_wrongly(row, old, new, property)),
+    };
+    Some(Harm::new(text))
+}
+
+/// The properties that are about one record that the step removed.
+fn removed_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
+    removed(&old.log, &new.log).find_map(|(offset, text, batch)| {
+        let latest =
+            |tombstone| batch.keyed().any(|(_, one)| old.truth.newest(&old.log, one.key) == Some((offset, tombstone)));
+        let reason = match property {
+            "S1" if latest(false) => "although it was the key's latest committed value".to_owned(),
+            "S7" if batch.due > new.clock => format!("but had to stay until time {}", batch.due),
+            "S7" if batch.due == 0 && (batch.is_control() || latest(true)) => {
+                "before its retention time had started".to_owned()
+            }
+            _ => return None,
+        };
+        Some(Harm::new(format!("{text} at offset {offset} was removed at time {}, {reason}.", new.clock)).mark(
+            row,
+            offset,
+            "too early",
+        ))
+    })
+}
+
+/// The properties that are about one batch that is still in the log.
+fn left_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
+    // The last batch with a new horizon is the one above the mapped offsets.
+    new.log.batches.iter().rev().find_map(|batch| {
+        let (clock, horizon) = (new.clock, batch.horizon);
+        let earlier = old.log.batches.iter().find(|was| was.base == batch.base).map_or(0, |was| was.horizon);
+        let aborted = !batch.is_empty() && new.truth.is_aborted(batch);
+        let (label, problem) = match property {
+            "S5" if earlier != 0 && horizon > earlier => {
+                ("restamped", format!("had delete horizon {earlier} and now has {horizon}"))
+            }
+            "S6" if earlier == 0 && horizon != 0 && batch.has_tombstone() => {
+                ("not mapped", format!("got delete horizon {horizon} before the offset map covered its tombstone"))
+            }
+            "S8" if batch.is_transactional_data()
+                && batch.base + 1 < new.truth.ended[usize::from(batch.producer() - 1)] =>
+            {
+                ("no marker", "is still in the log, but its transaction's marker is gone".to_owned())
+            }
+            "S9" | "S10" if aborted && !is_listed(&new.log, batch) => (
+                "visible",
+                "was aborted but is not in the abort index, so read_committed consumers receive it".to_owned(),
+            ),
+            "L3" if aborted => ("not removed", "was aborted and survived a cleaning round".to_owned()),
+            "L2" | "L4" if batch.is_control() == (property == "L4") && (2..=clock + 1).contains(&batch.late) => (
+                "overdue",
+                format!("expired at time {} and survived the cleaning round at time {clock}", batch.late - 1),
+            ),
+            "L6" if (1..=clock).contains(&batch.due) => {
+                ("overdue", format!("expired at time {}, but no cleaning round runs without new writes", batch.due))
+            }
+            _ => return None,
+        };
+        Some(Harm::new(format!("The batch at offset {} {problem}.", batch.base)).mark(row, batch.base, label))
+    })
+}
+
+fn resurrected(walk: &Walk<Compaction>, row: &str, broker: &Broker) -> Option<Harm> {
+    (0_u8..).zip(broker.truth.dead).find_map(|(index, dead)| {
+let tombstone = dead.checked_sub(1)?;
+let (value, _) = broker.truth.newest(&broker.log, index).filter(|(offset, _)| *offset < tombstone)?;
+let step = when(walk, |state| state.actors.brokers().any(|one| one.truth.dead[usize::from(index)] == dead));
+let text = format!("Key {} was deleted at offset {tombstone}. The tombstone was removed {step}, but the older record at offset {value} remains, so the key is back.", key(index));
+Some(Harm::new(text).mark(row, value, "key is back").mark(row, tombstone, "deletion lost")) })
+}
+
+fn duplicate(row: &str, broker: &Broker) -> Option<Harm> {
+    let log = &broker.log;
+    let committed = log.batches.iter().filter(|batch| broker.truth.is_committed(log.stable(), batch));
+    let clean: Vec<_> =
+        committed.flat_map(Batch::keyed).filter(|(offset, _)| (log.start..log.checkpoint).contains(offset)).collect();
+    clean.iter().find_map(|(first, one)| {
+let (second, _) = clean.iter().find(|(offset, other)| offset > first && other.key == one.key)?;
+let text = format!("Key {} has records at offsets {first} and {second}. Both are below the first dirty offset {}, so the cleaner will not compare them.", key(one.key), log.checkpoint);
+Some(Harm::new(text).mark(row, *first, "superseded")) })
+}
+
+fn missed_deletion(state: &WorldState<Compaction>) -> Option<Harm> {
+    let broker = &state.actors.broker;
+    (0_u8..).zip(state.actors.reader.view).find_map(|(index, view)| {
+let (value, tombstone) = (view.offset.checked_sub(1)?, broker.truth.dead[usize::from(index)].checked_sub(1)?);
+let text = format!("The consumer read key {} at time {}. At time {}, within delete.retention.ms ({}), the tombstone at offset {tombstone} is already gone, so the consumer misses the deletion.", key(index), view.time, broker.clock, broker.world.retention);
+Some(Harm::new(text).mark(CONSUMER, value, "stale").mark(LOGS[0], tombstone, "never read")) })
+}
+
+fn forgotten_producer(protocol: &Compaction, row: &str, broker: &Broker, sequence: bool) -> Option<Harm> {
+    let replayed = broker.log.replayed(&protocol.setting.rules, &mut Trail::default());
+    (1..).zip(broker.log.producers.iter().zip(replayed)).filter(|(_, (live, _))| live.exists).find_map(
+        |(id, (live, replayed))| {
+            let lost = if sequence {
+                (live.last_data != replayed.last_data).then(|| "last sequence number".to_owned())?
+            } else {
+                (!replayed.exists || live.epoch != replayed.epoch).then(|| format!("epoch {}", live.epoch))?
+            };
+            let harm = Harm::new(format!(
+                "A broker that replays this log does not recover producer {}'s {lost}.",
+                producer(id)
+            ));
+            Some(match broker.log.batches.iter().rfind(|batch| batch.producer() == id) {
+                Some(batch) => harm.mark(row, batch.base, "state lost"),
+                None => harm,
+            })
+        },
+    )
+}

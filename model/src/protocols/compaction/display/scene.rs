@@ -1,0 +1,181 @@
+//! Each replica's segments and batches, with delete horizons, the clock and the first dirty offset.
+
+use super::text::{key, producer, record};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::{Row, Scene, last_step};
+use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED};
+use crate::protocols::compaction::broker::{Broker, Role};
+use crate::protocols::compaction::labels::Label;
+use crate::protocols::compaction::log::Log;
+use crate::protocols::compaction::message::Timer;
+use crate::protocols::compaction::round::Round;
+
+pub(super) const LOGS: [&str; 2] = ["log a", "log b"];
+pub(super) const CONSUMER: &str = "consumer";
+
+pub(crate) fn scene(protocol: &Compaction, walk: &Walk<Compaction>) -> Scene {
+    let (actors, bounds) = (&walk[walk.len() - 1].0.actors, &protocol.setting.bounds);
+    let ends = walk.iter().flat_map(|(state, _)| state.actors.brokers()).map(|broker| broker.log.end);
+    let mut scene = Scene::of_offsets(ends.fold(bounds.offsets, Ord::max));
+    for (name, broker) in LOGS.into_iter().zip(actors.brokers()) {
+        let row = scene.add_row(name);
+        row.fact_if(bounds.replicas > 1, "role", if broker.role == Role::Leader { "leader" } else { "follower" });
+        replica(row, broker);
+        row.pointers.extend(bounds.lagging.then_some(("high watermark", broker.log.high)));
+        row.pointers.extend((bounds.producers > 0).then_some(("last stable offset", broker.log.stable())));
+    }
+    if bounds.reader.is_some() {
+        let row = scene.add_row(CONSUMER);
+        row.pointers.push(("position", actors.reader.at));
+        // The model's consumer forgets what it read once it reaches the end.
+        for (index, view) in walk.iter().flat_map(|(state, _)| (0..).zip(state.actors.reader.view)) {
+            if let Some(offset) = view.offset.checked_sub(1)
+                && row.cell(offset).is_none()
+            {
+                row.add_cell(
+                    offset,
+                    0,
+                    format!("{}=v{offset}", key(index)),
+                    vec![format!("read at time {}", view.time)],
+                );
+            }
+        }
+    }
+    if let Some((before, action, after)) = last_step(walk) {
+        events(&mut scene, protocol, before, action, after);
+    }
+    scene
+}
+
+/// The records and markers of a log, each with its offset, its text and its batch.
+pub(super) fn entries(log: &Log) -> impl Iterator<Item = (u8, String, &Batch)> {
+    log.batches.iter().flat_map(|batch| {
+        batch.records().map(move |(index, one)| {
+            let offset = batch.base + index;
+            let text = match batch.kind() {
+                Kind::Commit => "COMMIT".to_owned(),
+                Kind::Abort => "ABORT".to_owned(),
+                Kind::Plain | Kind::Transactional => record(offset, one),
+            };
+            (offset, text, batch)
+        })
+    })
+}
+
+/// The entries of `old` that `new` lacks.
+pub(super) fn removed<'a>(old: &'a Log, new: &Log) -> impl Iterator<Item = (u8, String, &'a Batch)> {
+    entries(old).filter(|(offset, ..)| entries(new).all(|(kept, ..)| kept != *offset))
+}
+
+fn replica(row: &mut Row, broker: &Broker) {
+    let log = &broker.log;
+    let aborted: Vec<_> = log
+        .aborted
+        .iter()
+        .map(|entry| format!("{} {}-{}", producer(entry.producer), entry.first, entry.last))
+        .collect();
+    row.fact("clock", broker.clock)
+        .fact("delete.retention.ms", broker.world.retention)
+        .fact("cleanup.policy", if broker.world.compacts { "compact" } else { "delete" })
+        .fact_if(!aborted.is_empty(), "abort index", aborted.join(", "))
+        .fact_if(broker.world.other > 0, "other log's dirty batches", broker.world.other)
+        .fact("active segment", log.active());
+    if let Some(round) = &broker.round {
+        row.fact("cleaning since time", round.now);
+    }
+    row.removal = Some("removed");
+    row.pointers.push(("first dirty offset", if log.checkpoint == NONE { log.start } else { log.checkpoint }));
+    row.pointers.extend((log.start > 0).then_some(("log start offset", log.start)));
+
+    for (index, segment) in log.segments.iter().enumerate() {
+        row.spans.push((format!("segment {}", segment.base), segment.base..log.segment_end(index)));
+    }
+    let headers =
+        log.batches.iter().filter(|batch| batch.is_empty()).map(|batch| (batch.base, "empty batch".to_owned(), batch));
+    for (offset, text, batch) in entries(log).chain(headers) {
+        let tombstone = batch.keyed().any(|(at, record)| at == offset && record.tombstone);
+        let outcome = || {
+            if broker.truth.is_aborted(batch) {
+                "aborted"
+            } else if log.producer(batch.producer()).open <= offset {
+                "open"
+            } else {
+                "committed"
+            }
+        };
+        let notes = [
+            tombstone.then(|| "tombstone".to_owned()),
+            batch.is_control().then(|| "marker".to_owned()),
+            (batch.producer() != 0).then(|| format!("by {}, epoch {}", producer(batch.producer()), batch.epoch)),
+            batch.is_transactional_data().then(|| format!("{} txn", outcome())),
+            (batch.last() > batch.base).then(|| format!("batch {}-{}", batch.base, batch.last())),
+            (![0, CLIENT_BIT].contains(&batch.horizon)).then(|| format!("delete horizon {}", batch.horizon)),
+        ];
+        let colour = if batch.is_control() { 2 } else { u8::from(tombstone) };
+        row.add_cell(offset, colour, text, notes.into_iter().flatten().collect());
+    }
+}
+
+fn events(
+    scene: &mut Scene,
+    protocol: &Compaction,
+    before: &WorldState<Compaction>,
+    action: &ActionOf<Compaction>,
+    after: &WorldState<Compaction>,
+) {
+    let Action::Timeout(id, timer) = action else { return };
+    scene.cause = match timer {
+        Timer::Write { .. }
+        | Timer::WritePair { .. }
+        | Timer::WriteUnkeyed
+        | Timer::WriteStamped { .. }
+        | Timer::End { .. } => Some("producers"),
+        Timer::Clean { .. } | Timer::StartRound | Timer::BuildMap { .. } | Timer::CleanGroup | Timer::FinishRound => {
+            Some("cleaner")
+        }
+        _ => None,
+    };
+    let Some((old, new)) = before.actors.brokers().zip(after.actors.brokers()).nth(usize::from(*id)) else { return };
+    if let Some(effect) = protocol.effect(before, action)
+        && let Some(round) = effect.round.filter(Round::is_mapped)
+    {
+        offset_map(scene, old, &round, effect.trail.has(Label::MapStaleEntry));
+    }
+    if new.log.end < old.log.end && (new.log.end + 1..NONE).contains(&new.log.checkpoint) {
+        scene.note(format!("the first dirty offset stays at {}, above the log's end", new.log.checkpoint));
+    }
+    for batch in &new.log.batches {
+        if old.log.batches.iter().any(|was| was.base == batch.base && was.horizon < batch.horizon) {
+            scene.note(format!("offset {} gets delete horizon {}", batch.base, batch.horizon));
+        }
+    }
+    for (offset, text, _) in removed(&old.log, &new.log) {
+        scene.note(format!("{text} at offset {offset} is removed at time {}", new.clock));
+    }
+}
+
+/// Lists the map, and the committed records that it should contain but does not.
+fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, stale_abort: bool) {
+    let mapped = (0..UNKEYED).zip(round.map).filter(|(_, offset)| *offset != NONE);
+    let mapped: Vec<_> = mapped.map(|(index, offset)| format!("{}: {offset}", key(index))).collect();
+    scene.note(format!(
+        "the offset map for offsets [{}, {}) is {{{}}}",
+        round.from,
+        round.cleaned_to,
+        mapped.join(", ")
+    ));
+    let committed = broker.log.batches.iter().filter(|batch| broker.truth.is_committed(broker.log.stable(), batch));
+    for (offset, one) in committed.flat_map(Batch::keyed) {
+        let latest = round.map[usize::from(one.key)];
+        if (round.from..round.cleaned_to).contains(&offset) && (latest == NONE || latest < offset) {
+            let reason = if stale_abort {
+                ": the cleaner started after the ABORT marker, so it treats the record as aborted"
+            } else {
+                ""
+            };
+            scene.note(format!("the committed {} at offset {offset} is not mapped{reason}", record(offset, one)));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! States a violation of the consumer's properties in terms of records, offsets and epochs.
+
+use super::scene::{CONSUMER, origin};
+use super::text::{broker, epoch, leader, told};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::{Harm, last_step};
+use crate::engine::world::{Action, Envelope};
+use crate::protocols::consumer::log::Kind;
+use crate::protocols::consumer::message::{Fetched, Msg};
+use crate::protocols::consumer::{Consumer, Done};
+
+/// Describes how the last step of `walk` violated `property`.
+pub(crate) fn harm(protocol: &Consumer, walk: &Walk<Consumer>, property: &str) -> Option<Harm> {
+    let (before, action, state) = last_step(walk)?;
+    let (client, cluster, old) = (&state.actors.client, &state.actors.cluster, before.actors.client.position);
+    let position = format!("position {} ({})", old.offset, epoch(old.epoch));
+    let response = match action {
+        Action::Deliver(Envelope { msg: Msg::FetchReply(way, _, Fetched::Records { log, ghost, .. }), .. }) => {
+            Some((broker(way.broker), *log, *ghost))
+        }
+        _ => None,
+    };
+    Some(match property {
+        "P5-told" => {
+            let (source, log, _) = response?;
+            let (offset, read) = client.view.iter().find(|(offset, read)| log.get(*offset) != Some(*read))?;
+            let text = format!(
+                "At offset {offset} the consumer read a record from {}, but {source} has one from {}. The consumer continued at offset {} without reporting a truncation.",
+                origin(read),
+                origin(log.get(offset)?),
+                old.offset
+            );
+            Harm::new(text).mark(CONSUMER, offset.unsigned_abs(), "replaced").mark(
+                source,
+                offset.unsigned_abs(),
+                "differs",
+            )
+        }
+        "P5-ALO" => {
+            let (source, log, _) = response?;
+            let (offset, record) =
+                log.iter().find(|(offset, record)| *offset >= client.base && !client.seen.has(*offset, *record))?;
+            let text = format!(
+                "The consumer is at offset {} and never read {source}'s record at offset {offset} ({}).",
+                client.position.offset,
+                origin(record)
+            );
+            Harm::new(text).mark(source, offset.unsigned_abs(), "skipped")
+        }
+        "P5-zombie" => {
+            let (source, _, (topic, served)) = response?;
+            let known = if topic < client.heard.0 { "the recreated topic".to_owned() } else { epoch(client.heard.1) };
+            let text = format!(
+                "The consumer returned offset {}, which {source} served in epoch {served}, although it already knew of {known}.",
+                old.offset
+            );
+            Harm::new(text).mark(CONSUMER, old.offset.unsigned_abs(), "stale")
+        }
+        "P5-java" => Harm::new(format!(
+            "The {position} passed validation, but {} has fewer records up to that epoch.",
+            leader(old.leader)
+        )),
+        "P5-calm" => {
+            let text = format!(
+                "The response from {} made the consumer report a truncation at {position}, although no record that it read was lost.",
+                leader(old.leader)
+            );
+            Harm::new(text).mark(CONSUMER, old.offset.unsigned_abs().saturating_sub(1), "false alarm")
+        }
+        "P5-range" => {
+            Harm::new(format!("The consumer received OFFSET_OUT_OF_RANGE at {position}, although it had read nothing."))
+        }
+        "P5-exception" | "P5-errors" => {
+            let Done::Consumer(effect) = protocol.done(before, action)? else { return None };
+            Harm::new(format!("At {position}, the consumer {}.", told(&effect).join(" and ")))
+        }
+        "P5-once" | "P5-blocked" => {
+            let (offset, _) = cluster.leader()?.log.iter().find(|(_, record)| record.kind() == Kind::Transactional)?;
+            let (who, past) = (
+                leader(cluster.elected().leader),
+                if property == "P5-once" { "was read as committed" } else { "has ended" },
+            );
+            Harm::new(format!("The transaction at offset {offset} {past}, but the new leader {who} lacks its marker."))
+                .mark(who, offset.unsigned_abs(), "no marker")
+        }
+        "P7d" => Harm::new(format!("The consumer waits forever to validate its {position}.")),
+        _ => return None,
+    })
+}

@@ -1,0 +1,132 @@
+//! Members against partitions, with their epochs, the committed offsets and the commits in flight.
+
+use super::text::{client, member, phase};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::{Row, Scene, last_step, when};
+use crate::engine::world::{Action, Envelope, WorldState};
+use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::consumer::Consumer;
+use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member};
+use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::message::{Commit, Msg};
+
+pub(super) const OFFSETS: &str = "offsets";
+
+pub(crate) fn scene(protocol: &Fencing, walk: &Walk<Fencing>) -> Scene {
+    let (state, bounds) = (&walk[walk.len() - 1].0, &protocol.setting.bounds);
+    let (group, topics) = (&state.actors.broker.now, bounds.topics);
+    let columns = (0..topics.count()).map(|partition| topics.name(partition).to_string()).collect();
+    let mut scene = Scene { columns, ..Scene::default() };
+    scene.add_row("group").fact("group epoch", group.group_epoch).fact("target epoch", group.assignment_epoch);
+    for slot in 0..bounds.slots() {
+        let (one, consumer) = (group.member(slot), &state.actors.consumers[usize::from(bounds.consumer(slot))]);
+        if one.exists() || consumer.slot == slot || slot < bounds.members {
+            let row = scene.add_row(name(protocol, slot));
+            membership(row, one);
+            row.fact_if(one.exists(), "target", topics.words(group.target[usize::from(slot)]));
+            row.fact_if(consumer.slot == slot, "client", client(topics, &Consumer { waiting: false, ..*consumer }));
+        }
+    }
+    offsets(scene.add_row(OFFSETS), protocol, walk);
+    for (envelope, commit) in state.network.iter().filter_map(|envelope| Some((envelope, commit_in(envelope)?))) {
+        let row = scene.add_row(format!("commit #{}", commit.id));
+        row.fact("on arrival", outcome(protocol, state, envelope));
+        let notes = vec![
+            format!("from {}", name(protocol, commit.slot)),
+            format!("member epoch {}", commit.epoch),
+            format!("sent {}", when(walk, |state| state.network.contains(envelope))),
+        ];
+        for partition in commit.partitions.iter() {
+            row.add_cell(partition, 3, "in flight", notes.clone());
+        }
+    }
+    if let Some((before, action, _)) = last_step(walk) {
+        hand_overs(&mut scene, protocol, &before.actors.broker.now, group);
+        if let Action::Deliver(Envelope { dst, msg: Msg::HeartbeatAnswer { seq, .. }, .. }) = action
+            && before.actors.consumers[usize::from(dst - 1)].seq != *seq
+        {
+            scene.note("the client ignores this response to an earlier heartbeat".to_owned());
+        }
+        if let Action::Deliver(envelope) = action
+            && let Some(commit) = commit_in(envelope)
+        {
+            scene.note(format!("commit #{} is {}", commit.id, outcome(protocol, before, envelope)));
+        }
+    }
+    scene
+}
+
+pub(super) fn name(protocol: &Fencing, slot: u8) -> String {
+    format!("member {}", member(protocol.setting.bounds.members, slot))
+}
+
+pub(super) fn commit_in(envelope: &Envelope<Msg>) -> Option<Commit> {
+    if let Msg::Commit(commit) | Msg::TxnCommit(commit) = envelope.msg { Some(commit) } else { None }
+}
+
+fn accepts(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> bool {
+    !state.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused
+}
+
+pub(super) fn outcome(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> &'static str {
+    if accepts(protocol, state, envelope) { "accepted" } else { "rejected" }
+}
+
+fn membership(row: &mut Row, one: &Member) {
+    let state = match one.epoch {
+        _ if !one.exists() => "not in the group",
+        AWAY => "left temporarily",
+        _ => phase(one.phase),
+    };
+    row.fact_if(one.exists(), "member epoch", one.epoch).fact("state", state);
+    row.removal = Some("released");
+    for partition in one.owned().iter() {
+        let (pending, since) = (one.pending.contains(partition), one.since[usize::from(partition)]);
+        let notes = (since != MISSING).then(|| format!("assignment epoch {since}")).into_iter().collect();
+        row.add_cell(partition, u8::from(pending), if pending { "must revoke" } else { "owns" }, notes);
+    }
+}
+
+fn offsets(row: &mut Row, protocol: &Fencing, walk: &Walk<Fencing>) {
+    let ((last, _), earlier) = walk.split_last().expect("a path has a state");
+    let Coordinator { mut committed, staged, .. } = last.actors.broker.now;
+    // Most configurations leave the offsets out of the state, to keep it small.
+    if !protocol.setting.bounds.tracks_offsets() {
+        for (state, action) in earlier {
+            if let Some(Action::Deliver(envelope @ Envelope { msg: Msg::Commit(commit), .. })) = action
+                && accepts(protocol, state, envelope)
+            {
+                commit.partitions.iter().for_each(|partition| committed[usize::from(partition)] = commit.id);
+            }
+        }
+    }
+    for (partition, (id, staged)) in (0..protocol.setting.bounds.topics.count()).zip(committed.into_iter().zip(staged))
+    {
+        let text = if id == 0 { "none committed".to_owned() } else { format!("commit #{id}") };
+        row.add_cell(
+            partition,
+            2,
+            text,
+            (staged != 0).then(|| format!("#{staged} in an open txn")).into_iter().collect(),
+        );
+    }
+}
+
+fn hand_overs(scene: &mut Scene, protocol: &Fencing, old: &Coordinator, new: &Coordinator) {
+    let topics = protocol.setting.bounds.topics;
+    for slot in new.slots() {
+        let (who, was, is) = (name(protocol, slot), old.member(slot), new.member(slot));
+        let epoch =
+            format!("its member epoch {} {}", if was.epoch == is.epoch { "stays" } else { "becomes" }, is.epoch);
+        for (verb, partitions) in
+            [("releases", was.owned().minus(is.owned())), ("gets", is.assigned.minus(was.assigned))]
+        {
+            if !partitions.is_empty() {
+                scene.note(format!("{who} {verb} {}; {epoch}", topics.words(partitions)));
+            }
+        }
+        if !is.pending.within(was.pending) {
+            scene.note(format!("{who} must revoke {}", topics.words(is.pending)));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! A path as numbered steps for a terminal.
+
+use std::fmt::Write;
+
+use super::canvas::wrap;
+use crate::check::report::numbered;
+use crate::engine::path::{Indices, PathError};
+use crate::engine::story::Story;
+use crate::registry::Subject;
+
+const COLUMNS: usize = 100;
+
+/// How much is printed per step.
+#[derive(Clone, Copy)]
+pub(crate) enum Detail {
+    Changes,
+    /// The whole state, and the rows of the manual's rule tables that applied.
+    Full,
+}
+
+pub(crate) fn text(
+    subject: &dyn Subject,
+    path: &Indices,
+    property: Option<&str>,
+    detail: Detail,
+) -> Result<String, PathError> {
+    let (steps, violated, story) = (path.steps(), subject.violated(path)?, subject.story(path));
+    let mut text = match violated.iter().find(|claim| property == Some(claim.id)) {
+        Some(claim) => {
+            format!("{} \"{}\" fails in {steps} steps:\n", subject.property_title(claim.id), claim.statement)
+        }
+        None => format!("{steps} steps of {}:\n", subject.name()),
+    };
+    let mut lines = subject.narrate(path)?;
+    match (&story, detail) {
+        (Some(story), Detail::Full) => {
+            let _ = writeln!(text, "      initial state:{}", indented(&story.frames[0].state, 8));
+            for (line, frame) in lines.iter_mut().zip(&story.frames[1..]) {
+                let _ = write!(line, "\n  state:{}", indented(&frame.state, 4));
+            }
+        }
+        (Some(story), Detail::Changes) if story.has_pictures() => {
+            let _ = writeln!(text, "   0  {}", indented(&with_changes(story, 0), 6).trim_start());
+            lines = (1..=steps).map(|step| with_changes(story, step)).collect();
+        }
+        _ => {}
+    }
+    text += &numbered(&lines);
+    let others: Vec<_> = violated
+        .iter()
+        .filter(|claim| property != Some(claim.id))
+        .map(|claim| subject.property_title(claim.id))
+        .collect();
+    if !others.is_empty() {
+        let also = if others.len() < violated.len() { " also" } else { "" };
+        text += &paragraph(&format!("The last state{also} violates {}.", others.join(", ")));
+    }
+    if let Some(story) = &story
+        && let Some(violation) = story.violation(steps, property)
+        && (story.has_pictures() || violation.harm.is_some())
+    {
+        text += &paragraph(&story.explain(steps, violation));
+    }
+    Ok(text)
+}
+
+fn with_changes(story: &Story, step: usize) -> String {
+    let frame = &story.frames[step];
+    let sent = frame.message.map(|index| story.messages[index].sent).filter(|sent| (1..step - 1).contains(sent));
+    let mut text = frame.action.clone() + &sent.map(|sent| format!(", sent at step {sent}")).unwrap_or_default();
+    for line in
+        story.changes(step).into_iter().chain(frame.scene.events.iter().map(|event| format!("=> {}", event.text)))
+    {
+        // The step's number and the indentation take 11 columns.
+        let _ = write!(text, "\n  {}", wrap_clauses(&line, COLUMNS - 11).join("\n     "));
+    }
+    text
+}
+
+/// Wraps at semicolons where possible, so that a value stays with its name.
+fn wrap_clauses(text: &str, columns: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for clause in text.split_inclusive(';') {
+        match lines.last_mut() {
+            Some(line) if line.len() + clause.len() <= columns => *line += clause,
+            _ => lines.extend(wrap(clause, columns)),
+        }
+    }
+    lines
+}
+
+fn paragraph(text: &str) -> String {
+    format!("\n{}\n", wrap(text, COLUMNS).join("\n"))
+}
+
+fn indented(text: &str, by: usize) -> String {
+    format!("\n{}", text.trim_end()).replace('\n', &format!("\n{:by$}", ""))
+}

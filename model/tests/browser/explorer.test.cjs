@@ -1,0 +1,183 @@
+// Uses `explore` and the gallery in Chromium. Run it with .ci/checks/explorer.sh, which writes the gallery first.
+"use strict";
+
+const assert = require("node:assert/strict");
+const { execFileSync, spawn } = require("node:child_process");
+const { once } = require("node:events");
+const fs = require("node:fs");
+const os = require("node:os");
+const { createInterface } = require("node:readline");
+const { after, before, test } = require("node:test");
+const { pathToFileURL } = require("node:url");
+const { chromium } = require("playwright-core");
+
+const GALLERY = pathToFileURL("target/gallery/").href;
+// Per protocol: a finding, its property, and a part of its harm.
+const CASES = [
+  ["replication", "lost-ack", "P1d", "acknowledged at step 12"],
+  ["compaction", "stale-abort-entry", "S2", "Key k was deleted at offset 3"],
+  ["fencing", "late-commit-after-second-revocation", "S3", "The commit of member a for t-0"],
+  ["consumer", "replaced-record", "P5-told", "the consumer read a record"],
+];
+let browser;
+
+before(async () => (browser = await chromium.launch({ executablePath: process.env.CHROMIUM })));
+after(() => browser.close());
+
+/** Starts `explore` in a directory whose `ui` folder would break the page if it were served. */
+async function explore(t, ...args) {
+  const cwd = fs.mkdtempSync(`${os.tmpdir()}/fencepost-`);
+  fs.mkdirSync(`${cwd}/ui`);
+  fs.writeFileSync(`${cwd}/ui/app.js`, "throw new Error('served from the working directory')");
+  const env = { ...process.env, BROWSER: "echo" };
+  const server = spawn(process.env.FENCEPOST_MODEL, ["explore", ...args, "--address", "127.0.0.1:0"], { cwd, env });
+  server.stderr.pipe(process.stderr);
+  t.after(() => {
+    server.kill();
+    fs.rmSync(cwd, { recursive: true });
+  });
+  const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
+  const nextUrl = async () => {
+    const { value, done } = await lines.next();
+    assert(!done, "explore ended without a URL");
+    return value.startsWith("http://") ? value : nextUrl();
+  };
+  return { server, nextUrl, url: await nextUrl() };
+}
+
+/** Runs `use` on a page. Fails on a console error, or on a request outside the directory of `url`. */
+async function withPage(url, use) {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  page.setDefaultTimeout(120_000);
+  const problems = [];
+  page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+  page.on("pageerror", (error) => problems.push(error.message));
+  page.on("request", (request) => request.url().startsWith(new URL(".", url).href) || problems.push(request.url()));
+  await page.goto(url);
+  await use(page);
+  assert.deepEqual(problems, []);
+  await page.close();
+}
+
+const screenshot = (page, name) => page.screenshot({ path: `target/screenshots/${name}.png` });
+const links = (rows) => rows.locator("td:first-child a").evaluateAll((all) => all.map((link) => link.href));
+
+for (const [protocol, finding, id, harm] of CASES) {
+  test(`${protocol}: filter, open, step back and take another action`, async (t) => {
+    await withPage((await explore(t)).url, async (page) => {
+      const row = page.locator(`tr[data-name="${finding}"]`);
+      const rows = page.locator("tbody tr:not([hidden])");
+      const data = await row.evaluate((element) => ({ ...element.dataset }));
+      for (const key of ["protocol", "variant", "property"]) {
+        await page.selectOption(`[name=${key}]`, data[key]);
+        const shown = await rows.evaluateAll((all, key) => all.map((element) => element.dataset[key]), key);
+        assert.deepEqual(new Set(shown), new Set([data[key]]));
+      }
+      await page.fill("[name=search]", "no-such-word");
+      assert.equal(await rows.count(), 0);
+      await page.fill("[name=search]", finding);
+      await row.locator("a").first().click();
+
+      await page.locator("svg", { hasText: harm }).waitFor();
+      const title = `${data.property} (${id})`;
+      await page.getByRole("link", { name: title }).waitFor();
+      assert.doesNotMatch(await page.innerText("nav"), /Searching|Safety holds/);
+      await screenshot(page, `explorer-${finding}`);
+      await page.getByLabel("Current state?").check();
+      const verdict = page.locator("h3:text-is('Current state') + ul li", { hasText: title });
+      assert.match(await verdict.innerText(), /Counterexample found/);
+
+      const violation = new URL(page.url()).hash;
+      await page.keyboard.press("ArrowUp");
+      await verdict.getByText("Holds in this state").waitFor();
+      // Some last steps have no alternative, so the new path branches off one step earlier.
+      const steps = violation.split("/").length - 3;
+      await page.keyboard.press("ArrowUp");
+      await page.locator("svg", { hasText: `After step ${steps - 2}:` }).waitFor();
+      const taken = violation.slice(0, violation.lastIndexOf("/"));
+      const other = page.locator(`h2:text('Next Action') + ul a:not([href="${taken}"])`).first();
+      const action = await other.innerText();
+      await other.click();
+      await page.locator("svg", { hasText: `After step ${steps - 1}:` }).waitFor();
+      assert.equal(await page.innerText(".path-list li:last-child .is-selected-state"), action);
+    });
+  });
+}
+
+test("a configuration is served at the root, and a complete search decides the other properties", async (t) => {
+  const { url, nextUrl } = await explore(t, "consumer/kip-320/lost-suffix", "--violates", "P5-told", "--open");
+  assert.match(url, /:\d+\/#\/steps\/0\//);
+  assert.equal(await nextUrl(), url, "--open passes the URL to $BROWSER");
+  assert.equal((await fetch(new URL("/.states/0/999", url))).status, 404);
+  await withPage(url, async (page) => {
+    await page.locator("svg .offending").first().waitFor();
+    await page.getByText("Run to completion").click();
+    await page.locator("nav li", { hasText: /Safety holds.*P7d/s }).waitFor();
+  });
+});
+
+test("fifty counterexamples share four processes, which end with the server", { timeout: 600_000 }, async (t) => {
+  const { server, url } = await explore(t);
+  await withPage(url, async (page) => {
+    await screenshot(page, "index");
+    const opened = (await links(page.locator("tbody tr"))).slice(0, 50);
+    // The first one is opened again after its process has ended.
+    for (const link of [...opened, opened[0]]) assert.equal((await (await fetch(`${link}/.states`)).json()).length, 1);
+  });
+  const isChild = (pid) =>
+    fs.promises.readFile(`/proc/${pid}/status`, "utf8").then((text) => text.includes(`PPid:\t${server.pid}\n`), () => false);
+  const children = await Promise.all(fs.readdirSync("/proc").filter(Number).map(isChild));
+  assert.equal(children.filter(Boolean).length, 4);
+  server.kill("SIGKILL");
+  // The children inherit standard error, so it closes only when all of them have exited.
+  await once(server, "close");
+});
+
+test("a gallery page works from a file, with keys, links and the fixed variant", async () => {
+  await withPage(`${GALLERY}index.html`, async (page) => {
+    const shows = (text) => page.locator(".frame:visible", { hasText: text }).waitFor();
+    await page.locator("tbody a").first().click();
+    await page.waitForURL(/lost-ack.html/);
+    await shows("the new leader C does not have it");
+    await page.keyboard.press("ArrowLeft");
+    await shows("After step 13");
+    await page.reload();
+    await shows("After step 13");
+    await page.keyboard.press("ArrowRight");
+    await shows("After step 14");
+    await page.click("#fixed a");
+    await shows("After step 12");
+    assert.doesNotMatch(await page.textContent(".frame:visible .fixed svg"), /acknowledged/);
+    await screenshot(page, "gallery");
+    const yaml = execFileSync(process.env.FENCEPOST_MODEL, ["show", "lost-ack", "--format", "yaml"], { encoding: "utf8" });
+    assert.equal(await page.textContent("#yaml"), yaml);
+  });
+});
+
+/** Runs in the page. Returns the labels that are invisible, overlap another label, or leave their picture. */
+function misplacedLabels() {
+  for (const element of document.querySelectorAll(".frame, .fixed")) Object.assign(element, { hidden: false, open: true });
+  return [...document.querySelectorAll("svg")].flatMap((svg) => {
+    const edge = svg.getBoundingClientRect();
+    const labels = [...svg.querySelectorAll("text")];
+    const boxes = labels.map((label) => label.getBoundingClientRect().toJSON());
+    const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const inside = (a) => a.width > 0 && a.left >= edge.left && a.right <= edge.right && a.bottom <= edge.bottom;
+    const misplaced = (box) => !inside(box) || boxes.some((other) => overlap(box, other));
+    return labels.filter((_, index) => misplaced(boxes[index])).map((label) => label.textContent);
+  });
+}
+
+test("every finding marks the offending item, and no labels overlap at any step", async () => {
+  await withPage(`${GALLERY}index.html`, async (page) => {
+    const findings = await links(page.locator(".group").first());
+    assert(findings.length > CASES.length);
+    for (const url of findings) {
+      await page.goto(url);
+      assert((await page.locator(".frame:visible .offending").count()) > 0, url);
+      assert.deepEqual(await page.evaluate(misplacedLabels), [], url);
+    }
+    await page.addStyleTag({ content: "text { font-size: 20px !important }" });
+    assert.notDeepEqual(await page.evaluate(misplacedLabels), [], "the check detects oversized labels");
+  });
+});

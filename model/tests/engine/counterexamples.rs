@@ -1,0 +1,105 @@
+//! `show` and `gallery` on Kafka's protocols. `tests/browser` covers the pages and the explorer.
+
+use std::fs;
+use std::process::Command;
+
+use fencepost_model::engine::protocol::Exported;
+use fencepost_model::engine::simulate::random_path;
+use fencepost_model::findings::FINDINGS;
+use fencepost_model::protocols::{compaction, consumer, fencing, replication};
+use fencepost_model::registry::Registry;
+use fencepost_model::render::show;
+
+/// Asserts the exit code, and returns standard output followed by standard error.
+fn run(code: i32, arguments: &[&str]) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_fencepost-model")).args(arguments).output().expect("it starts");
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+    assert_eq!(output.status.code(), Some(code), "{arguments:?}\n{text}");
+    text
+}
+
+#[test]
+fn a_counterexample_shows_changes_and_ends_with_the_harm() {
+    let text = run(0, &["show", "lost-ack"]);
+    assert!(text.contains("high watermark 0 -> 1"), "{text}");
+    assert!(text.ends_with("Offset 0 was acknowledged at step 12; the new leader C does not have it.\n"), "{text}");
+    let verbose = run(0, &["show", "lost-ack", "--verbose"]);
+    for detail in ["4.3 the high watermark rises", "in flight from"] {
+        assert!(verbose.contains(detail) && !text.contains(detail), "{detail}");
+    }
+}
+
+#[test]
+fn a_finding_its_short_id_and_its_trace_are_the_same_counterexample() {
+    let searched = run(0, &["show", "consumer/kip-320/replaced-record", "--violates", "P5-told"]);
+    for name in ["replaced-record", "s15", "consumer/replaced-record/kip-320/violates-p5-told"] {
+        assert_eq!(run(0, &["show", name]), searched);
+    }
+    assert!(run(2, &["show", "lost-akc"]).contains("did you mean lost-ack"));
+}
+
+#[test]
+fn a_changed_finding_is_searched_again() {
+    assert!(run(1, &["show", "replaced-record", "--set", "unclean=0"]).contains("P5-told"));
+}
+
+#[test]
+fn stored_and_searched_lists_of_violations_agree() {
+    let list = |arguments: &[&str], source| {
+        let text = run(0, &[&["show", "consumer/kip-320/lost-suffix"], arguments].concat());
+        assert!(text.contains(source) && text.contains("(P5-told): 11 steps"), "{text}");
+        text.matches(" steps").count()
+    };
+    assert_eq!(list(&[], "stored results"), list(&["--set", "commits=1"], "within its bounds"));
+}
+
+#[test]
+fn the_pictures_in_the_manual_are_current() {
+    let pictures: Vec<_> = FINDINGS
+        .iter()
+        .filter_map(|finding| {
+            Some((finding.name, fs::read_to_string(format!("../docs/images/{}.svg", finding.name)).ok()?))
+        })
+        .collect();
+    assert!(!pictures.is_empty());
+    for (name, stored) in pictures {
+        assert!(
+            run(0, &["show", name, "--format", "svg"]) == stored,
+            "run: fencepost-model show {name} --format svg > docs/images/{name}.svg"
+        );
+    }
+}
+
+#[test]
+fn gallery_replaces_only_a_gallery() {
+    let directory = tempfile::tempdir().expect("a directory");
+    let (out, index) = (directory.path().to_str().expect("UTF-8"), directory.path().join("index.html"));
+    let arguments = ["gallery", "--out", out, "fencing/slip/pending-partition-renewed/s5"];
+    run(0, &arguments);
+    run(0, &arguments);
+    let page =
+        fs::read_to_string(directory.path().join("fencing--slip--pending-partition-renewed--s5.html")).expect("a page");
+    assert!(page.contains("&lt;= member epoch") && page.contains("-&gt;"), "pictures and text are escaped");
+    fs::write(&index, "mine").expect("written");
+    assert!(run(2, &arguments).contains("not a gallery"));
+    assert_eq!(fs::read_to_string(index).expect("a file"), "mine");
+}
+
+/// The explorer lets a user leave the stored paths, also after a violation.
+#[test]
+fn a_random_path_of_every_configuration_can_be_shown() {
+    fn check<P: Exported>(registry: &Registry) {
+        for (seed, configuration) in (0..).zip(P::configurations()) {
+            let path = random_path(&configuration.protocol, seed, 0, 30);
+            let subject = registry.find(&configuration.name).expect("a configuration");
+            let svg = subject.svg(&path).expect("it fits").expect("a picture");
+            assert_eq!(svg.matches("band step").count(), path.steps(), "{}", configuration.name);
+            assert!(show::text(subject.as_ref(), &path, None).expect("it fits").contains("initial state"));
+        }
+    }
+    let registry = Registry::shipped();
+    check::<fencing::Fencing>(&registry);
+    check::<compaction::Compaction>(&registry);
+    check::<replication::Replication>(&registry);
+    check::<consumer::Consumer>(&registry);
+}
