@@ -71,10 +71,9 @@ impl Process {
     fn ask_records(&mut self, entry: FetchEntry) {
         let rules = self.setup.rules;
         let current_leader_epoch = (rules.fencing == Fencing::CurrentEpoch).then_some(entry.leader_epoch);
-        let tells_last_epoch = rules.truncation == Truncation::OnFetch || rules.fencing == Fencing::ExpectedEpoch;
         let request = FetchRequest {
             offset: entry.offset,
-            last_fetched_epoch: entry.last_fetched_epoch.filter(|_| tells_last_epoch),
+            last_fetched_epoch: entry.last_fetched_epoch.filter(|_| rules.fetch_has_last_epoch()),
             current_leader_epoch,
             broker_epoch: self.broker_epoch,
             log_start: self.log.log_start(),

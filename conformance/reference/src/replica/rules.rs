@@ -252,6 +252,11 @@ impl Rules {
         Self { slip: Some(slip), ..self }
     }
 
+    /// True if fetch requests have the last fetched epoch (Fetch v12). An older broker neither sends nor reads it.
+    pub(super) fn fetch_has_last_epoch(self) -> bool {
+        self.truncation == Truncation::OnFetch || self.fencing == Fencing::ExpectedEpoch
+    }
+
     pub(super) fn slips(self, slip: Slip) -> bool {
         self.slip == Some(slip)
     }

@@ -79,7 +79,8 @@ impl Process {
         let (high_watermark, log_start, log_end) =
             (self.log.high_watermark(), self.log.log_start(), self.log.end_offset());
         let reply = |found| Ok(Ok(FetchReply { found, high_watermark, log_start }));
-        if let Some(last_fetched_epoch) = request.last_fetched_epoch {
+        if let Some(last_fetched_epoch) = request.last_fetched_epoch.filter(|_| self.setup.rules.fetch_has_last_epoch())
+        {
             let end = self.end_of_epoch(last_fetched_epoch);
             let position = FetchPosition { offset: request.offset, last_fetched_epoch };
             match check_divergence(end, log_start, position, self.setup.rules.slip) {

@@ -48,6 +48,8 @@ fn wherever_one_side_is_old_divergence_may_stay_as_under_kip_101() {
         // The protocol is raised on the leader alone: the follower asks as before.
         (Kip320, Kip320BelowIbp20),
         (Kip279, Kip101),
+        // The follower relies on the last fetched epoch, which this leader does not read.
+        (Kip320, ReplicationRules::Kafka44),
     ] {
         assert!(!fast_fail_over(leader, follower), "{} leads {}", leader.name(), follower.name());
     }
