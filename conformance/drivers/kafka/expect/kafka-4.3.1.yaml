@@ -776,6 +776,26 @@
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
   reason: 'a position outlives its topic (docs/consumers.md 8)'
+- trace: replication/disk-away/proposal-kept/2.10-a-future-replica-takes-the-current-ones-place
+  step: '3'
+  message: 'state of B: expected leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {e0 from 0}, fetcher not failed, got leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {}, fetcher not failed'
+  reason: 'KAFKA-15608: a move to another log directory loses a leader epoch that has no records yet.'
+- trace: replication/epoch-that-the-current-replica-lost/future-replica-asks-once/violates-p1c-twin
+  step: '10'
+  message: 'state of A: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: 0}, epochs {e0 from 0, e2 from 1}, fetcher not failed'
+  reason: 'S14: a leader that is elected again past an epoch keeps what it remembers of the followers (docs/findings/lost-ack.md)'
+- trace: replication/epoch-that-the-current-replica-lost/future-replica-asks-once/violates-p2a-twin
+  step: '10'
+  message: 'state of A: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: 0}, epochs {e0 from 0, e2 from 1}, fetcher not failed'
+  reason: 'S14: a leader that is elected again past an epoch keeps what it remembers of the followers (docs/findings/lost-ack.md)'
+- trace: replication/epoch-that-the-current-replica-lost/future-replica-asks-once/violates-p2b-twin
+  step: '10'
+  message: 'state of A: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: 0}, epochs {e0 from 0, e2 from 1}, fetcher not failed'
+  reason: 'S14: a leader that is elected again past an epoch keeps what it remembers of the followers (docs/findings/lost-ack.md)'
+- trace: replication/regression/kafka-15608-empty-epoch-after-a-move
+  step: '3'
+  message: 'state of A: expected leads epoch 1, log 0:r0/e0, high watermark 1, ISR {A}, remote ends {}, epochs {e0 from 0, e1 from 1}, got leads epoch 1, log 0:r0/e0, high watermark 1, ISR {A}, remote ends {}, epochs {e0 from 0}'
+  reason: 'KAFKA-15608: a move to another log directory loses a leader epoch that has no records yet.'
 - pinned:
     compared:
     - compaction/*

@@ -126,6 +126,12 @@ final class Coordinator {
         }
     }
 
+    /** Lets the offset retention period pass, and runs the periodic cleanup. */
+    void expireOffsets() {
+        clock.advance(config.offsetsRetentionMs());
+        writeUnasked(shard.cleanupGroupMetadata());
+    }
+
     void metadataChanged(ClusterMetadata.Change change) {
         KafkaRelease.onMetadataUpdate(shard, change);
     }

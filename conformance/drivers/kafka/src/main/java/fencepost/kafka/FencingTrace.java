@@ -213,6 +213,10 @@ final class FencingTrace implements Trace {
             clock.advance(assignmentIntervalMs);
             return Outcome.NOTHING;
         }
+        if (timer.equals("offsets_retention")) {
+            coordinator.expireOffsets();
+            return Outcome.NOTHING;
+        }
         coordinator.fire(Timers.key(timer, memberId(body)));
         keepTargetPending();
         return Outcome.NOTHING;

@@ -203,7 +203,7 @@ class ReplicationTest {
 
     @Test
     void what_a_driver_can_not_do_is_skipped() {
-        assertTrue(cluster.stepAt("A", "{'alter_log_dirs':{}}").has("skipped"));
+        assertTrue(cluster.stepAt("A", "{'fence':'B'}").has("skipped"));
         JsonNode decision = cluster.say("{'cmd':'step','trace':'replication/x','at':[1],'given':{},"
             + "'call':{'offset_for_leader_epoch_version':{'inter_broker_protocol':'2.0-IV0'}}}");
         assertTrue(decision.has("skipped"));

@@ -38,7 +38,8 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 final class Replica {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final int BYTES_PER_MAP_ENTRY = 24;
-    private static final int COPY_BUFFER_BYTES = 64 * 1024;
+    /** Small, so that a trace of readable size can have a batch that makes the cleaner grow its buffers. */
+    private static final int COPY_BUFFER_BYTES = 2 * 1024;
     private static final int LARGEST_COPY_BUFFER_BYTES = 4 * 1024 * 1024;
     private static final int TRANSACTION_TIMEOUT_MS = 15 * 60 * 1000;
     private static final int EXPIRY_CHECK_MS = 10 * 60 * 1000;

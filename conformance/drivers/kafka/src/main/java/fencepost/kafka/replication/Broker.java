@@ -12,11 +12,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import kafka.cluster.Partition;
 import kafka.server.*;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.metadata.MetadataCache;
@@ -29,6 +31,7 @@ import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import scala.Option;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * One broker: a directory, and while it is up Kafka's {@code ReplicaManager} with all that belongs to it.
@@ -42,6 +45,7 @@ final class Broker {
 
     private final int id;
     private final Path directory;
+    private final List<Path> disks;
     private final KafkaConfig config;
     private final ManualClock clock = new ManualClock();
     private final ClusterImage cluster;
@@ -53,6 +57,7 @@ final class Broker {
     private Object logManager;
     private ReplicaManager replicas;
     private ReplicaFetchers fetchers;
+    private FutureReplica future;
     private ControllerChannel controller;
     private ManualTimer produceTimer;
     private ManualTimer fetchTimer;
@@ -61,11 +66,15 @@ final class Broker {
     Broker(int id, Path directory, BrokerNames names, int minIsr) {
         this.id = id;
         this.directory = directory;
+        this.disks = List.of(directory.resolve("0").toAbsolutePath(), directory.resolve("1").toAbsolutePath());
         this.cluster = new ClusterImage(names);
         this.config = config(minIsr);
         LogFiles.deleteAll(directory);
         try {
-            Files.createDirectories(directory);
+            for (Path disk : disks) {
+                Files.writeString(Files.createDirectories(disk).resolve("meta.properties"),
+                    "version=1\ncluster.id=fencepost\nnode.id=" + id + "\ndirectory.id=" + new Uuid(1, disks.indexOf(disk)));
+            }
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);
         }
@@ -131,7 +140,7 @@ final class Broker {
 
     /** The high watermark that the next load would find. */
     long checkpointedHighWatermark() {
-        OffsetCheckpointFile file = replicas.highWatermarkCheckpoints().apply(directory.toAbsolutePath().toString());
+        OffsetCheckpointFile file = replicas.highWatermarkCheckpoints().apply(currentDisk().toString());
         return file.read().getOrDefault(Topic.PARTITION, 0L);
     }
 
@@ -156,6 +165,21 @@ final class Broker {
         partition().ifPresent(Partition::maybeShrinkIsr);
     }
 
+    FutureReplica future() {
+        return future;
+    }
+
+    /** Starts to move the replica to the other disk. */
+    void alterLogDirs() {
+        String other = disks.get(1 - disks.indexOf(currentDisk())).toString();
+        replicas().alterReplicaLogDirs(CollectionConverters.asScala(Map.of(Topic.PARTITION, other)))
+            .apply(Topic.PARTITION).maybeThrow();
+    }
+
+    private Path currentDisk() {
+        return disks.get(Files.exists(disks.get(1).resolve(Topic.PARTITION.toString())) ? 1 : 0);
+    }
+
     void checkpoint() {
         replicas().checkpointHighWatermarks();
     }
@@ -163,17 +187,18 @@ final class Broker {
     /** What a broker does a while after a step. */
     void settle() {
         scheduler.runDelayed();
+        future.settle();
     }
 
     void stop() {
-        replicas().shutdown(true);
+        shutDownReplicas(true);
         ReplicaRelease.shutDown(logManager, brokerEpoch);
         down();
     }
 
     /** The process dies; what it wrote is the operating system's. */
     void crash() {
-        replicas().shutdown(false);
+        shutDownReplicas(false);
         log().ifPresent(StorageRelease::abandon);
         unlock();
         down();
@@ -187,7 +212,7 @@ final class Broker {
             throw new Skipped("a broker that comes up with another release");
         }
         brokerEpoch = how.path("broker_epoch").asLong(brokerEpoch);
-        DamagedDisk disk = new DamagedDisk(directory.resolve(Topic.PARTITION.toString()));
+        DamagedDisk disk = new DamagedDisk(currentDisk().resolve(Topic.PARTITION.toString()));
         if (how.hasNonNull("keep")) {
             disk.keep(how.get("keep").asLong());
         }
@@ -206,8 +231,13 @@ final class Broker {
         LogFiles.deleteAll(directory);
     }
 
-    private void down() {
+    /** The links are cut first, because a fetcher that waits for ListOffsets holds a lock that the shutdown needs. */
+    private void shutDownReplicas(boolean checkpoint) {
         links().forEach(FetcherLink::cut);
+        replicas().shutdown(checkpoint);
+    }
+
+    private void down() {
         isUp = false;
         scheduler.forget();
         metrics.close();
@@ -243,7 +273,9 @@ final class Broker {
             statistics, alterPartition, DirectoryEventHandler.NOOP);
         fetchers = new ReplicaFetchers(config, replicas, metrics, clock, quotas.follower(), metadataCache::metadataVersion,
             () -> brokerEpoch);
-        ReplicaRelease.replaceFetchers(replicas, fetchers);
+        ReplicaRelease.replaceFetchers(replicas, "replicaFetcherManager", fetchers);
+        future = new FutureReplica(replicas, quotas.alterLogDirs(), statistics);
+        ReplicaRelease.replaceFetchers(replicas, "replicaAlterLogDirsManager", future);
         isUp = true;
     }
 
@@ -268,7 +300,7 @@ final class Broker {
         properties.put("controller.listener.names", "CONTROLLER");
         properties.put("listeners", ClusterImage.LISTENER + "://localhost:0");
         properties.put("inter.broker.listener.name", ClusterImage.LISTENER);
-        properties.put("log.dirs", directory.toAbsolutePath().toString());
+        properties.put("log.dirs", disks.get(0) + "," + disks.get(1));
         properties.put("min.insync.replicas", Integer.toString(minIsr));
         // An index file is as large as it may become, from the beginning.
         properties.put("log.index.size.max.bytes", "256");

@@ -172,8 +172,8 @@ final class ReplicaRelease {
     }
 
     /** Puts these fetchers in the place of those that the constructor made, before anything is fetched. */
-    static void replaceFetchers(ReplicaManager replicas, ReplicaFetchers fetchers) {
-        Field field = KafkaRelease.field(ReplicaManager.class, "replicaFetcherManager");
+    static void replaceFetchers(ReplicaManager replicas, String name, Object fetchers) {
+        Field field = KafkaRelease.field(ReplicaManager.class, name);
         try {
             field.set(replicas, fetchers);
         } catch (IllegalAccessException problem) {

@@ -36,6 +36,10 @@ final class ReplicaView {
         view.put("partition_epoch", partition.map(Partition::getPartitionEpoch).orElse(NO_PARTITION_EPOCH));
         view.put("failed", broker.hasFailed());
         partition.ifPresent(found -> {
+            if (found.futureLog().isDefined()) {
+                UnifiedLog future = found.futureLog().get();
+                view.putObject("future").put("high_watermark", future.highWatermark()).set("log", TraceRecords.written(future));
+            }
             if (found.isLeader()) {
                 leader(view, found, names);
             }

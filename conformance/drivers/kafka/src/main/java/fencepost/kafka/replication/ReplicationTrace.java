@@ -171,6 +171,10 @@ public final class ReplicationTrace implements Trace {
             case "expire" -> place.served().expire(body.asText());
             case "shrink_isr" -> broker.shrinkIsr();
             case "checkpoint" -> broker.checkpoint();
+            case "alter_log_dirs" -> broker.alterLogDirs();
+            case "copy" -> broker.future().copy();
+            case "disk_offline" -> broker.future().diskOffline();
+            case "disk_online" -> broker.future().diskOnline();
             case "stop" -> broker.stop();
             case "crash" -> broker.crash();
             case "start" -> broker.start(body);
