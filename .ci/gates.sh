@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # One function per gate. Sourced by .ci/run, after tools.sh.
 
-model=$PWD/target/release/fencepost-model
 drivers=conformance/drivers
 
 gate_format() { cargo fmt --all --check; }
@@ -32,11 +31,10 @@ gate_semver() {
   bash .ci/checks/semver.sh
 }
 
-# The README's test command. With the release program, the distributed test covers all default configurations.
+# The README's test command.
 gate_test() {
   needs "Chromium for the browser test" install_chromium || true
-  build_release
-  FENCEPOST_MODEL=$model cargo test --workspace
+  cargo test --workspace
 }
 
 gate_manual() {
@@ -45,7 +43,7 @@ gate_manual() {
   # The guides' commands are much faster with the release programs.
   build_release
   mkdir -p target/manual/examples
-  ln -f "$model" "$FENCEPOST_CONFORMANCE" target/manual
+  ln -sf "$FENCEPOST_MODEL" "$FENCEPOST_CONFORMANCE" target/manual
   ln -f target/debug/examples/own_protocol target/manual/examples
   python3 docs/tools/check_commands.py --bin-dir target/manual
 }
@@ -66,28 +64,33 @@ gate_package() {
 
 gate_installed() { bash .ci/checks/installed.sh git; }
 
-# The README's main command.
+# The README's main command, with both engines.
 gate_check() {
   build_release
-  "$model" check
+  python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
 }
 
-# The part of the test gate that compares workers and processes.
+gate_audit() {
+  build_release
+  "$FENCEPOST_MODEL" audit --states 10000
+}
+
+# The test gate compares workers and processes only on the smallest configurations. This covers all default ones.
 gate_spread() {
   build_release
-  FENCEPOST_MODEL=$model cargo test --workspace --test distributed protocols::
+  cargo test --workspace --test distributed protocols::
 }
 
 gate_fixtures() {
   build_release
-  "$model" export --check
+  "$FENCEPOST_MODEL" export --check
   "$FENCEPOST_CONFORMANCE" replay
-  python3 docs/matrix.py --reference-only
+  python3 docs/matrix.py --reference-only --bin-dir "${bin:?}"
 }
 
 gate_agreement() {
   build_release
-  python3 .ci/checks/agreement.py --seed 1798154055
+  python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
 }
 
 gate_python() {
@@ -116,6 +119,32 @@ gate_broker() {
   for demo in zombie-commit deleted-key lost-ack; do "$drivers/kafka-broker/demo" "$demo"; done
 }
 
+# with_java SCRIPT [ARGUMENT...]: runs a check that needs Java and the release programs.
+with_java() {
+  needs_java || return 0
+  build_release
+  bash ".ci/checks/$1" "${@:2}"
+}
+
+gate_bootstrap() { with_java bootstrap-kafka.sh; }
+gate_clients() { with_java clients.sh; }
+gate_all-clients() { with_java clients.sh --real-cluster; }
+gate_live-logs() { with_java live-logs.sh; }
+gate_fuzz-kafka() { with_java fuzz-kafka.sh; }
+gate_fuzz-kafka-long() { with_java fuzz-kafka.sh 10000; }
+
+gate_kfake() {
+  needs "Go 1.26" have_go || return 0
+  build_release
+  bash .ci/checks/bootstrap-kfake.sh
+}
+
+gate_explorer() {
+  needs "Chromium" install_chromium && needs "Node.js" have npm || return 0
+  build_release
+  bash .ci/checks/explorer.sh
+}
+
 gate_oldest-rust() {
   local version
   version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
@@ -127,14 +156,15 @@ gate_installed-package() { bash .ci/checks/installed.sh package; }
 
 gate_check-all() {
   build_release
-  "$model" check --all
-  "$model" export --check --prove-all
+  "$FENCEPOST_MODEL" check --all
+  "$FENCEPOST_MODEL" audit
+  "$FENCEPOST_MODEL" export --check --prove-all
   cargo test --release --workspace --test protocols tla_parity -- --include-ignored
 }
 
 gate_agreement-fresh() {
   build_release
-  python3 .ci/checks/agreement.py --count 1000
+  python3 .ci/checks/agreement.py --bin-dir "$bin" --count 1000
 }
 
 gate_older-kafka() {
@@ -156,7 +186,7 @@ gate_findings() {
 gate_tables() {
   build_release
   FENCEPOST_TABLES=1 cargo test --workspace --test mutants
-  python3 docs/matrix.py
+  python3 docs/matrix.py --bin-dir "$bin"
 }
 
 gate_fuzz() {

@@ -39,8 +39,12 @@ install_linters() {
   "$tools/python/bin/pip" install --quiet --disable-pip-version-check -r .ci/lint/requirements.txt
 }
 
-# Builds both programs together, so that they share their dependencies. The drivers' scripts use the variable.
+# The folder of the release programs. Set FENCEPOST_BIN to test programs that are already built.
+bin=${FENCEPOST_BIN:-}
+
+# Builds both programs together, so that they share their dependencies. The scripts use the variables.
 build_release() {
-  cargo build --release --workspace --locked
-  export FENCEPOST_CONFORMANCE=$PWD/target/release/fencepost-conformance
+  [ -n "$bin" ] || cargo build --release --workspace --locked
+  bin=${bin:-$PWD/target/release}
+  export FENCEPOST_CONFORMANCE=$bin/fencepost-conformance FENCEPOST_MODEL=$bin/fencepost-model
 }

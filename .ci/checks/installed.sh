@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs both programs from HEAD, removes the sources, and runs them in an empty folder.
 # The argument is `git` (install from a git URL) or `package` (install from the output of `cargo package`).
+# The programs stay in target/installed/bin.
 set -euo pipefail
 work=$(mktemp -d)
 name=fencepost-install-$$
@@ -8,8 +9,8 @@ remove_sources() { rm -rf "${work:?}/$name" "$work/packages" "${CARGO_HOME:-$HOM
 trap '[ -z "${server:-}" ] || kill "$server"; remove_sources; rm -rf "$work"' EXIT
 
 git clone --quiet . "$work/$name"
-export CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_PROFILE_DEV_DEBUG=false
-install=(cargo install --quiet --debug --root "$work" --target-dir "$PWD/target/installed")
+root=$PWD/target/installed
+install=(cargo install --quiet --force --root "$root" --target-dir "$root")
 if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
@@ -28,7 +29,7 @@ remove_sources
 
 mkdir "$work/empty"
 cd "$work/empty"
-export PATH=$work/bin:$PATH
+export PATH=$root/bin:$PATH
 late_commit=fencing/kafka-4.3/two-members-two-targets
 # Any check fails if the matrix of any protocol is missing.
 fencepost-model check "$late_commit" consumer/kip-320/lost-suffix

@@ -29,6 +29,9 @@ jobs:
         with:
           go-version: "1.26"
           cache-dependency-path: conformance/drivers/franz-go/go.sum
+      - uses: actions/setup-node@v4
+        with:
+          node-version: "20"
       - uses: actions/cache@v4
         with:
           path: |
@@ -46,3 +49,7 @@ jobs:
         with:
           name: tables
           path: target/tables
+      - uses: actions/upload-artifact@v4
+        with:
+          name: gallery
+          path: target/gallery

@@ -44,6 +44,12 @@ fn a_pass_states_its_bounds_and_what_was_not_exercised() {
 }
 
 #[test]
+fn a_change_without_effect_is_pointed_out() {
+    // These bounds have no broker C.
+    expect(&Folder::new(), &format!("check {FIXED} --set follows=0,0,1"), 0, &["may block your change"]);
+}
+
+#[test]
 fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them() {
     let folder = Folder::new();
     expect(&folder, &format!("check {FIXED}-no-policy --report r.json"), 0, &[]);

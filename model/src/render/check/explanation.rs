@@ -7,7 +7,10 @@ use super::wrapped;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::limits::Cut;
+use crate::matrix::Matrix;
 use crate::protocols::keys::text;
+use crate::registry::custom::Question;
+use crate::registry::names::Name;
 use crate::render::show;
 
 /// Explains an unexpected verdict. A new violation comes with its counterexample.
@@ -103,5 +106,18 @@ pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
     if unviolated.exercised.iter().any(conditional) {
         let _ = writeln!(out, "  * Only under a condition, which `properties {}` states.", run.protocol);
     }
+    if adds_no_states(run, summary) {
+        out.push_str("  The state count equals that of the unchanged bounds. Another bound may block your change.\n");
+    }
     out
+}
+
+fn adds_no_states(run: &Run, summary: &Verdict) -> bool {
+    let changed = Question::parse(&summary.configuration).ok().filter(|question| !question.bounds.is_empty());
+    changed.is_some_and(|question| {
+        Matrix::embedded(run.protocol).rows.iter().any(|row| {
+            Name::of(&row.configuration).bounds == Name::of(&question.base).bounds
+                && (row.unique, row.generated) == (summary.unique, summary.generated)
+        })
+    })
 }
