@@ -12,9 +12,17 @@ check *ARGS:
 test:
     cargo test --workspace
 
-# Browse the shortest counterexample of the late commit in Stateright's explorer.
-explore CONFIG="fencing/kafka-4.3/two-members-two-targets" PROPERTY="S3":
-    cargo run --release -p fencepost-model -- explore {{CONFIG}} --violates {{PROPERTY}}
+# Browse the counterexamples in Stateright's explorer, or open one configuration at a violation.
+explore CONFIG="" PROPERTY="S3":
+    cargo run --release -p fencepost-model -- explore {{ if CONFIG == "" { "" } else { CONFIG + " --violates " + quote(PROPERTY) } }}
+
+# Write the counterexamples as static pages.
+gallery:
+    cargo run --release -p fencepost-model -- gallery --out target/gallery
+
+# Test the eight example consumers and rewrite docs/clients.md.
+clients:
+    conformance/clients/survey.py --real-cluster
 
 # Regenerate the generated fixtures. Read the diff before it is committed.
 export *ARGS:

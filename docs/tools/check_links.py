@@ -60,6 +60,11 @@ def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
         known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
     for matrix in ROOT.glob("model/matrix/*.yaml"):
         known.update(re.findall(r"[a-z]+/[a-z0-9/.+-]+", read(matrix)))
+    # Any variant can be combined with any named bounds of its protocol.
+    for matrix in ROOT.glob("model/matrix/*.yaml"):
+        rows = re.findall(r"configuration: (\S+)/(\S+)/(\S+)", read(matrix))
+        variants = {variant for _, variant, _ in rows} | {"fixed", "kafka-4.4"}
+        known.update(f"{protocol}/{variant}/{bounds}" for protocol, _, bounds in rows for variant in variants)
     known |= {str(parent) for name in known for parent in Path(name).parents}
     for page in pages:
         # An example trace has an id of its own.
