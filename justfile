@@ -20,6 +20,10 @@ explore CONFIG="" PROPERTY="S3":
 gallery:
     cargo run --release -p fencepost-model -- gallery --out target/gallery
 
+# Measure the traces' branch coverage and killed mutants on Kafka's own code.
+strength:
+    bash .ci/run strength
+
 # Test the eight example consumers and rewrite docs/clients.md.
 clients:
     conformance/clients/survey.py --real-cluster

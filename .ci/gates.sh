@@ -133,6 +133,12 @@ gate_live-logs() { with_java live-logs.sh; }
 gate_fuzz-kafka() { with_java fuzz-kafka.sh; }
 gate_fuzz-kafka-long() { with_java fuzz-kafka.sh 10000; }
 
+gate_strength() {
+  needs_java || return 0
+  build_release
+  "$drivers/kafka/strength/measure.py"
+}
+
 gate_kfake() {
   needs "Go 1.26" have_go || return 0
   build_release

@@ -47,9 +47,9 @@ impl Gaps {
         match (listing.high_watermark, log_end) {
             (None, _) => problems.skip(Check::Missing, "no entry in replication-offset-checkpoint"),
             (Some(high_watermark), Some(end)) if high_watermark > end => {
-                let last = high_watermark - 1;
+                let newest = high_watermark - 1;
                 let text = format!(
-                    "acknowledged offsets {end} to {last} are missing: the high watermark is above the log end"
+                    "acknowledged offsets {end} to {newest} are missing: the high watermark is above the log end"
                 );
                 problems.add(Problem::new(Check::Missing, &listing.path, 0, Some(end), text));
                 lost.push(end..i64::MAX);

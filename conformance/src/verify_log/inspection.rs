@@ -75,7 +75,7 @@ impl fmt::Display for Inspection {
         if self.log_start > 0 {
             writeln!(out, "the local log starts at {}", self.log_start)?;
         }
-        write_checks(out, &self.facts, &self.problems, &Vec::from_iter(Check::all()))?;
+        write_checks(out, &self.facts, &self.problems, &Check::all().collect::<Vec<_>>())?;
         if self.cut_short {
             writeln!(out, "The check is incomplete. Run it again, or on a stopped broker.")?;
         }

@@ -238,7 +238,7 @@ impl Scan<'_> {
         match self.epochs.start() {
             None => problems.skip(Check::Epochs, "the file is absent or empty"),
             Some(start) if start > listing.start() => {
-                problems.skip(Check::Epochs, "the file starts later than the log")
+                problems.skip(Check::Epochs, "the file starts later than the log");
             }
             Some(_) => {}
         }

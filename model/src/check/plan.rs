@@ -118,12 +118,11 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     let request =
         Request { label_states: full.or(smoke).unwrap_or(0), spare_threads: Some(spare), ..Request::new(limits, told) };
     let survey = subject.state_space().filter(|_| engine == Engine::Fencepost).map(|space| space.survey(&request));
-    let mut results = match &survey {
-        Some(survey) => collect(told.item, options, survey.counted(), &|property| survey.shortest(property)),
-        None => {
-            let counted = subject.count(Order::DepthFirst, 1 + spare.swap(0, Ordering::Relaxed), limits, told);
-            collect(told.item, options, counted, &|property| subject.shortest_by_stateright(property, limits, told))
-        }
+    let mut results = if let Some(survey) = &survey {
+        collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
+    } else {
+        let counted = subject.count(Order::DepthFirst, 1 + spare.swap(0, Ordering::Relaxed), limits, told);
+        collect(told.item, options, counted, &|property| subject.shortest_by_stateright(property, limits, told))
     };
     let labels = |bound| match &survey {
         Some(survey) => Labels { met: survey.labels(subject.label_names().len(), bound), cut: survey.cut },

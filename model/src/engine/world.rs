@@ -177,7 +177,7 @@ impl<P: Protocol> World<P> {
         let (mut local, mut out) = (Cow::Borrowed(local), Out::new());
         match action {
             Action::Deliver(Envelope { src, msg, .. }) => {
-                actor.on_msg(id, &mut local, Id::from(usize::from(*src)), *msg, &mut out)
+                actor.on_msg(id, &mut local, Id::from(usize::from(*src)), *msg, &mut out);
             }
             Action::Timeout(_, timer) => actor.on_timeout(id, &mut local, timer, &mut out),
             Action::Drop(_) => unreachable!("no actor handles a lost message"),

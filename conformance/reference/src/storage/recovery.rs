@@ -82,6 +82,8 @@ impl Log {
         }
         log.settle(open)?;
         log.producers = producers(open);
+        // Only `LogLoader#load` does this. A truncation can therefore reload the snapshot of an earlier clean stop.
+        log.remove_stray_snapshots()?;
         log.rebuild_producers(open.now)?;
         log.update_first_unstable();
         Ok(log)
@@ -211,7 +213,6 @@ impl Log {
     /// Brings the producers to the log's end: from the last snapshot that reads, and the batches after it. Kafka takes the
     /// lack of any snapshot after a clean stop for an upgrade and begins with no producers; here they are replayed.
     pub(super) fn rebuild_producers(&mut self, now: Millis) -> Result<(), LogError> {
-        self.remove_stray_snapshots()?;
         self.replay_producers(self.log_start, self.next_offset, now)?;
         self.producers.set_map_end(self.next_offset);
         self.producers.take_snapshot(&*self.fs)?;

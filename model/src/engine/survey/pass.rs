@@ -56,7 +56,7 @@ struct Task<N> {
 
 pub(super) fn run<'a, N: Send>(
     (key, initial): (Key, N),
-    expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
+    new_expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
     request: &Request<'_>,
     survey: &mut Survey,
 ) {
@@ -80,7 +80,7 @@ pub(super) fn run<'a, N: Send>(
         let spare = request.spare_threads.filter(|_| level.len() >= THREAD_TASKS / 4);
         let borrowed = spare.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
         let threads = (1 + borrowed).min(SHARDS);
-        workers.resize_with(workers.len().max(threads), || Worker::new(expander(), request.properties));
+        workers.resize_with(workers.len().max(threads), || Worker::new(new_expander(), request.properties));
         for worker in &mut workers {
             worker.labels.wanted = survey.tree.states() < request.label_states;
         }

@@ -34,6 +34,7 @@ impl Mixed {
 
 /// Maps a hash to one of `places`. It keeps the order, so a table that grows is read and written sequentially.
 #[inline]
+#[expect(clippy::cast_possible_truncation, reason = "the result is below `places`")]
 pub(super) fn home(hash: u64, places: usize) -> usize {
     ((u128::from(hash) * places as u128) >> 64) as usize
 }

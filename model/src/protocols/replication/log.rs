@@ -34,6 +34,9 @@ impl Record {
 
     /// The `count`-th record that `writer` appends, as leader of `epoch`; [`UNDEFINED`] in the formats before 0.11.
     /// `continues`: it belongs to the batch of the record before it.
+    ///
+    /// # Panics
+    /// If the epoch is above 6, or the writer or the count is above 3.
     #[must_use]
     pub fn new(epoch: Epoch, writer: u8, count: u8, continues: bool) -> Self {
         // An id is never 0 together with epoch 0 plus 1 = 0, since the counts of the old formats begin at 1.

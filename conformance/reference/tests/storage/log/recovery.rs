@@ -177,3 +177,17 @@ fn a_stop_within_a_recovery_that_cuts_leaves_no_gap() {
         }
     }
 }
+
+/// Kafka calls `removeStraySnapshots` in `LogLoader#load`, but not in `UnifiedLog#truncateTo`.
+#[test]
+fn a_truncation_keeps_the_producer_snapshot_of_an_earlier_clean_stop() {
+    let (fs, mut log) = new_log();
+    put_in_transaction(&mut log, &mut Producer::new(7), "a", Some("1"));
+    log.close().expect("closed");
+    let mut log = Log::open(fs.clone(), &directory(), &opening(true, 1)).expect("the log opens");
+    put(&mut log, "b", Some("1"));
+    put(&mut log, "c", Some("1"));
+    log.roll(NOW).expect("rolled");
+    log.truncate_to(Offset(2), NOW).expect("truncated");
+    assert!(fs.exists(&file("00000000000000000001.snapshot")).expect("readable"));
+}
