@@ -4,7 +4,7 @@ use super::NONE;
 use crate::engine::survey::visited::home;
 
 /// A cache may always grow to this size. Beyond it, it gets one byte per lookup that it has served.
-const FREE_BYTES: usize = 4 << 20;
+const FREE_BYTES: usize = 16 << 20;
 
 /// Maps `N` numbers of interned values to a result. Keys are compared in full.
 pub(super) struct Memo<const N: usize, V> {
