@@ -103,7 +103,8 @@ class Bench:
             self.compare(name, self.contenders(name))
 
     def threads(self) -> None:
-        self.compare(LARGE, {f"{count} thread(s)": check(self.options.program, LARGE, threads=count) for count in (1, 2)})
+        program = self.options.program
+        self.compare(LARGE, {"one thread": check(program, LARGE), "two threads": check(program, LARGE, threads=2)})
 
     def spin(self) -> None:
         shutil.copy(HERE / "kip320.pml", self.folder)

@@ -3,7 +3,7 @@
  * LOG_SIZE and MAX_RECORDS are at most 3, and MAX_EPOCH is at most 2. Every action of the TLA+ module is one d_step of
  * one process. Replicas are numbered from 1 and epochs from 1, so that 0 means none.
  *
- * The state is packed by hand, as in the Rust port. A record is four bits: its epoch above its id.
+ * The state is bit-packed, as in the Rust port. A record is four bits: its epoch above its id.
  */
 
 #define REPLICA(n) \

@@ -11,7 +11,7 @@
 //! | `uncached` | whole states, for any protocol |
 //! | `single` | the state of the only actor |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
-//! | `audit` | compares a representation with [`World`](crate::engine::world::World) |
+//! | `audit` | compares a representation with [`World`] |
 
 mod audit;
 mod cached;
