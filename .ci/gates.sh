@@ -28,7 +28,7 @@ gate_docs() { RUSTDOCFLAGS="-D warnings" cargo doc --workspace --lib --no-deps -
 
 gate_semver() {
   install_semver_checks
-  bash .ci/checks/semver.sh
+  bash .ci/checks/semver.sh "$tools"
 }
 
 # The README's test command.

@@ -1,31 +1,35 @@
 #!/usr/bin/env bash
-# Compares the public API of the four crates with $RELEASE, by the rules for a minor release.
+# Compares the public API of the four crates with $RELEASE, by the rules for a minor release. The argument is a folder that
+# keeps the release's API between runs.
 #
 # cargo-semver-checks would resolve and compile the dependencies once per crate and side. Generating the rustdoc JSON
-# here uses the lock files and compiles the dependencies once.
+# here uses the lock files, and the dependencies that the docs gate has compiled.
 set -euo pipefail
-target=$PWD/target/semver
+baseline=$1/api-$RELEASE-$(rustc --version | cut -d ' ' -f 2)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
 
-# document SOURCES NAME: leaves the JSON files in $target/NAME.
+# Only rustdoc may see this variable. If Cargo saw it, it would rebuild the dependencies.
+printf '#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc "$@"\n' >"$work/rustdoc"
+chmod +x "$work/rustdoc"
+
+# Leaves the JSON files in target/doc.
 document() {
-  # Both trees have the same package ids, so Cargo could take one's artifacts for the other's.
-  rm -rf "$target"/debug/.fingerprint/fencepost-* "${target:?}/$2"
-  (cd "$1" && RUSTC_BOOTSTRAP=1 \
+  rm -rf target/doc
+  RUSTDOC=$work/rustdoc \
     RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow" \
-    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir "$target" \
-    --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
-  mv "$target/doc" "$target/$2"
+    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "$@"
 }
 
-if [ ! -d "$target/$RELEASE" ]; then
-  sources=$(mktemp -d)
-  trap 'rm -rf "$sources"' EXIT
-  git archive "$RELEASE" | tar -x -C "$sources"
-  cp rust-toolchain.toml "$sources"
-  document "$sources" "$RELEASE"
+if [ ! -d "$baseline" ]; then
+  git archive "$RELEASE" | tar -x -C "$work"
+  cp rust-toolchain.toml "$work"
+  (cd "$work" && document --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
+  mkdir -p "$1"
+  mv "$work/target/doc" "$baseline"
 fi
-document . current
+document
 for crate in fixtures reference conformance model; do
   cargo semver-checks --release-type minor \
-    --baseline-rustdoc "$target/$RELEASE/fencepost_$crate.json" --current-rustdoc "$target/current/fencepost_$crate.json"
+    --baseline-rustdoc "$baseline/fencepost_$crate.json" --current-rustdoc "target/doc/fencepost_$crate.json"
 done
