@@ -126,7 +126,7 @@ class Bench:
             set terminal svg size 900,340 font 'sans-serif,14' background 'white'
             set multiplot layout 1,2
             set logscale xy; set grid; set key top left Left reverse; set style data linespoints
-            set xlabel 'States'; set format x '%.0s%c'; set xrange [5e4:3e7]
+            set xlabel 'States'; set format x '%.0s%c'; set xrange [1e4:3e7]
         """
         for label, column in [("CPU seconds", 2), ("Peak memory, MB", 4)]:
             script += f"""set ylabel '{label}'
