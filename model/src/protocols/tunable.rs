@@ -25,7 +25,7 @@ pub(crate) trait Tunable: Exported {
     /// Each key allows only what the packed state can hold.
     fn keys(bounds: &mut Self::Bounds) -> Vec<Key<'_>>;
     /// Checks the limits that involve several keys.
-    fn validate(bounds: &Self::Bounds) -> Result<(), String>;
+    fn validate(bounds: &Self::Bounds, mutant: Self::Mutant) -> Result<(), String>;
     /// Returns this configuration with other parts.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
 }

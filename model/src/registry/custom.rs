@@ -126,7 +126,7 @@ pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace
     let mut bounds = configurations[template(&registered, name)?].protocol.bounds();
     let mut rules = variant.rules.clone();
     apply(question, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
-    P::validate(&bounds).map_err(QuestionError::Invalid)?;
+    P::validate(&bounds, mutant.0).map_err(QuestionError::Invalid)?;
 
     // Rules that equal another variant's take its name, so that the reference can replay the traces.
     let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);

@@ -40,6 +40,12 @@ fn every_registered_configuration_is_within_the_limits_and_keeps_its_name() {
 }
 
 #[test]
+fn the_limit_on_epochs_counts_those_that_a_mutant_adds() {
+    let refused = REGISTRY.resolve("fencing/fixed+refusal-bumps/fail-over-and-session-timer:sessions=6").err();
+    assert!(refused.expect("an error").to_string().contains("allowed: 1 to 14"));
+}
+
+#[test]
 fn every_property_has_its_own_name() {
     let mut names = BTreeSet::new();
     for subject in REGISTRY.protocols.iter().map(|entry| &entry.subjects[0]) {

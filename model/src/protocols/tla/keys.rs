@@ -57,7 +57,7 @@ impl Tunable for Tla<Replication> {
         ]
     }
 
-    fn validate(_: &Constants) -> Result<(), String> {
+    fn validate(_: &Constants, _: Mutation) -> Result<(), String> {
         Ok(())
     }
 
@@ -94,7 +94,7 @@ impl Tunable for Tla<AsyncIsr> {
         ]
     }
 
-    fn validate(_: &AsyncIsr) -> Result<(), String> {
+    fn validate(_: &AsyncIsr, (): ()) -> Result<(), String> {
         Ok(())
     }
 

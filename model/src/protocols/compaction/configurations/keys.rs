@@ -94,7 +94,7 @@ impl Tunable for Compaction {
         ]
     }
 
-    fn validate(bounds: &Bounds) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
         within("deletable", bounds.deletable, 0..=bounds.keys)?;
         within("map_least", bounds.map_least, 1..=bounds.map_most)?;
         require(!bounds.pairs || bounds.keys > 1, "pairs requires at least 2 keys")?;

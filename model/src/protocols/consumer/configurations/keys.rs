@@ -75,7 +75,7 @@ impl Tunable for Consumer {
         ]
     }
 
-    fn validate(bounds: &Bounds) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
         let start = bounds.start;
         // With a second topic, each gets half of the bits that record what was read.
         let last = if bounds.recreations > 0 { 3 } else { 6 };

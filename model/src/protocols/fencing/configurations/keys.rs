@@ -71,7 +71,7 @@ impl Tunable for Fencing {
         ]
     }
 
-    fn validate(bounds: &Bounds) -> Result<(), String> {
+    fn validate(bounds: &Bounds, mutant: Mutant) -> Result<(), String> {
         let Bounds { members, targets, leaves, subscriptions, give_ups, .. } = *bounds;
         within("partitions + other_partitions", bounds.topics.count(), 1..=4)?;
         within("the number of member ids, members * (1 + restarts),", bounds.slots(), 1..=4)?;
@@ -84,10 +84,13 @@ impl Tunable for Fencing {
         let removals = bounds.sessions + bounds.rebalances;
         // A late heartbeat can undo a leave or a subscription change, and a full heartbeat can redo the latter.
         let late = if leaves + subscriptions > 0 { 2 * give_ups } else { 0 };
+        // This mutant also bumps the epoch at each rejected heartbeat, and every fault can cause one.
+        let faults = 2 * give_ups + bounds.fail_overs + bounds.returns + bounds.restarts;
+        let rejections = if mutant == Mutant::RefusalBumps { members * faults + removals + bounds.outside } else { 0 };
         let per_member = 1 + leaves + bounds.returns + bounds.restarts + late;
         within(
             "the highest group epoch, which rises with each target, join, leave, timeout and subscription change,",
-            members * per_member + targets + 2 * removals + subscriptions,
+            (members * per_member + targets + 2 * removals + subscriptions).saturating_add(rejections),
             1..=MISSING.cast_unsigned() - 1,
         )?;
         let losses = targets.div_ceil(2) + removals + leaves + subscriptions + give_ups + bounds.fail_overs;

@@ -81,7 +81,7 @@ impl Tunable for Replication {
         ]
     }
 
-    fn validate(bounds: &Bounds) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
         let start = bounds.start;
         require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
         require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
