@@ -1,5 +1,7 @@
 //! `fencepost-model audit`.
 
+use std::num::NonZeroUsize;
+
 use clap::Args;
 
 use super::{CliError, print};
@@ -12,7 +14,7 @@ pub(super) struct Arguments {
     configs: Vec<String>,
     /// Compare only the first N states of each
     #[arg(long, value_name = "N")]
-    states: Option<usize>,
+    states: Option<NonZeroUsize>,
 }
 
 impl Arguments {
@@ -29,7 +31,7 @@ impl Arguments {
         let mut states = 0;
         for subject in &subjects {
             let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
-            match space.audit(self.states.unwrap_or(usize::MAX)) {
+            match space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get)) {
                 Ok(compared) => states += compared,
                 Err(difference) => {
                     print(format!("{}: {difference}\n", subject.name()))?;

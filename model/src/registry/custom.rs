@@ -80,6 +80,9 @@ impl Registry {
     }
 
     pub(crate) fn customize(&self, question: &Question) -> Result<Custom, QuestionError> {
+        if question.walks.is_some_and(|walks| walks.number > 0 && walks.steps == 0) {
+            return Err(QuestionError::Invalid("a walk needs at least 1 step".to_owned()));
+        }
         let mut custom = self.with_changes(question)?;
         if let Some(walks @ Walks { seed, number, steps }) = question.walks
             && let wanted = (number > 0).then_some(walks)

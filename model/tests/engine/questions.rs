@@ -100,6 +100,8 @@ fn a_mistake_is_refused_with_its_remedy() {
         (format!("check {fencing} --rule commit_check=lax"), "allowed: none, strict"),
         (format!("check {fencing} --bless --matrix m"), "remove the filter"),
         ("check fencing/kafka-4.4+marker-win/fetch".to_owned(), "did you mean marker-wins"),
+        (format!("check {fencing}:walks=1,0,0"), "at least 1 step"),
+        (format!("audit {fencing} --states 0"), "invalid value"),
         ("check fencing --set commits=2".to_owned(), "full name"),
         ("properties fenceing".to_owned(), "did you mean fencing"),
     ] {
