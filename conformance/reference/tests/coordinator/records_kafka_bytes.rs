@@ -22,7 +22,7 @@ const COMMIT_KEY: &str = "0001 000167 000174 00000001";
 const CURRENT_KEY: &str = "0008 000167 00016d";
 
 /// The bytes that hex digits stand for; spaces are for the reader.
-fn bytes(hex: &str) -> Vec<u8> {
+pub(crate) fn bytes(hex: &str) -> Vec<u8> {
     let digits: Vec<u8> =
         hex.chars().filter_map(|c| c.to_digit(16)).map(|digit| u8::try_from(digit).unwrap()).collect();
     digits.chunks(2).map(|pair| pair[0] << 4 | pair[1]).collect()

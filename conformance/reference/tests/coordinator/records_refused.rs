@@ -6,15 +6,10 @@
 
 use fencepost_reference::coordinator::records::{ConsumerGroupMetadataValue, Fault, Part, Record, RecordError};
 
+use crate::records_kafka_bytes::bytes;
+
 const GROUP_KEY: &str = "0003 000167";
 const MEMBER_KEY: &str = "0005 000167 00016d";
-
-/// The bytes that hex digits stand for; spaces are for the reader.
-fn bytes(hex: &str) -> Vec<u8> {
-    let digits: Vec<u8> =
-        hex.chars().filter_map(|c| c.to_digit(16)).map(|digit| u8::try_from(digit).unwrap()).collect();
-    digits.chunks(2).map(|pair| pair[0] << 4 | pair[1]).collect()
-}
 
 fn error(key: &str, value: Option<&str>) -> RecordError {
     Record::decode(&bytes(key), value.map(bytes).as_deref()).unwrap_err()

@@ -81,8 +81,8 @@ fn one_too_long() -> OffsetCommitRequest {
     OffsetCommitRequest::new("g", "a", 2, vec![CommitPartition::new("t", 0, 5), long])
 }
 
-/// a is at 3 and has t-0 and t-1 since 2.
-fn moved_on(rules: Rules) -> Group {
+/// Member a is at epoch 3, and has owned t-0 and t-1 since its previous epoch, 2.
+pub(super) fn moved_on(rules: Rules) -> Group {
     let mut group = Group::two(rules);
     group.target(&[("a", &["t-0", "t-1"])]);
     assert_eq!(group.beat("a", 2), Ok((3, None)));

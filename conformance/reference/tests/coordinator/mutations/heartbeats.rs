@@ -6,6 +6,7 @@ use fencepost_reference::coordinator::request::HeartbeatRequest;
 use fencepost_reference::coordinator::{Config, ErrorCode, Mutation};
 
 use super::Claim;
+use super::commits::moved_on;
 use crate::group::{Group, at, set, tp};
 
 const FENCED: ErrorCode = ErrorCode::FencedMemberEpoch;
@@ -91,14 +92,6 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
         },
         _ => return None,
     })
-}
-
-/// a is at 3, with 2 as its previous epoch, and has what it had.
-fn moved_on(rules: fencepost_reference::coordinator::Rules) -> Group {
-    let mut group = Group::two(rules);
-    group.target(&[("a", &["t-0", "t-1"])]);
-    assert_eq!(group.beat("a", 2), Ok((3, None)));
-    group
 }
 
 /// a has t-0 pending at 3 with 2 as its previous epoch: possible where the exit from UNREVOKED bumps.

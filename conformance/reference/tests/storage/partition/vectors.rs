@@ -6,17 +6,10 @@ use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::Offset;
 
 use super::support::Driven;
+use crate::vectors::hex;
 
 fn bytes(hex: &str) -> Vec<u8> {
     (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hex")).collect()
-}
-
-fn hex(bytes: &[u8]) -> String {
-    use std::fmt::Write;
-    bytes.iter().fold(String::new(), |mut hex, byte| {
-        let _ = write!(hex, "{byte:02x}");
-        hex
-    })
 }
 
 /// Feeds the bytes, runs a round at 5000, and gives the first batch that is left.
