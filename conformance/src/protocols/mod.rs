@@ -4,6 +4,7 @@
 pub(crate) mod adapter;
 pub mod compaction;
 pub mod consumer;
+mod epochs;
 pub mod fencing;
 mod formatting;
 mod hex;

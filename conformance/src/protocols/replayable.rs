@@ -32,8 +32,10 @@ pub enum MessageUse<'a> {
 
 /// A protocol whose traces can be replayed.
 pub trait Replayable: Vocabulary {
-    /// The behaviour as a target numbers it whose first epoch is `1 + by`.
-    fn shift(behaviour: &Behaviour<Self>, by: i32) -> Behaviour<Self>;
+    /// The behaviour as a target numbers it whose first epoch is `1 + by`. By default, all targets use the same epochs.
+    fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Behaviour<Self> {
+        behaviour.clone()
+    }
 
     /// The first feature that the system needs and that is not among `has`.
     fn configure_lacks(configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature>;
@@ -49,13 +51,17 @@ pub trait Replayable: Vocabulary {
     ) -> Option<Feature>;
 
     /// The first feature that a function call needs and that is not among `has`.
-    fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature>;
+    fn call_lacks(_function: &Function<Self>, _has: &BTreeSet<Feature>) -> Option<Feature> {
+        None
+    }
 
     /// How `got`, a whole state, differs from `expected`: partial by entity, complete within one.
     fn differences(expected: &Self::State, got: &Self::State, unseen: &BTreeSet<Unseen>) -> Vec<Difference>;
 
     /// What the target can show of a decision's outcome, so that two of them can be held against each other.
-    fn visible_outcome(outcome: &Self::Outcome, unseen: &BTreeSet<Unseen>) -> Self::Outcome;
+    fn visible_outcome(outcome: &Self::Outcome, _unseen: &BTreeSet<Unseen>) -> Self::Outcome {
+        outcome.clone()
+    }
 
     /// What of an answer a target with these features can show; none where nothing is left of it.
     fn visible_answer(answer: &Self::Answer, has: &BTreeSet<Feature>) -> Option<Self::Answer> {

@@ -9,17 +9,12 @@ use fencepost_fixtures::compaction::{
     Answer, Call, CleanupPolicy, Compaction, Configure, Given, Operation, Outcome, State,
 };
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::{Behaviour, Function, Never};
+use fencepost_fixtures::trace::{Function, Never};
 
 use crate::protocols::replayable::{Difference, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Compaction {
-    fn shift(behaviour: &Behaviour<Self>, _: i32) -> Behaviour<Self> {
-        // Producer epochs begin at 0 everywhere.
-        behaviour.clone()
-    }
-
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let deletes = configure.cleanup_policy.as_ref().is_some_and(|policy| policy.contains(&CleanupPolicy::Delete));
         first_lacking(
@@ -93,10 +88,6 @@ impl Replayable for Compaction {
             seen(Unseen::FirstDirty, offset("first dirty offset", first_dirty, got.first_dirty)),
         ];
         found.into_iter().flatten().collect()
-    }
-
-    fn visible_outcome(outcome: &Outcome, _: &BTreeSet<Unseen>) -> Outcome {
-        outcome.clone()
     }
 
     fn receiver(message: &Never) -> &BrokerName {

@@ -11,17 +11,12 @@ use fencepost_fixtures::consumer::{
     State,
 };
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::{Behaviour, Function, Never};
+use fencepost_fixtures::trace::Never;
 
 use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Consumer {
-    fn shift(behaviour: &Behaviour<Self>, _: i32) -> Behaviour<Self> {
-        // Leader epochs are inputs.
-        behaviour.clone()
-    }
-
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         first_lacking(
             &[
@@ -52,10 +47,6 @@ impl Replayable for Consumer {
         first_lacking(needs, has)
     }
 
-    fn call_lacks(_: &Function<Self>, _: &BTreeSet<Feature>) -> Option<Feature> {
-        None
-    }
-
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let mut found = Vec::new();
         if let Some(expected) = &expected.consumer {
@@ -76,10 +67,6 @@ impl Replayable for Consumer {
             found.extend(differ(&format!("state of {broker}"), Some(&expected), got.as_ref(), phrases::broker));
         }
         found
-    }
-
-    fn visible_outcome(outcome: &Outcome, _: &BTreeSet<Unseen>) -> Outcome {
-        outcome.clone()
     }
 
     fn state_at(state: &State, is_driven: &dyn Fn(&BrokerName) -> bool) -> State {

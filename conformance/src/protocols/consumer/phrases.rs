@@ -2,16 +2,15 @@
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
-use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::consumer::functions::{LeaderPosition, Reaction, ResetChoice};
 use fencepost_fixtures::consumer::messages::{Aborted, OffsetReply, Records};
 use fencepost_fixtures::consumer::observed::{Exception, FetchState};
 use fencepost_fixtures::consumer::{
-    Answer, BrokerState, Call, ConsumerState, Content, Edge, EpochEnd, EpochStart, Given, LogRecord, Message,
-    OffsetSpec, Operation, Outcome, Position, Role, Setup, State,
+    Answer, BrokerState, Call, ConsumerState, Content, Edge, Given, LogRecord, Message, Operation, Outcome, Position,
+    Role, Setup, State,
 };
 
-use crate::protocols::formatting::{list, nobody, option, word};
+use crate::protocols::formatting::{end, epochs, error, list, nobody, option, spec, word};
 
 /// A log, as `0:r0/e1 1:r1/e1 of p`.
 fn log(records: &[LogRecord]) -> String {
@@ -24,24 +23,8 @@ fn log(records: &[LogRecord]) -> String {
     list(records)
 }
 
-fn epochs(epochs: &[EpochStart]) -> String {
-    format!("{{{}}}", list(epochs.iter().map(|EpochStart(epoch, start)| format!("e{epoch} from {start}"))))
-}
-
-fn end(EpochEnd { epoch, end_offset }: EpochEnd) -> String {
-    format!("epoch {epoch} ends at {end_offset}")
-}
-
 fn position(Position { offset, epoch }: Position) -> String {
     format!("{offset}{}", option(" behind a record of epoch ", epoch))
-}
-
-fn spec(spec: OffsetSpec) -> String {
-    match spec {
-        OffsetSpec::Earliest => "earliest".to_owned(),
-        OffsetSpec::Latest => "latest".to_owned(),
-        OffsetSpec::Timestamp(timestamp) => format!("the first from timestamp {timestamp} on"),
-    }
 }
 
 /// An operation.
@@ -134,10 +117,6 @@ pub fn answer(answer: &Answer) -> String {
         found.map(|found| format!("found {found}")),
     ];
     list(parts.into_iter().flatten())
-}
-
-fn error(error: KafkaError) -> String {
-    format!("error {error}")
 }
 
 /// A message.

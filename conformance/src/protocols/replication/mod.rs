@@ -11,17 +11,11 @@ use fencepost_fixtures::replication::{
     Answer, BrokerState, CONTROLLER, Call, Completion, Configure, Content, Given, Message, Operation, Outcome,
     Replication, Setup, State,
 };
-use fencepost_fixtures::trace::{Behaviour, Function};
 
 use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Replication {
-    fn shift(behaviour: &Behaviour<Self>, _: i32) -> Behaviour<Self> {
-        // Leader epochs, partition epochs and broker epochs are inputs.
-        behaviour.clone()
-    }
-
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         first_lacking(
             &[
@@ -59,10 +53,6 @@ impl Replayable for Replication {
         first_lacking(needs, has)
     }
 
-    fn call_lacks(_: &Function<Self>, _: &BTreeSet<Feature>) -> Option<Feature> {
-        None
-    }
-
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let mut found = Vec::new();
         for (broker, expected) in &expected.brokers {
@@ -83,10 +73,6 @@ impl Replayable for Replication {
         let (expected, got) = (expected.controller.as_ref(), got.controller.as_ref());
         found.extend(differ("state of the controller", expected, got, phrases::controller));
         found
-    }
-
-    fn visible_outcome(outcome: &Outcome, _: &BTreeSet<Unseen>) -> Outcome {
-        outcome.clone()
     }
 
     fn visible_answer(answer: &Answer, has: &BTreeSet<Feature>) -> Option<Answer> {

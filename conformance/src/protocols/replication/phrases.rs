@@ -5,17 +5,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
-use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::functions::Remote;
 use fencepost_fixtures::replication::messages::PartitionState;
 use fencepost_fixtures::replication::observed::TruncatedBelow;
 use fencepost_fixtures::replication::{
-    Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerState, EpochEnd, EpochStart, Fetch,
-    FetchReply, Given, LogRecord, Message, OffsetSpec, Operation, Outcome, PartitionChange, Record, Role, Setup, State,
+    Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerState, Fetch, FetchReply, Given,
+    LogRecord, Message, Operation, Outcome, PartitionChange, Record, Role, Setup, State,
 };
 
-use crate::protocols::formatting::{list, nobody, option, word};
+use crate::protocols::formatting::{end, epochs, error, list, nobody, option, spec, word};
 
 fn set(brokers: &BTreeSet<BrokerName>) -> String {
     format!("{{{}}}", list(brokers))
@@ -32,14 +31,6 @@ fn log(records: &[LogRecord]) -> String {
     }
     let records = records.iter().map(|LogRecord(offset, epoch, id)| format!("{offset}:{id}/e{epoch}"));
     records.collect::<Vec<_>>().join(" ")
-}
-
-fn epochs(epochs: &[EpochStart]) -> String {
-    format!("{{{}}}", list(epochs.iter().map(|EpochStart(epoch, start)| format!("e{epoch} from {start}"))))
-}
-
-fn end(EpochEnd { epoch, end_offset }: EpochEnd) -> String {
-    format!("epoch {epoch} ends at {end_offset}")
 }
 
 fn record(record: &Record) -> String {
@@ -75,14 +66,6 @@ fn records(records: &[Record]) -> String {
 
 fn known(epoch: Option<i32>) -> String {
     option(", current leader epoch ", epoch)
-}
-
-fn spec(spec: OffsetSpec) -> String {
-    match spec {
-        OffsetSpec::Earliest => "earliest".to_owned(),
-        OffsetSpec::Latest => "latest".to_owned(),
-        OffsetSpec::Timestamp(timestamp) => format!("the first from timestamp {timestamp} on"),
-    }
 }
 
 /// An operation.
@@ -172,10 +155,6 @@ pub fn answer(answer: &Answer) -> String {
         below.map(|below| format!("truncated below the high watermark: {below}")),
     ];
     list(parts.into_iter().flatten())
-}
-
-fn error(error: KafkaError) -> String {
-    format!("error {error}")
 }
 
 fn fetch_reply(reply: &FetchReply) -> String {

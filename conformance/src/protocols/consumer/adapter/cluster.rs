@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::consumer::{
     Answer, CONSUMER, Configure, Consumer, Content, Message as Told, Operation, Read, Setup, State,
 };
-use fencepost_fixtures::names::{BrokerName, MessageName};
+use fencepost_fixtures::names::{BrokerName, MessageName, ProducerName};
 use fencepost_reference::client::leader::{Broker, BrokerSetup, Followed};
 use fencepost_reference::client::message::{Answer as Answers, ReadError, Reply as Replied, Request};
 use fencepost_reference::client::names::{BrokerId, Correlation, LeaderEpoch, Offset, TopicId};
@@ -16,9 +16,9 @@ use fencepost_reference::client::rules::{Lookup, Rules};
 use fencepost_reference::storage::epoch_cache::EpochCache;
 
 use super::convert::{self, Brokers};
-use super::rules;
-use crate::protocols::adapter::Unavailable;
-use crate::targets::{Answered, Delivery, Fault, Reply, Settings};
+use super::{functions, rules};
+use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
 /// How often a client may ask in a setup until it is where it shall be.
 const ROUNDS: usize = 10_000;
@@ -41,9 +41,8 @@ pub(crate) struct Cluster {
     sent: BTreeMap<MessageName, Sent>,
 }
 
-impl Cluster {
-    /// A cluster as a trace begins with it.
-    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Self, Unavailable> {
+impl Adapter<Consumer> for Cluster {
+    fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let rules = rules::of(settings.variant, settings.slip)?;
         let names = Brokers::new(configure.brokers.clone());
         let preferred = configure.preferred_replica.as_ref().map(|name| names.id(name)).transpose()?;
@@ -63,10 +62,11 @@ impl Cluster {
             read_committed: configure.read_committed,
             old_brokers: configure.old_brokers,
         });
-        Ok(Self { rules, brokers: names.ids().map(broker).collect(), names, client, sent: BTreeMap::new() })
+        let cluster = Self { rules, brokers: names.ids().map(broker).collect(), names, client, sent: BTreeMap::new() };
+        Ok((cluster, Prepared::default()))
     }
 
-    pub(super) fn set_up(&mut self, setup: &Setup) -> Result<Reply<Consumer>, Fault> {
+    fn setup(&mut self, setup: &Setup) -> Result<Reply<Consumer>, Fault> {
         match setup {
             Setup::Do { at, operation } => {
                 for place in at {
@@ -82,6 +82,28 @@ impl Cluster {
         Ok(Reply::new(Answered::Nothing))
     }
 
+    fn step(&mut self, operation: &Operation, input: &targets::Input<'_, Consumer>) -> Result<Reply<Consumer>, Fault> {
+        let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
+        self.apply(at, operation, input.message.as_ref())
+    }
+
+    fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
+        let told = |(id, broker): (&BrokerId, &Broker)| -> Result<_, Fault> {
+            Ok((self.names.name(*id)?, convert::told_broker(&broker.view())?))
+        };
+        Ok(State {
+            brokers: self.brokers.iter().map(told).collect::<Result<_, _>>()?,
+            consumer: Some(self.names.told_client(&self.client)?),
+        })
+    }
+
+    fn decide(question: &Question<'_, Consumer>) -> Result<Decision<Consumer>, Unavailable> {
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(rules, question.given, question.call)?)
+    }
+}
+
+impl Cluster {
     /// The client hears who leads, and reads up to a position.
     fn read(&mut self, read: &Read) -> Result<(), Fault> {
         let from = self.names.id(&read.from)?;
@@ -110,7 +132,7 @@ impl Cluster {
         self.brokers.get_mut(&id).ok_or_else(|| Fault::broken(format!("there is no broker {id}")))
     }
 
-    pub(super) fn apply(
+    fn apply(
         &mut self,
         at: &BrokerName,
         operation: &Operation,
@@ -254,16 +276,6 @@ impl Cluster {
         }
         Ok(reply)
     }
-
-    pub(super) fn state(&self) -> Result<State, Fault> {
-        let told = |(id, broker): (&BrokerId, &Broker)| -> Result<_, Fault> {
-            Ok((self.names.name(*id)?, convert::told_broker(&broker.view())?))
-        };
-        Ok(State {
-            brokers: self.brokers.iter().map(told).collect::<Result<_, _>>()?,
-            consumer: Some(self.names.told_client(&self.client)?),
-        })
-    }
 }
 
 fn of_record(record: fencepost_fixtures::consumer::Record) -> fencepost_reference::client::reader::Place {
@@ -279,11 +291,8 @@ fn answered(appended: Result<Offset, ReadError>) -> Result<Reply<Consumer>, Faul
 
 /// Applies an operation other than `deliver` to a broker.
 pub(crate) fn change_broker(broker: &mut Broker, operation: &Operation) -> Result<Reply<Consumer>, Fault> {
-    let appended = match operation {
-        Operation::Lead(lead) => {
-            broker.lead(LeaderEpoch(lead.leader_epoch), lead.alone);
-            return Ok(Reply::new(Answered::Nothing));
-        }
+    match operation {
+        Operation::Lead(lead) => broker.lead(LeaderEpoch(lead.leader_epoch), lead.alone),
         Operation::Follow(follow) => {
             let entries = follow.epochs.iter().map(convert::epoch_entry);
             let epochs = EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))?;
@@ -294,24 +303,17 @@ pub(crate) fn change_broker(broker: &mut Broker, operation: &Operation) -> Resul
                 epochs,
                 high_watermark: Offset(follow.high_watermark),
             });
-            return Ok(Reply::new(Answered::Nothing));
         }
-        Operation::HighWatermark(offset) => {
-            broker.set_high_watermark(Offset(*offset));
-            return Ok(Reply::new(Answered::Nothing));
-        }
-        Operation::Recreate(recreate) => {
-            broker.recreate(TopicId(recreate.topic_id));
-            return Ok(Reply::new(Answered::Nothing));
-        }
+        Operation::HighWatermark(offset) => broker.set_high_watermark(Offset(*offset)),
+        Operation::Recreate(recreate) => broker.recreate(TopicId(recreate.topic_id)),
         Operation::Append(append) => {
             let entries = append.records.iter().map(|id| Entry::Value(id.as_str().to_owned())).collect();
-            broker.append(entries, append.producer.as_ref().map(fencepost_fixtures::names::ProducerName::as_str))
+            return answered(broker.append(entries, append.producer.as_ref().map(ProducerName::as_str)));
         }
         Operation::EndTransaction(end) => {
-            broker.append(vec![Entry::Marker { committed: end.commit }], Some(end.producer.as_str()))
+            return answered(broker.append(vec![Entry::Marker { committed: end.commit }], Some(end.producer.as_str())));
         }
         other => return Err(Fault::broken(format!("{} does not go to a broker", other.name()))),
-    };
-    answered(appended)
+    }
+    Ok(Reply::new(Answered::Nothing))
 }

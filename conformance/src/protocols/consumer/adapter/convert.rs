@@ -14,10 +14,9 @@ use fencepost_reference::client::reader::{Client, Exception, Place};
 use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::state;
 use fencepost_reference::replica::error::ErrorCode;
-use fencepost_reference::replica::message::OffsetSpec;
 use fencepost_reference::storage::epoch_cache::{EpochEnd, EpochEntry};
-use fencepost_reference::storage::names::Millis;
 
+pub(crate) use crate::protocols::epochs::{known, number, spec, told_end, told_epoch, told_spec};
 use crate::targets::Fault;
 
 /// The ids of markers.
@@ -190,30 +189,6 @@ const fn told_state(state: state::FetchState) -> FetchState {
     }
 }
 
-pub(crate) fn known(epoch: i32) -> Option<LeaderEpoch> {
-    (epoch >= 0).then_some(LeaderEpoch(epoch))
-}
-
-fn number(epoch: Option<LeaderEpoch>) -> i32 {
-    epoch.map_or(-1, |epoch| epoch.0)
-}
-
-fn spec(spec: trace::OffsetSpec) -> OffsetSpec {
-    match spec {
-        trace::OffsetSpec::Earliest => OffsetSpec::Earliest,
-        trace::OffsetSpec::Latest => OffsetSpec::Latest,
-        trace::OffsetSpec::Timestamp(time) => OffsetSpec::Timestamp(Millis(time)),
-    }
-}
-
-const fn told_spec(spec: OffsetSpec) -> trace::OffsetSpec {
-    match spec {
-        OffsetSpec::Earliest => trace::OffsetSpec::Earliest,
-        OffsetSpec::Latest => trace::OffsetSpec::Latest,
-        OffsetSpec::Timestamp(time) => trace::OffsetSpec::Timestamp(time.0),
-    }
-}
-
 pub(super) fn code(error: KafkaError) -> ReadError {
     match error {
         KafkaError::LogTruncation => ReadError::LogTruncation,
@@ -246,14 +221,6 @@ pub(super) fn told_place(place: Place) -> trace::Position {
 
 pub(super) fn epoch_entry(trace::EpochStart(epoch, start): &trace::EpochStart) -> EpochEntry {
     EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) }
-}
-
-fn told_epoch(entry: &EpochEntry) -> trace::EpochStart {
-    trace::EpochStart(entry.epoch.0, entry.start_offset.0)
-}
-
-pub(super) fn told_end(end: EpochEnd) -> trace::EpochEnd {
-    trace::EpochEnd { epoch: end.epoch.0, end_offset: end.end_offset.0 }
 }
 
 fn told_aborted((producer, first): &(String, Offset)) -> Result<sent::Aborted, Fault> {

@@ -24,9 +24,9 @@ use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use super::convert::{self, Brokers};
-use super::rules;
-use crate::protocols::adapter::Unavailable;
-use crate::targets::{Answered, Delivery, Fault, Reply, Settings};
+use super::{functions, rules};
+use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
 /// Requests of brokers that are not driven have numbers from here on, which no broker comes to by itself.
 const SCRIPTED: u64 = 1 << 40;
@@ -50,9 +50,8 @@ pub(crate) struct Cluster {
     scripted: u64,
 }
 
-impl Cluster {
-    /// A cluster as a trace begins with it.
-    pub(super) fn new(configure: &Configure, settings: Settings<'_>) -> Result<Self, Unavailable> {
+impl Adapter<Replication> for Cluster {
+    fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let names = Brokers::new(configure.brokers.clone())?;
         let replicas = names.ids();
         let mut brokers = BTreeMap::new();
@@ -75,7 +74,7 @@ impl Cluster {
             unclean_election: configure.unclean_election,
             slip: controller_slip,
         });
-        Ok(Self {
+        let cluster = Self {
             names,
             brokers,
             controller,
@@ -84,10 +83,11 @@ impl Cluster {
             arrived: BTreeMap::new(),
             produced: Vec::new(),
             scripted: SCRIPTED,
-        })
+        };
+        Ok((cluster, Prepared::default()))
     }
 
-    pub(super) fn set_up(&mut self, setup: &Setup) -> Result<Reply<Replication>, Fault> {
+    fn setup(&mut self, setup: &Setup) -> Result<Reply<Replication>, Fault> {
         match setup {
             Setup::Do { at, operation } => {
                 for place in at {
@@ -103,6 +103,33 @@ impl Cluster {
         Ok(Reply::new(Answered::Nothing))
     }
 
+    fn step(
+        &mut self,
+        operation: &Operation,
+        input: &targets::Input<'_, Replication>,
+    ) -> Result<Reply<Replication>, Fault> {
+        let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
+        self.apply(at, operation, input.message.as_ref())
+    }
+
+    fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
+        let mut state =
+            State { controller: Some(self.names.told_controller(self.controller.state())?), ..State::default() };
+        for (id, broker) in &self.brokers {
+            let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
+            let told = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;
+            state.brokers.insert(self.names.name(*id)?, told);
+        }
+        Ok(state)
+    }
+
+    fn decide(question: &Question<'_, Replication>) -> Result<Decision<Replication>, Unavailable> {
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(rules, question.given, question.call)?)
+    }
+}
+
+impl Cluster {
     /// What a setup sends is lost: nothing stays in flight, and nothing waits.
     fn forget_what_is_in_flight(&mut self) -> Result<(), Fault> {
         for broker in self.brokers.values_mut().filter(|broker| broker.is_up()) {
@@ -169,7 +196,7 @@ impl Cluster {
         self.brokers.get_mut(&id).ok_or_else(|| Fault::broken(format!("there is no broker {id}")))
     }
 
-    pub(super) fn apply(
+    fn apply(
         &mut self,
         at: &BrokerName,
         operation: &Operation,
@@ -179,8 +206,14 @@ impl Cluster {
             return self.control(operation, delivery);
         }
         let id = self.names.id(at)?;
-        if let Some(ended) = self.process(id, operation) {
-            return ended;
+        let lifecycle = match operation {
+            Operation::Stop(_) => Some(self.broker(id)?.stop()),
+            Operation::Crash(_) => Some(self.broker(id)?.crash()),
+            Operation::Start(start) => Some(self.started(id, start)?),
+            _ => None,
+        };
+        if let Some(result) = lifecycle {
+            return result.map(|()| Reply::new(Answered::Nothing)).map_err(|error| broken(&error));
         }
         let input = match operation {
             Operation::Metadata(records) => Input::Metadata(self.applied(records)?),
@@ -252,20 +285,6 @@ impl Cluster {
         let number = self.produced.iter().position(|produced| produced == name);
         let number = number.ok_or_else(|| Fault::broken(format!("no request is called {name}")))?;
         Ok(Input::ExpireProduce(ProduceId(number as u64)))
-    }
-
-    /// The operations that begin or end a process; none for the others.
-    fn process(&mut self, id: BrokerId, operation: &Operation) -> Option<Result<Reply<Replication>, Fault>> {
-        let ended = match operation {
-            Operation::Stop(_) => self.broker(id).map(Broker::stop),
-            Operation::Crash(_) => self.broker(id).map(Broker::crash),
-            Operation::Start(start) => self.started(id, start),
-            _ => return None,
-        };
-        Some(ended.and_then(|done| match done {
-            Ok(()) => Ok(Reply::new(Answered::Nothing)),
-            Err(error) => Err(broken(&error)),
-        }))
     }
 
     fn started(&mut self, id: BrokerId, start: &Start) -> Result<Result<(), BrokerError>, Fault> {
@@ -438,17 +457,6 @@ impl Cluster {
             reply.completes.insert(name.clone(), completion);
         }
         Ok(reply)
-    }
-
-    pub(super) fn state(&mut self) -> Result<State, Fault> {
-        let mut state =
-            State { controller: Some(self.names.told_controller(self.controller.state())?), ..State::default() };
-        for (id, broker) in &self.brokers {
-            let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
-            let told = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;
-            state.brokers.insert(self.names.name(*id)?, told);
-        }
-        Ok(state)
     }
 }
 

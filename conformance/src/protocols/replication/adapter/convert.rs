@@ -10,15 +10,15 @@ use fencepost_reference::replica::election::PartitionState;
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::{
     AlterPartitionRequest, AlteredPartition, Content, EpochRequest, EpochRequestVersion, FetchReply, FetchRequest,
-    Fetched, ListOffsetsRequest, ListedOffset, OffsetSpec,
+    Fetched, ListOffsetsRequest, ListedOffset,
 };
 use fencepost_reference::replica::metadata::{BrokerRecord, MetadataRecord, PartitionRecord};
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, Offset, PartitionEpoch};
 use fencepost_reference::replica::observe::{BrokerState, ReplicaRole};
 use fencepost_reference::replica::records::{self, LogRecord};
-use fencepost_reference::storage::epoch_cache::{EpochEnd, EpochEntry};
-use fencepost_reference::storage::names::Millis;
+use fencepost_reference::storage::epoch_cache::EpochEnd;
 
+pub(crate) use crate::protocols::epochs::{known, number, spec, told_end, told_epoch, told_spec};
 use crate::targets::Fault;
 
 /// The brokers by number: their places in the list of the configuration.
@@ -205,11 +205,7 @@ impl Brokers {
                 Err(error) => Err(error_name(*error)?),
             }),
             Content::ListOffsets(asked) => trace::Content::ListOffsets(sent::OffsetRequest {
-                timestamp: match asked.spec {
-                    OffsetSpec::Earliest => trace::OffsetSpec::Earliest,
-                    OffsetSpec::Latest => trace::OffsetSpec::Latest,
-                    OffsetSpec::Timestamp(timestamp) => trace::OffsetSpec::Timestamp(timestamp.0),
-                },
+                timestamp: told_spec(asked.spec),
                 current_leader_epoch: number(asked.current_leader_epoch),
             }),
             Content::ListOffsetsReply(reply) => trace::Content::ListOffsetsReply(match reply {
@@ -311,29 +307,11 @@ pub(super) fn fetch_reply(reply: &Result<FetchReply, ErrorCode>) -> Result<trace
             high_watermark: high_watermark.0,
             log_start: log_start.0,
         },
-        Ok(FetchReply { found: Fetched::Diverging(end), high_watermark, .. }) => trace::FetchReply::Diverging {
-            diverging: trace::EpochEnd { epoch: end.epoch.0, end_offset: end.end_offset.0 },
-            high_watermark: high_watermark.0,
-        },
+        Ok(FetchReply { found: Fetched::Diverging(end), high_watermark, .. }) => {
+            trace::FetchReply::Diverging { diverging: told_end(*end), high_watermark: high_watermark.0 }
+        }
         Err(error) => trace::FetchReply::Error(error_name(*error)?),
     })
-}
-
-/// -1 is an epoch that a request does not have.
-pub(super) fn known(epoch: i32) -> Option<LeaderEpoch> {
-    (epoch >= 0).then_some(LeaderEpoch(epoch))
-}
-
-fn number(epoch: Option<LeaderEpoch>) -> i32 {
-    epoch.map_or(-1, |epoch| epoch.0)
-}
-
-pub(super) fn spec(spec: trace::OffsetSpec) -> OffsetSpec {
-    match spec {
-        trace::OffsetSpec::Earliest => OffsetSpec::Earliest,
-        trace::OffsetSpec::Latest => OffsetSpec::Latest,
-        trace::OffsetSpec::Timestamp(timestamp) => OffsetSpec::Timestamp(Millis(timestamp)),
-    }
 }
 
 pub(super) fn code(error: KafkaError) -> Result<ErrorCode, Fault> {
@@ -343,10 +321,6 @@ pub(super) fn code(error: KafkaError) -> Result<ErrorCode, Fault> {
 
 pub(super) fn error_name(code: ErrorCode) -> Result<KafkaError, Fault> {
     code.name().parse().map_err(Fault::broken)
-}
-
-pub(super) fn told_epoch(entry: &EpochEntry) -> trace::EpochStart {
-    trace::EpochStart(entry.epoch.0, entry.start_offset.0)
 }
 
 pub(super) fn told_log(log: &[LogRecord]) -> Result<Vec<trace::LogRecord>, Fault> {

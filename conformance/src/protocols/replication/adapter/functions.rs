@@ -30,23 +30,18 @@ use super::convert::{self, Brokers};
 use crate::targets::{Decision, Fault};
 
 /// Decides. What a call looks at stands in `given`; that was checked when the trace was read.
-pub(super) fn decide(
-    rules: Rules,
-    slip: Option<Slip>,
-    given: &Given,
-    call: &Call,
-) -> Result<Decision<Replication>, Fault> {
+pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
     if let Some(reason) = unknown(rules, call) {
         return Ok(Decision::Skipped(reason.to_owned()));
     }
     match call {
-        Call::AlterPartition { .. } | Call::Elect { .. } => by_the_controller(slip, given, call),
+        Call::AlterPartition { .. } | Call::Elect { .. } => by_the_controller(rules.slip, given, call),
         Call::EndOffsetForEpoch { .. }
         | Call::AssignEpoch { .. }
         | Call::TruncateEpochsFromEnd { .. }
         | Call::TruncateEpochsFromStart { .. }
         | Call::TruncationTarget { .. }
-        | Call::CheckDivergence { .. } => of_the_log(rules, slip, given, call),
+        | Call::CheckDivergence { .. } => of_the_log(rules, given, call),
         _ => of_the_leader(given, call),
     }
 }
@@ -86,7 +81,7 @@ fn refused(error: ErrorCode) -> Decision<Replication> {
 }
 
 /// The decisions that rest on a log and its epochs.
-fn of_the_log(rules: Rules, slip: Option<Slip>, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+fn of_the_log(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
     let untold = rules.truncation == reference::Truncation::LeaderOffset;
     let outcome = match call {
         Call::EndOffsetForEpoch { epoch } => {
@@ -120,14 +115,14 @@ fn of_the_log(rules: Rules, slip: Option<Slip>, given: &Given, call: &Call) -> R
             let own = OwnLog { epochs: &epochs, log_end: log_end(given), entry_offset: Offset(*fetch_offset) };
             let reply =
                 EpochEnd { epoch: epoch.map_or(LeaderEpoch::NONE, LeaderEpoch), end_offset: Offset(*end_offset) };
-            let target = truncation_target(own, reply, rules.truncation, slip);
+            let target = truncation_target(own, reply, rules.truncation, rules.slip);
             Outcome::Truncation(Truncation { offset: target.offset.0, finished: target.finished })
         }
         Call::CheckDivergence { fetch_offset, last_fetched_epoch } => {
             let last_fetched_epoch = LeaderEpoch(*last_fetched_epoch);
             let end = end_offset(rules, given, last_fetched_epoch)?;
             let fetch = FetchPosition { offset: Offset(*fetch_offset), last_fetched_epoch };
-            match check_divergence(end, Offset(given.log_start.unwrap_or(0)), fetch, slip) {
+            match check_divergence(end, Offset(given.log_start.unwrap_or(0)), fetch, rules.slip) {
                 Ok(None) => Outcome::Allowed(true),
                 Ok(Some(end)) => epoch_end(end),
                 Err(error) => return Ok(refused(error)),
