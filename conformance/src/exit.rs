@@ -24,7 +24,7 @@ impl Exit {
         match self {
             Self::AsExpected => "as expected",
             Self::NotAsExpected => "a trace failed",
-            Self::Broken => "a driver or file error, or nothing was compared",
+            Self::Broken => "a target or file error, or nothing was compared",
             Self::Stale => "the expectation list is stale",
             Self::CutShort => "cut short",
         }

@@ -138,7 +138,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     // A client can distinguish only the variants of fencing.
     assessment.fingerprints.retain(|found| !arguments.broker.is_set() || found.protocol == Protocol::Fencing);
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
-    Ok(Outcome { assessment, annotations, filtered, errors: input.errors, notes })
+    let target_noun = if arguments.broker.is_set() { "broker" } else { "driver" };
+    Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })
 }
 
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {

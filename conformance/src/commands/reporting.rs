@@ -59,6 +59,8 @@ enum Format {
 pub(super) struct Outcome {
     pub(super) assessment: Assessment,
     pub(super) annotations: Annotations,
+    /// See [`Summary::target_noun`].
+    pub(super) target_noun: &'static str,
     /// True if only some traces were selected. An entry of the list may then match no result.
     pub(super) filtered: bool,
     /// Errors outside any trace.
@@ -99,11 +101,11 @@ fn try_run(
         Some(path) => Some(Expectations::read(path).map_err(|error| [error.to_string()])?),
         None => None,
     };
-    let Outcome { mut assessment, annotations, filtered, mut errors, mut notes } = run()?;
+    let Outcome { mut assessment, annotations, target_noun, filtered, mut errors, mut notes } = run()?;
     let Some(mut list) = list else {
         return Ok(report(
             arguments,
-            Summary { annotations: &annotations, errors, notes, ..Summary::new(&assessment) },
+            Summary { annotations: &annotations, target_noun, errors, notes, ..Summary::new(&assessment) },
         ));
     };
 
@@ -126,7 +128,10 @@ fn try_run(
         let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
         notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
     }
-    Ok(report(arguments, Summary { assessment: &assessment, new_traces, annotations: &annotations, errors, notes }))
+    Ok(report(
+        arguments,
+        Summary { assessment: &assessment, new_traces, annotations: &annotations, target_noun, errors, notes },
+    ))
 }
 
 fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), String> {

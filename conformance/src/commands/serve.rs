@@ -90,6 +90,7 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     Ok(Outcome {
         assessment: Assessment { run, faults_apart: false, fingerprints: Vec::new(), checked: None },
         annotations,
+        target_noun: "client",
         filtered: names != DEFAULT_TRACES,
         errors: Vec::new(),
         notes: outcomes,

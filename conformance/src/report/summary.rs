@@ -14,6 +14,8 @@ use crate::replay::runner::TraceResult;
 pub(crate) struct Summary<'a> {
     pub(crate) assessment: &'a Assessment,
     pub(crate) annotations: &'a Annotations,
+    /// What a fault is attributed to: `driver`, `broker` or `client`.
+    pub(crate) target_noun: &'static str,
     /// Built-in traces that are newer than the expectation list. They do not affect the exit code.
     pub(crate) new_traces: BTreeSet<&'a TraceId>,
     /// Errors outside any trace: invalid input, a driver that did not start, a failed write.
@@ -25,7 +27,14 @@ pub(crate) struct Summary<'a> {
 impl<'a> Summary<'a> {
     pub(crate) fn new(assessment: &'a Assessment) -> Self {
         static NONE: Annotations = Annotations::new();
-        Self { assessment, annotations: &NONE, new_traces: BTreeSet::new(), errors: Vec::new(), notes: Vec::new() }
+        Self {
+            assessment,
+            annotations: &NONE,
+            target_noun: "driver",
+            new_traces: BTreeSet::new(),
+            errors: Vec::new(),
+            notes: Vec::new(),
+        }
     }
 
     pub(crate) fn exit(&self) -> Exit {
@@ -39,8 +48,8 @@ impl<'a> Summary<'a> {
         let assessment = self.assessment;
         let mut problems: Vec<_> = self.errors.iter().map(|error| (Exit::Broken, error.clone())).collect();
         if let Some(fault) = &assessment.run.gave_up {
-            problems
-                .push((Exit::Broken, format!("The run stopped after repeated driver errors. The last was: {fault}")));
+            let text = format!("The run stopped after repeated {} errors. The last was: {fault}", self.target_noun);
+            problems.push((Exit::Broken, text));
         }
         let not_run = assessment.totals().not_run;
         if assessment.run.interrupted || not_run > 0 {

@@ -76,7 +76,7 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     }
     write_causes(out, summary, style)?;
     writeln!(out)?;
-    write_totals(out, assessment)?;
+    write_totals(out, assessment, summary.target_noun)?;
     if !style.verbose {
         write_inconclusive(out, summary)?;
     }
@@ -155,7 +155,7 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
             };
             writeln!(out, "    listed?   {listed}")
         }
-        Some(Verdict::Broken(breakdown)) => write_breakdown(out, result, breakdown, style),
+        Some(Verdict::Broken(breakdown)) => write_breakdown(out, &result.id, summary.target_noun, breakdown, style),
     }
 }
 
@@ -201,9 +201,9 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
     Ok(())
 }
 
-fn write_breakdown(out: &mut String, result: &TraceResult, breakdown: &Breakdown, style: Style) -> fmt::Result {
+fn write_breakdown(out: &mut String, id: &TraceId, noun: &str, breakdown: &Breakdown, style: Style) -> fmt::Result {
     let place = breakdown.at.map_or_else(|| "before its first step".to_owned(), |at| at.to_string());
-    writeln!(out, "{}   {}   {place}", result.id, style.bad("DRIVER BROKEN"))?;
+    writeln!(out, "{id}   {}   {place}", style.bad(&format!("{} BROKEN", noun.to_uppercase())))?;
     writeln!(out, "    {}", printable(&breakdown.fault.message))?;
     let standard_error = printable_lines(&breakdown.fault.standard_error);
     if !standard_error.is_empty() {
@@ -215,7 +215,7 @@ fn write_breakdown(out: &mut String, result: &TraceResult, breakdown: &Breakdown
     Ok(())
 }
 
-fn write_totals(out: &mut String, assessment: &Assessment) -> fmt::Result {
+fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::Result {
     let totals = assessment.totals();
     let compared = assessment.run.compared();
     let mut what = Vec::new();
@@ -233,7 +233,7 @@ fn write_totals(out: &mut String, assessment: &Assessment) -> fmt::Result {
         [one] => format!("{one} compared."),
         [first @ .., last] => format!("{} and {last} compared.", first.join(", ")),
     };
-    let broken = if totals.broken > 0 { format!(" ({} with a driver error)", totals.broken) } else { String::new() };
+    let broken = if totals.broken > 0 { format!(" ({} with a {noun} error)", totals.broken) } else { String::new() };
     writeln!(
         out,
         "{} planned = {} passed + {} failed{broken} + {} inconclusive + {} not run.   {what}   {:.1} s",

@@ -34,10 +34,15 @@ fn server(respond: impl Fn(&[u8], SocketAddr) -> Vec<u8> + Copy + Send + 'static
 
 /// The response of a broker that has only `Metadata` v4 and `ConsumerGroupHeartbeat` v0.
 fn old_broker(request: &[u8], advertised: SocketAddr) -> Vec<u8> {
+    broker_with(ApiKey::ConsumerGroupHeartbeat, 0, request, advertised)
+}
+
+/// The response of a broker that has `Metadata` v4, and lists one more API.
+fn broker_with(key: ApiKey, version: i16, request: &[u8], advertised: SocketAddr) -> Vec<u8> {
     let mut body = request[4..8].to_vec();
     if request[1] == ApiKey::ApiVersions as u8 {
         let api = |key: ApiKey, max| ApiVersion::default().with_api_key(key as i16).with_max_version(max);
-        let apis = vec![api(ApiKey::Metadata, 4), api(ApiKey::ConsumerGroupHeartbeat, 0)];
+        let apis = vec![api(ApiKey::Metadata, 4), api(key, version)];
         ApiVersionsResponse::default().with_api_keys(apis).encode(&mut body, 0).unwrap();
     } else {
         let broker =
@@ -102,4 +107,18 @@ fn invalid_settings_name_the_key_and_show_no_secret() {
         assert!(!output.contains("hunter2"), "{output}");
     }
     assert!(!error(format!("kafka://user:hunter2@{address}")).contains("hunter2"));
+}
+
+#[test]
+fn a_fault_during_a_trace_is_attributed_to_the_broker() {
+    let address = server(|request, address| {
+        if request[1] == ApiKey::CreateTopics as u8 {
+            b"garbage".to_vec()
+        } else {
+            broker_with(ApiKey::CreateTopics, 7, request, address)
+        }
+    });
+    let report = error(format!("{address} 'compaction/black-box/log-*'"));
+    assert_contains(&report, "BROKER BROKEN");
+    assert!(!report.to_lowercase().contains("driver"), "{report}");
 }

@@ -208,7 +208,7 @@ impl Expectations {
                         stale(format!("{} could not be compared: {reason}", result.id));
                     }
                     Some(Verdict::Broken(_)) => {
-                        stale(format!("{} caused a driver error, which cannot be listed", result.id));
+                        stale(format!("{} broke the target, which cannot be listed", result.id));
                     }
                     None => {}
                 }
