@@ -164,10 +164,10 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
         print(format!("{:#}\n", config_file::schema(registry)?))?;
         return Ok(0);
     }
-    if args.list {
-        return list(args, registry);
-    }
     let (globs, own) = flags.select(&args.globs, registry)?;
+    if args.list {
+        return list(&globs, &own, registry);
+    }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
         print(config_file::print(&check.custom, &check.expected))?;
@@ -254,8 +254,10 @@ fn quiet_connections() {
     }));
 }
 
-fn list(args: &CheckArgs, registry: &Registry) -> Result<u8, CliError> {
-    for subject in registry.select(&args.globs).map_err(CheckError::from)? {
+fn list(globs: &[String], own: &[OwnCheck], registry: &Registry) -> Result<u8, CliError> {
+    let only_own = globs.is_empty() && !own.is_empty();
+    let registered = if only_own { Vec::new() } else { registry.select(globs).map_err(CheckError::from)? };
+    for subject in registered.iter().chain(own.iter().map(|check| &check.custom.subject)) {
         let tier = match subject.tier() {
             Tier::Smoke => "smoke",
             Tier::Full => "full",

@@ -6,6 +6,7 @@ mod check;
 mod cli;
 mod counterexamples;
 mod export;
+mod listing;
 mod names;
 mod path;
 mod program;
