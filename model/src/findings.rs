@@ -14,6 +14,8 @@ pub struct Finding {
     pub impact: &'static str,
     /// The configuration that shows it best.
     pub configuration: &'static str,
+    /// A smaller configuration that reaches the bug, but stops before its worst harm.
+    smaller_configuration: Option<&'static str>,
     /// The ids of the properties that it violates there. The first states the harm.
     pub properties: &'static [&'static str],
     /// The shortest path to a violation of the first property.
@@ -29,11 +31,8 @@ impl Finding {
         })
     }
 
-    /// True for its configuration, and for one that stops before the harm, which has the first words of its name.
     pub(crate) fn shows_in(&self, configuration: &str) -> bool {
-        self.configuration
-            .strip_prefix(configuration)
-            .is_some_and(|rest| matches!(rest, "" | "-then-failure" | "-tombstone"))
+        self.configuration == configuration || self.smaller_configuration == Some(configuration)
     }
 
     /// Its page, relative to the repository's root.
@@ -51,6 +50,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "Records acknowledged with acks=all are lost after clean elections",
         impact: "Data loss",
         configuration: "replication/kafka-4.4/skipped-epoch-then-failure",
+        smaller_configuration: Some("replication/kafka-4.4/skipped-epoch"),
         properties: &["P1d", "P1b", "P1c", "P4b", "P4d", "P4e"],
         path: "0/1/1/0/0/0/1/0/1/0/0/2/3/4/6",
     },
@@ -60,6 +60,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A leader forgets a pending ISR expansion",
         impact: "Data loss",
         configuration: "replication/kafka-4.4/known-record-then-failure",
+        smaller_configuration: Some("replication/kafka-4.4/known-record"),
         properties: &["P1d", "P1b", "P1c", "P4b", "P4d", "P4e"],
         path: "0/0/1/0/0/3/0/0/0/2/5/3/5/1/8/9",
     },
@@ -69,6 +70,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A deleted key comes back after compaction",
         impact: "A committed deletion is permanently undone",
         configuration: "compaction/kafka-4.4/stale-abort-entry",
+        smaller_configuration: None,
         properties: &["S2", "S13"],
         path: "0/0/2/4/3/5/0/1/0/0/0",
     },
@@ -78,6 +80,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A deleted key comes back after a crash during cleaning",
         impact: "A committed deletion is permanently undone",
         configuration: "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone",
+        smaller_configuration: Some("compaction/kafka-4.4/crash-inside-merged-protocol-1"),
         properties: &["S2", "S13"],
         path: "0/2/4/4/0/5/4/4/4/4/4/4/7/3/6/5/1/1/4/1/1/1",
     },
@@ -87,6 +90,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A late commit overwrites the new owner's offset",
         impact: "Offsets move backwards, which breaks exactly-once processing",
         configuration: "fencing/kafka-4.3/two-members-two-targets",
+        smaller_configuration: None,
         properties: &["S3"],
         path: "0/0/1/2/3/3/0/0/3/2/5/3/0/2",
     },
@@ -96,6 +100,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A late commit is accepted after a member unsubscribes",
         impact: "Offsets move backwards",
         configuration: "fencing/kafka-4.4/smaller-subscription",
+        smaller_configuration: None,
         properties: &["S3"],
         path: "0/0/0/1/2/2/3/3/0/0/4/3/0/2",
     },
@@ -105,6 +110,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "The cleaner's checkpoint stays above a truncation",
         impact: "A committed deletion is permanently undone",
         configuration: "compaction/kafka-4.4/policy-and-truncation-tombstone",
+        smaller_configuration: Some("compaction/kafka-4.4/policy-and-truncation"),
         properties: &["S2", "S12", "S13"],
         path: "0/0/2/3/4/6/5/1/2/3/2/2/2/0/0/0",
     },
@@ -114,6 +120,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A tombstone is removed together with the value it deletes",
         impact: "A consumer misses a deletion",
         configuration: "compaction/kafka-4.4/early-stamp",
+        smaller_configuration: None,
         properties: &["S3", "S3'", "S6"],
         path: "0/1/2/1/2/1/0/0/1/1/0",
     },
@@ -123,6 +130,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A slow cleaning round shortens tombstone retention",
         impact: "A consumer misses a deletion",
         configuration: "compaction/kafka-4.4/long-round",
+        smaller_configuration: None,
         properties: &["S3'"],
         path: "0/1/2/4/3/3/1/1/0/0/1/1/1/1/1/1/1/0",
     },
@@ -132,6 +140,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A consumer does not notice that a record was replaced",
         impact: "Records are silently skipped after unclean elections",
         configuration: "consumer/kip-320/replaced-record",
+        smaller_configuration: None,
         properties: &["P5-told", "P5-ALO"],
         path: "0/0/0/0/0/0/0/0/0/1/1/0/0/0",
     },
@@ -141,6 +150,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A consumer accepts a late fetch response from the old leader",
         impact: "Records are silently skipped after unclean elections",
         configuration: "consumer/kip-320/late-fetch",
+        smaller_configuration: None,
         properties: &["P5-told", "P5-ALO", "P5-zombie"],
         path: "0/0/0/0/0/1/0/1/1/1/0/0/0/0/0",
     },
@@ -150,6 +160,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A consumer ignores the committed leader epoch if it has no metadata yet",
         impact: "A false truncation error or an offset reset",
         configuration: "consumer/kip-320/restart-on-old-metadata",
+        smaller_configuration: None,
         properties: &["P5-calm"],
         path: "0/0/0/1/0/0/0/0/3/3/2/1/0",
     },
@@ -159,6 +170,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A log rebuilt after compaction forgets a producer's epoch",
         impact: "A fenced producer can append non-transactional records",
         configuration: "compaction/kafka-4.4/emptied-marker",
+        smaller_configuration: None,
         properties: &["S16'"],
         path: "0/0/0/0/1/2/2/3/3/2/2",
     },
@@ -168,6 +180,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A producer can set its own tombstone's delete horizon",
         impact: "A consumer misses a deletion made by a non-standard producer",
         configuration: "compaction/kafka-4.4/client-horizon",
+        smaller_configuration: None,
         properties: &["S3", "S3'", "S7"],
         path: "0/1/3/0/0/1/2/0",
     },
@@ -177,6 +190,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "The high watermark stalls after a rejected ISR expansion",
         impact: "A write stays unacknowledged and invisible until the next append",
         configuration: "replication/kafka-4.4/proposal-taken-back",
+        smaller_configuration: None,
         properties: &["P7c"],
         path: "0/2/0/1/2/3/0/2/0/0/0",
     },
@@ -186,6 +200,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A late heartbeat hides a revocation from the member",
         impact: "A rebalance stalls until the rebalance timeout",
         configuration: "fencing/kafka-4.4/one-lost-answer",
+        smaller_configuration: None,
         properties: &["L1", "L2", "L3"],
         path: "0/0/1/1/1/0/1/2/4/3/0/0/0/0/0/0/1/0/0",
     },
@@ -195,6 +210,7 @@ pub static FINDINGS: &[Finding] = &[
         title: "A log past max.compaction.lag.ms waits behind dirtier logs",
         impact: "Old values can stay indefinitely",
         configuration: "compaction/kafka-4.4/maximum-lag-and-a-dirtier-log",
+        smaller_configuration: None,
         properties: &["L7"],
         path: "0/0/0/0/2/0/1/1/1/0/1/1",
     },
