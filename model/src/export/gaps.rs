@@ -5,7 +5,6 @@ use std::fs;
 use std::path::Path;
 
 use fencepost_fixtures::{Document, reader};
-use serde_json::Value;
 
 use crate::registry::Registry;
 
@@ -57,31 +56,9 @@ pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String>
     lines
 }
 
-/// The errors that a trace names, wherever they stand.
+/// Adds the errors that a trace names. The writer puts each key on a line of its own.
 fn collect(document: &Document, errors: &mut BTreeSet<String>) {
-    fn walk(value: &Value, errors: &mut BTreeSet<String>) {
-        match value {
-            Value::Object(map) => {
-                for (key, value) in map {
-                    match value {
-                        Value::String(name) if key == "error" => {
-                            errors.insert(name.clone());
-                        }
-                        _ => walk(value, errors),
-                    }
-                }
-            }
-            Value::Array(values) => values.iter().for_each(|value| walk(value, errors)),
-            _ => {}
-        }
-    }
-    let value = match document {
-        Document::Fencing(trace) => serde_json::to_value(trace),
-        Document::Compaction(trace) => serde_json::to_value(trace),
-        Document::Replication(trace) => serde_json::to_value(trace),
-        Document::Consumer(trace) => serde_json::to_value(trace),
-    };
-    if let Ok(value) = value {
-        walk(&value, errors);
-    }
+    let text = reader::to_yaml(document).expect("a trace can be written");
+    let names = text.lines().filter_map(|line| line.trim_start_matches([' ', '-']).strip_prefix("error: "));
+    errors.extend(names.map(str::to_owned));
 }
