@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 
+use super::mutant_case::MutantCase;
 use crate::engine::protocol::{Configuration, Protocol, Tier};
 
 /// A protocol that is built from a variant, a mutant and bounds.
@@ -33,6 +34,18 @@ impl<P: Configurable> ConfigurationList<P> {
         let plus = if mutant == P::Mutant::default() { String::new() } else { format!("+{mutant}") };
         let name = format!("{}/{variant}{plus}/{name}", P::NAME);
         self.0.push(Configuration { name, tier, reason, walks: None, protocol });
+    }
+
+    pub(super) fn add_cases(
+        &mut self,
+        fixed: &'static str,
+        reason: &'static str,
+        cases: Vec<MutantCase<P::Mutant, P::Bounds>>,
+    ) {
+        for case in cases {
+            let (variant, reason) = (case.variant.unwrap_or(fixed), case.reason.unwrap_or(reason));
+            self.add(Tier::Smoke, variant, case.mutant, case.bounds_name, reason, case.bounds);
+        }
     }
 
     /// Adds the same bounds under several variants, without a mutant.

@@ -1,9 +1,11 @@
 //! The models of Kafka's protocols.
 //!
-//! Each folder has the same shape. Its top-level files are the protocol: actors, messages, bounds and properties.
+//! Each folder has the same shape. Its top-level files are the protocol: actors, messages and properties.
 //!
 //! | subfolder | contents |
 //! |---|---|
+//! | `setting` | the parameters of a run: rules, mutants and bounds |
+//! | `checker` | the `Protocol` implementation, state hashes and coverage labels |
 //! | `configurations` | the variants and bounds that `check` runs |
 //! | `export` | which paths become traces, and how |
 //! | `display` | states and steps as text and pictures |
@@ -17,6 +19,8 @@ mod exporter;
 pub mod fencing;
 mod goal_list;
 pub(crate) mod keys;
+mod mutant_case;
+mod rendering;
 pub mod replication;
 pub mod tla;
 pub(crate) mod tunable;

@@ -3,8 +3,6 @@
 //! Rules: `docs/replication.md` 1.3 (epoch cache), 3.1 (the check of the leader epoch), 3.4 and 3.5;
 //! `Partition#checkCurrentLeaderEpoch`, `ReplicaManager#lastOffsetForLeaderEpoch`, `Partition#fetchOffsetForTimestamp`.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 
 use super::bounds::Setting;
@@ -31,18 +29,6 @@ pub struct Broker {
     pub alone: bool,
     /// The topic: 0, or 1 once it was created anew.
     pub topic: u8,
-}
-
-impl Hash for Broker {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.log.word());
-        let mut image = [0; 10];
-        image[..7].copy_from_slice(&self.epochs.image());
-        image[7] = self.high.cast_unsigned();
-        image[8] = self.leader_epoch.cast_unsigned();
-        image[9] = u8::from(self.leads) | u8::from(self.alone) << 1 | self.topic << 2;
-        hasher.write(&image);
-    }
 }
 
 /// The time of a record: later in a later epoch, and at a later offset.

@@ -4,8 +4,6 @@
 //! other is unclean, and leaves the new leader alone in sync. No other broker hears of it: who led before goes on as a
 //! zombie until it follows.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -36,34 +34,6 @@ pub struct Cluster {
     pub followed: [u8; MAX_BROKERS],
     /// What each broker spent on appending.
     pub appended: [u8; MAX_BROKERS],
-}
-
-impl Hash for Cluster {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        for broker in &self.all {
-            broker.hash(hasher);
-        }
-        // Who led in the epochs that were, three bits each.
-        for leaders in &self.leaders {
-            let packed = leaders.iter().fold(0_u32, |packed, leader| packed << 3 | u32::from(*leader & 7));
-            hasher.write_u32(packed);
-        }
-        let flags = self.topic | u8::from(self.unclean) << 1 | self.ended << 2;
-        let [clean, unclean, told] = self.spent;
-        let [followed, of_b, of_c] = self.followed;
-        let [appended, by_b, by_c] = self.appended;
-        debug_assert!(followed | of_b < 8 && appended | by_b < 16, "the counters fit their bits");
-        hasher.write(&[
-            flags,
-            self.alone,
-            clean | unclean << 4,
-            told,
-            followed | of_b << 3,
-            of_c,
-            appended | by_b << 4,
-            by_c,
-        ]);
-    }
 }
 
 /// What a step of the cluster came to.

@@ -3,6 +3,7 @@
 //! A reply carries what was asked, as the client remembers it, and the log that the broker had: a ghost, but for the
 //! records themselves.
 
+use fencepost_fixtures::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::log::{Epoch, EpochEnd, Log, Offset};
@@ -33,6 +34,20 @@ pub enum Refusal {
     LogTruncation,
     /// The new leader's high watermark has not reached the start of its epoch.
     OffsetNotAvailable,
+}
+
+impl From<Refusal> for KafkaError {
+    fn from(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::FencedLeaderEpoch => Self::FencedLeaderEpoch,
+            Refusal::UnknownLeaderEpoch => Self::UnknownLeaderEpoch,
+            Refusal::NotLeaderOrFollower => Self::NotLeaderOrFollower,
+            Refusal::OffsetOutOfRange => Self::OffsetOutOfRange,
+            Refusal::UnknownTopicId => Self::UnknownTopicId,
+            Refusal::LogTruncation => Self::LogTruncation,
+            Refusal::OffsetNotAvailable => Self::OffsetNotAvailable,
+        }
+    }
 }
 
 /// A position of the consumer.

@@ -49,8 +49,8 @@
 
 pub mod actors;
 pub mod application;
-pub mod bounds;
 pub mod broker;
+mod checker;
 pub mod client;
 pub mod cluster;
 pub mod configurations;
@@ -58,27 +58,23 @@ pub mod decisions;
 pub mod display;
 pub mod enabled;
 pub mod export;
-pub mod labels;
 pub mod log;
 pub mod message;
-pub mod mutant;
 pub mod properties;
 mod reads;
-pub mod rules;
+mod setting;
 
-use std::fmt;
 use std::sync::Arc;
 
-use self::actors::{Actor, ActorState, Actors};
+use self::actors::Actor;
 use self::bounds::Setting;
+pub use self::checker::labels;
 use self::client::Effect;
 use self::cluster::Answered;
-use self::enabled::at_consumer;
-use self::labels::{NAMES, Trail};
-use self::message::{CONSUMER, Msg, Timer};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use self::labels::Trail;
+use self::message::CONSUMER;
+pub use self::setting::{bounds, mutant, rules};
+use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The protocol under one configuration.
 #[derive(Clone, Debug)]
@@ -127,112 +123,5 @@ impl Consumer {
             Some(Done::Cluster(answered)) => answered.trail,
             Some(Done::Consumer(effect)) => effect.trail,
         }
-    }
-}
-
-impl Protocol for Consumer {
-    type Msg = Msg;
-    type Timer = Timer;
-    type ActorState = ActorState;
-    type Actor = Actor;
-    type Actors = Actors;
-
-    const NAME: &'static str = "consumer";
-    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
-
-    fn actors(&self) -> &[Actor] {
-        &self.actors[..]
-    }
-
-    fn pack(&self, states: Vec<ActorState>) -> Actors {
-        let mut packed =
-            Actors { cluster: cluster::Cluster::new(&self.setting), client: client::Client::new(&self.setting) };
-        for state in states {
-            match state {
-                ActorState::Cluster(cluster) => packed.cluster = cluster,
-                ActorState::Client(client) => packed.client = client,
-            }
-        }
-        packed
-    }
-
-    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
-        if id == CONSUMER {
-            ActorState::Client(actors.client.clone())
-        } else {
-            ActorState::Cluster(actors.cluster.clone())
-        }
-    }
-
-    fn set_actor_state(&self, actors: &mut Actors, _: u8, state: ActorState) {
-        match state {
-            ActorState::Cluster(cluster) => actors.cluster = cluster,
-            ActorState::Client(client) => actors.client = client,
-        }
-    }
-
-    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
-        if id == CONSUMER {
-            let cluster = (!self.setting.bounds.told_by_message).then_some(&actors.cluster);
-            at_consumer(&self.setting, &actors.client, cluster, each);
-        } else {
-            actors.cluster.timers(&self.setting, each);
-        }
-    }
-
-    fn properties(&self) -> &'static [Claim<Self>] {
-        properties::CLAIMS
-    }
-
-    fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {
-        state.network.is_empty()
-    }
-
-    fn label_names(&self) -> &'static [&'static str] {
-        NAMES
-    }
-
-    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
-    }
-
-    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::text::state(state, formatter)
-    }
-
-    fn describe_action(&self, action: &ActionOf<Self>) -> String {
-        display::text::action(action)
-    }
-
-    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
-        display::text::step(self, before, action, after)
-    }
-
-    fn scene(&self, walk: &Walk<Self>) -> Scene {
-        display::scene::scene(self, walk)
-    }
-
-    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        display::harm::harm(self, walk, property)
-    }
-
-    fn actor_name(&self, id: u8) -> String {
-        if id == CONSUMER { "consumer".to_owned() } else { "cluster".to_owned() }
-    }
-
-    fn describe_message(&self, msg: &Msg) -> String {
-        display::text::message(msg)
-    }
-
-    fn lanes(&self) -> Vec<String> {
-        (0..self.setting.bounds.brokers).map(display::text::broker).chain(["consumer".to_owned()]).collect()
-    }
-
-    fn lane(&self, id: u8, msg: &Msg) -> u8 {
-        if id == CONSUMER { self.setting.bounds.brokers } else { display::text::place(msg) }
-    }
-
-    fn lane_of_timer(&self, id: u8, timer: &Timer) -> u8 {
-        if id == CONSUMER { self.setting.bounds.brokers } else { display::text::place_of_timer(timer) }
     }
 }

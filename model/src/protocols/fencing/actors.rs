@@ -3,7 +3,6 @@
 //! The coordinator is actor 0, the consumers follow, then the assignor, then the producer where there is one.
 
 use std::borrow::Cow;
-use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
@@ -11,7 +10,7 @@ use stateright::actor::{Actor as StaterightActor, Id, Out};
 use super::assignor::Assignor;
 use super::bounds::Setting;
 use super::commit::CommitRequest;
-use super::consumer::{Consumer, Life};
+use super::consumer::Consumer;
 use super::coordinator::{Coordinator, HeartbeatRequest};
 use super::fail_over::{Held, failed, rules_of};
 use super::labels::Trail;
@@ -60,18 +59,6 @@ pub struct Actors {
     pub producer: Producer,
     /// The configuration's topics, by which a state names its partitions.
     pub topics: Topics,
-}
-
-impl Hash for Actors {
-    /// The topics are the same in every state.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.broker.hash(hasher);
-        for consumer in self.consumers.iter().filter(|consumer| consumer.life != Life::Unused) {
-            consumer.hash(hasher);
-        }
-        self.assignor.hash(hasher);
-        self.producer.hash(hasher);
-    }
 }
 
 /// Which actor.
@@ -311,7 +298,7 @@ pub fn commit_request(commit: &Commit, transactional: bool) -> CommitRequest {
 }
 
 fn index(id: Id) -> u8 {
-    u8::try_from(usize::from(id)).unwrap_or(u8::MAX)
+    u8::try_from(usize::from(id)).expect("an actor's index fits a byte")
 }
 
 fn to(dst: u8) -> Id {

@@ -1,8 +1,6 @@
 //! The assignor, as the world outside sees it: something that changes its mind. Safety has to hold for any target, so it
 //! may choose any, as often as its budget says; its message takes its time like any other.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 
 use super::bounds::Setting;
@@ -15,12 +13,6 @@ pub struct Assignor {
     pub target: u16,
     /// How often it changed its mind.
     pub moves: u8,
-}
-
-impl Hash for Assignor {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u32(u32::from(self.target) << 8 | u32::from(self.moves));
-    }
 }
 
 impl Assignor {

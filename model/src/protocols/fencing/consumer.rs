@@ -1,7 +1,5 @@
 //! A consumer, by the Java client's rules (section 8, "Model advice"), and the rules that KIP-1251 rejected.
 
-use std::hash::{Hash, Hasher};
-
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::ClientRule;
 use serde::{Deserialize, Serialize};
@@ -84,41 +82,6 @@ pub struct Consumer {
     pub subscriptions: u8,
     /// Fetches so far.
     pub fetches: u8,
-}
-
-impl Hash for Consumer {
-    /// Two words, and a third where something rare has happened.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let flags = u8::from(self.waiting)
-            | u8::from(self.unreported) << 1
-            | u8::from(self.full) << 2
-            | u8::from(self.resubscribed) << 3
-            | u8::from(self.transaction) << 4
-            | self.topics << 5;
-        let rare = u64::from_le_bytes([
-            self.commit_give_ups | self.transactions << 4,
-            self.leaves | self.returns << 4,
-            self.restarts | self.subscriptions << 4,
-            self.fetches,
-            self.positions.0,
-            self.open,
-            self.sent.0 | u8::from(self.refused) << 4,
-            self.grip,
-        ]);
-        hasher.write_u64(u64::from_le_bytes([
-            self.slot | u8::from(rare != 0) << 7,
-            self.life as u8,
-            self.epoch.to_le_bytes()[0],
-            self.seq,
-            self.owned.0,
-            self.wanted.0,
-            flags,
-            self.commits,
-        ]));
-        if rare != 0 {
-            hasher.write_u64(rare);
-        }
-    }
 }
 
 impl Consumer {

@@ -2,8 +2,6 @@
 //!
 //! Both enums name paths by their order: append variants, never insert them.
 
-use std::hash::{Hash, Hasher};
-
 use fencepost_fixtures::kafka_error::KafkaError;
 use serde::{Deserialize, Serialize};
 
@@ -132,66 +130,6 @@ pub struct Fetch {
     pub partition: u8,
     /// `require_stable`.
     pub stable: bool,
-}
-
-fn bits(value: i8) -> u64 {
-    u64::from(value.to_le_bytes()[0])
-}
-
-fn optional(set: Option<Partitions>) -> u64 {
-    set.map_or(0xff, |set| u64::from(set.0))
-}
-
-fn reason(error: Option<KafkaError>) -> u64 {
-    error.map_or(0xff, |error| error as u64)
-}
-
-impl Commit {
-    fn word(self) -> u64 {
-        u64::from(self.slot)
-            | bits(self.epoch) << 8
-            | u64::from(self.partitions.0) << 16
-            | u64::from(self.id) << 24
-            | u64::from(self.grip) << 32
-    }
-}
-
-impl Hash for Msg {
-    /// One word a message: all messages in flight are hashed for every state that is generated.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let (kind, word) = match *self {
-            Self::Heartbeat(Heartbeat { slot, seq, epoch, owned, topics, full }) => (
-                0,
-                u64::from(slot)
-                    | u64::from(seq) << 8
-                    | bits(epoch) << 16
-                    | optional(owned) << 24
-                    | u64::from(topics.map_or(0xff, |topics| topics)) << 32
-                    | u64::from(full) << 40,
-            ),
-            Self::HeartbeatAnswer { seq, epoch, assigned } => {
-                (1, u64::from(seq) | bits(epoch) << 8 | optional(assigned) << 16)
-            }
-            Self::HeartbeatRefusal { seq, error } => (2, u64::from(seq) | (error as u64) << 8),
-            Self::Commit(commit) => (3, commit.word()),
-            Self::CommitAnswer { id, error } => (4, u64::from(id) | reason(error) << 8),
-            Self::Target(target) => (5, u64::from(target)),
-            Self::Leave { slot, epoch } => (6, u64::from(slot) | bits(epoch) << 8),
-            Self::Fetch(Fetch { slot, epoch, partition, stable }) => {
-                (7, u64::from(slot) | bits(epoch) << 8 | u64::from(partition) << 16 | u64::from(stable) << 24)
-            }
-            Self::FetchAnswer { partition, id, error } => {
-                (8, u64::from(partition) | u64::from(id) << 8 | reason(error) << 16)
-            }
-            Self::Hand(commit) => (9, commit.word()),
-            Self::TxnCommit(commit) => (10, commit.word()),
-            Self::TxnAnswer { id, error } => (11, u64::from(id) | reason(error) << 8),
-            Self::EndTransaction { commit } => (12, u64::from(commit)),
-            Self::TransactionEnded { commit } => (13, u64::from(commit)),
-            Self::Handed { id, committed } => (14, u64::from(id) | u64::from(committed) << 8),
-        };
-        hasher.write_u64(word | kind << 56);
-    }
 }
 
 /// A timer that may run out, or something that an actor may do of its own accord.

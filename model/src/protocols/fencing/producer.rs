@@ -1,8 +1,6 @@
 //! The transactional producer of the first consumer's application. It has its own connection, so that its requests and
 //! the consumer's heartbeats are in no fixed order.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 
 use super::message::{Msg, Timer};
@@ -31,12 +29,6 @@ pub struct Producer {
     pub stage: Stage,
     /// The commit's number.
     pub id: u8,
-}
-
-impl Hash for Producer {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u16(u16::from(self.stage as u8) << 8 | u16::from(self.id));
-    }
 }
 
 impl Producer {

@@ -3,7 +3,6 @@
 //! The brokers come first, then the controller.
 
 use std::borrow::Cow;
-use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
@@ -24,20 +23,6 @@ pub enum ActorState {
     Controller(Controller),
 }
 
-impl Hash for Controller {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write(&self.now.image());
-        for image in &self.log {
-            hasher.write(&image.image());
-        }
-        let ghosts = u8::from(self.unclean) | u8::from(self.beyond) << 1 | self.last_lost << 2;
-        // The length keeps the records apart from what follows.
-        let length = u8::try_from(self.log.len()).unwrap_or(u8::MAX);
-        hasher.write(&self.spent);
-        hasher.write_u16(u16::from_le_bytes([ghosts, length]));
-    }
-}
-
 /// The states of all actors.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actors {
@@ -47,13 +32,6 @@ pub struct Actors {
     pub count: u8,
     /// The controller.
     pub controller: Controller,
-}
-
-impl Hash for Actors {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.brokers().iter().for_each(|broker| broker.hash(hasher));
-        self.controller.hash(hasher);
-    }
 }
 
 impl Actors {
@@ -114,7 +92,7 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
-        let from = u8::try_from(usize::from(src)).unwrap_or(u8::MAX);
+        let from = u8::try_from(usize::from(src)).expect("an actor's index fits a byte");
         match (state.to_mut(), self.part) {
             (ActorState::Broker(broker), Part::Broker(me)) => {
                 let effect = broker.receive(&self.setting, me, from, msg);

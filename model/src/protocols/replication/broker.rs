@@ -3,8 +3,6 @@
 //! What a leader does stands in [`leader`](super::leader), what a follower does in [`follower`](super::follower), what
 //! metadata do in [`metadata`](super::metadata).
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -14,7 +12,7 @@ use super::epochs::Epochs;
 use super::future_replica::Future;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record, UNDEFINED};
-use super::message::{Msg, Sent, Timer};
+use super::message::{Msg, Timer};
 use super::mutant::Mutant;
 pub use super::replica_state::{Entry, Parked, Phase, Remote, Role, wrong};
 
@@ -101,70 +99,6 @@ pub struct Broker {
     pub wrong: u8,
     /// Whether records were lost by a crash.
     pub lost: bool,
-}
-
-impl Hash for Broker {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        debug_assert!(self.crashes | self.lags | self.round | self.future.outages < 16, "the counters fit four bits");
-        let mut image = [0_u8; 128];
-        let mut at = 0;
-        let mut put = |bytes: &[u8]| {
-            if let Some(place) = image.get_mut(at..at + bytes.len()) {
-                place.copy_from_slice(bytes);
-            }
-            at += bytes.len();
-        };
-        put(&self.log.image());
-        put(&self.epochs.image());
-        put(&[
-            self.checkpoint.cast_unsigned(),
-            u8::from(self.up)
-                | u8::from(self.in_flight) << 1
-                | u8::from(self.lost) << 2
-                | (self.role as u8) << 3
-                | u8::from(self.clean) << 6,
-            self.high.cast_unsigned(),
-            self.broker_epoch,
-            self.index,
-            self.image_epoch.cast_unsigned(),
-            self.inactive,
-            self.fenced,
-            self.leader,
-            self.leader_epoch.cast_unsigned(),
-            self.partition_epoch.cast_unsigned(),
-            self.epoch_start.cast_unsigned(),
-            self.isr | self.pending << 4,
-            self.waiting,
-            self.round,
-            self.written,
-            self.crashes | self.lags << 4,
-            self.acked,
-            self.wrong,
-        ]);
-        put(&self.broker_epochs);
-        put(&self.outstanding);
-        for remote in &self.remotes {
-            let Remote { end, caught_up, end_at_fetch, broker_epoch } = *remote;
-            put(&[end.cast_unsigned(), u8::from(caught_up) << 7 | broker_epoch, end_at_fetch.cast_unsigned()]);
-        }
-        let Entry { phase, offset, last, epoch, delayed, rounds } = self.entry;
-        put(&[
-            phase as u8 | u8::from(delayed) << 4,
-            offset.cast_unsigned(),
-            last.cast_unsigned(),
-            epoch.cast_unsigned(),
-            rounds,
-        ]);
-        for Parked { from, sent } in &self.parked {
-            let Sent { round, epoch, offset, last } = *sent;
-            put(&[*from | round << 4, epoch.cast_unsigned(), offset.cast_unsigned(), last.cast_unsigned()]);
-        }
-        put(&self.committed.map(Record::byte));
-        put(&self.future.log.image());
-        put(&self.future.epochs.image());
-        put(&self.future.image());
-        hasher.write(&image);
-    }
 }
 
 /// What an event makes of a broker, besides its new state.

@@ -52,30 +52,6 @@ pub struct Image {
 }
 
 impl Image {
-    /// The bytes that are hashed.
-    #[must_use]
-    pub fn image(&self) -> [u8; 16] {
-        let [a, b, c, d] = self.broker_epochs;
-        [
-            self.index,
-            self.leader,
-            self.epoch.cast_unsigned(),
-            self.partition_epoch.cast_unsigned(),
-            self.isr,
-            self.elr,
-            self.last_leader,
-            u8::from(self.recovering),
-            self.fenced,
-            self.shutting,
-            a,
-            b,
-            c,
-            d,
-            0,
-            0,
-        ]
-    }
-
     /// Whether a broker is alive, for all that the controller knows.
     #[must_use]
     pub fn is_active(&self, broker: u8) -> bool {

@@ -62,17 +62,6 @@ impl Future {
             outages: 0,
         }
     }
-
-    /// The bytes that are hashed besides the log's and the epochs'.
-    #[must_use]
-    pub fn image(&self) -> [u8; 4] {
-        [
-            self.disk as u8 | u8::from(self.truncating) << 2,
-            self.high.cast_unsigned(),
-            self.fallback.cast_unsigned(),
-            self.moves | self.outages << 4,
-        ]
-    }
 }
 
 impl Turn<'_> {

@@ -2,6 +2,7 @@
 //!
 //! Both enums name paths by their order: append variants, never insert them.
 
+use fencepost_fixtures::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::controller::Image;
@@ -46,6 +47,24 @@ pub enum Refusal {
     InvalidUpdateVersion,
     /// `INELIGIBLE_REPLICA`.
     IneligibleReplica,
+}
+
+impl From<Refusal> for KafkaError {
+    fn from(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::FencedLeaderEpoch => Self::FencedLeaderEpoch,
+            Refusal::UnknownLeaderEpoch => Self::UnknownLeaderEpoch,
+            Refusal::NotLeaderOrFollower => Self::NotLeaderOrFollower,
+            Refusal::UnknownTopicOrPartition => Self::UnknownTopicOrPartition,
+            Refusal::OffsetOutOfRange => Self::OffsetOutOfRange,
+            Refusal::UnsupportedVersion => Self::UnsupportedVersion,
+            Refusal::StaleBrokerEpoch => Self::StaleBrokerEpoch,
+            Refusal::NotController => Self::NotController,
+            Refusal::InvalidRequest => Self::InvalidRequest,
+            Refusal::InvalidUpdateVersion => Self::InvalidUpdateVersion,
+            Refusal::IneligibleReplica => Self::IneligibleReplica,
+        }
+    }
 }
 
 /// The answer to a fetch.

@@ -62,8 +62,8 @@
 #![allow(clippy::doc_markdown, reason = "a label's text is its documentation, and says Kafka's names as people do")]
 
 pub mod actors;
-pub mod bounds;
 pub mod broker;
+mod checker;
 pub mod configurations;
 pub mod controller;
 pub mod display;
@@ -72,31 +72,28 @@ pub mod epochs;
 pub mod export;
 pub mod follower;
 pub mod future_replica;
-pub mod labels;
 pub mod leader;
 pub mod log;
 pub mod message;
 pub mod metadata;
-pub mod mutant;
 pub mod properties;
 mod reads;
 mod recovery;
 pub mod replica_state;
-pub mod rules;
+mod setting;
 mod truncation;
 
-use std::fmt;
 use std::sync::Arc;
 
-use self::actors::{Actor, ActorState, Actors, Part};
+use self::actors::{Actor, ActorState, Part};
 use self::bounds::Setting;
-use self::broker::{Broker, Effect};
-use self::controller::{Controller, Ruling};
-use self::labels::{NAMES, Trail};
-use self::message::{Msg, Timer};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use self::broker::Effect;
+pub use self::checker::labels;
+use self::controller::Ruling;
+use self::labels::Trail;
+pub use self::setting::{bounds, mutant, rules};
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The protocol under one configuration.
 #[derive(Clone, Debug)]
@@ -158,111 +155,5 @@ impl Replication {
             Some(Done::Broker(effect)) => effect.trail,
             Some(Done::Controller(ruling)) => ruling.trail,
         }
-    }
-}
-
-impl Protocol for Replication {
-    type Msg = Msg;
-    type Timer = Timer;
-    type ActorState = ActorState;
-    type Actor = Actor;
-    type Actors = Actors;
-
-    const NAME: &'static str = "replication";
-    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
-
-    fn actors(&self) -> &[Actor] {
-        &self.actors
-    }
-
-    fn pack(&self, states: Vec<ActorState>) -> Actors {
-        let setting = &self.setting;
-        let mut packed = Actors {
-            all: [0, 1, 2, 3].map(|id| Broker::new(setting, id)),
-            count: setting.bounds.brokers,
-            controller: Controller::new(setting),
-        };
-        for (id, state) in (0..).zip(states) {
-            match (state, self.part(id)) {
-                (ActorState::Broker(broker), Part::Broker(id)) => packed.all[usize::from(id)] = broker,
-                (ActorState::Controller(controller), _) => packed.controller = controller,
-                (ActorState::Broker(_), Part::Controller) => {}
-            }
-        }
-        packed.prune();
-        packed
-    }
-
-    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
-        match self.part(id) {
-            Part::Broker(id) => ActorState::Broker(actors.all[usize::from(id)].clone()),
-            Part::Controller => ActorState::Controller(actors.controller.clone()),
-        }
-    }
-
-    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
-        match (state, self.part(id)) {
-            (ActorState::Broker(broker), Part::Broker(id)) => actors.all[usize::from(id)] = broker,
-            (ActorState::Controller(controller), _) => actors.controller = controller,
-            (ActorState::Broker(_), Part::Controller) => {}
-        }
-        actors.prune();
-    }
-
-    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
-        match self.part(id) {
-            Part::Broker(me) => {
-                enabled::at_broker(&self.setting, me, &actors.all[usize::from(me)], &actors.controller.log, each);
-            }
-            Part::Controller => enabled::at_controller(&self.setting, &actors.controller, each),
-        }
-    }
-
-    fn properties(&self) -> &'static [Claim<Self>] {
-        properties::CLAIMS
-    }
-
-    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
-        properties::step_violations(before, action, after)
-    }
-
-    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
-        properties::is_quiescent(world, state)
-    }
-
-    fn label_names(&self) -> &'static [&'static str] {
-        NAMES
-    }
-
-    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
-    }
-
-    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::text::state(state, formatter)
-    }
-
-    fn describe_action(&self, action: &ActionOf<Self>) -> String {
-        display::text::action(self, action)
-    }
-
-    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
-        display::text::step(self, before, action, after)
-    }
-
-    fn scene(&self, walk: &Walk<Self>) -> Scene {
-        display::scene::scene(self, walk)
-    }
-
-    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        display::harm::harm(self, walk, property)
-    }
-
-    fn actor_name(&self, id: u8) -> String {
-        display::text::actor(self, id)
-    }
-
-    fn describe_message(&self, msg: &Msg) -> String {
-        display::text::message(msg)
     }
 }

@@ -1,6 +1,6 @@
 //! A trace in the making: the planned steps, their answers, what can be seen after them, and what must be refused then.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::compaction::{
@@ -21,6 +21,7 @@ use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::Producer;
 use crate::protocols::compaction::message::Timer;
+use crate::protocols::rendering::bare_step;
 
 /// What a reader may miss in a step.
 const NOTES: &[(Label, &str)] = &[
@@ -191,7 +192,6 @@ impl<'a> Rendering<'a> {
         Ok(())
     }
 
-    #[allow(clippy::zero_sized_map_values, reason = "the vocabulary of compaction has no messages")]
     fn step(&mut self, place: usize, operation: Operation, note: Option<&str>, accepted: bool) -> Result<(), String> {
         let at = self.name(place);
         let Reply { answer, error } = self.interpreter.apply(at.as_ref(), &operation)?;
@@ -204,17 +204,8 @@ impl<'a> Rendering<'a> {
         let transactions = self.protocol.setting.bounds.producers > 0;
         let state = part(&operation, self.interpreter.observe(at.as_ref())?, transactions, answer.as_ref());
         let refuse = self.refusals(place, &operation)?;
-        self.behaviour.steps.push(Step {
-            at,
-            operation,
-            answer,
-            error,
-            sends: BTreeMap::default(),
-            completes: BTreeMap::default(),
-            state,
-            refuse,
-            note: note.map(str::to_owned),
-        });
+        let note = note.map(str::to_owned);
+        self.behaviour.steps.push(Step { answer, error, state, refuse, note, ..bare_step(at, operation) });
         Ok(())
     }
 

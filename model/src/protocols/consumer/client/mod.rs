@@ -9,8 +9,6 @@ mod fetch;
 mod metadata;
 mod position;
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -109,56 +107,6 @@ pub struct Client {
     pub base: Offset,
     /// Ghost: what went wrong, a bit each.
     pub faults: u16,
-}
-
-impl Hash for Client {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let byte = i8::cast_unsigned;
-        let at = |position: &Position| {
-            [byte(position.offset), byte(position.epoch), position.leader, byte(position.leader_epoch)]
-        };
-        hasher.write_u64(self.view.word());
-        hasher.write_u64(self.kept.word());
-        hasher.write_u64(self.seen.word());
-        hasher.write(&at(&self.position));
-        let flags = self.state as u8
-            | u8::from(self.waits) << 2
-            | u8::from(self.idle) << 3
-            | u8::from(self.closest) << 4
-            | self.topic << 5
-            | u8::from(self.warned) << 6;
-        let strategy = match self.strategy {
-            Spec::Earliest => 0x80,
-            Spec::Latest => 0x81,
-            Spec::At(time) => byte(time),
-        };
-        let [a, b, c] = self.connections;
-        hasher.write(&[
-            flags,
-            strategy,
-            self.known.topic,
-            byte(self.known.epoch),
-            self.known.leader,
-            byte(self.last_seen),
-            self.preferred,
-            a | b << 4,
-            c,
-            self.fetching | self.asking << 4,
-            byte(self.found),
-            byte(self.committed.0),
-            byte(self.committed.1),
-            self.committed.2,
-            self.heard.0,
-            byte(self.heard.1),
-            byte(self.base),
-        ]);
-        hasher.write(&self.spent);
-        hasher.write(&self.counts);
-        hasher.write(&self.history.image());
-        hasher.write(&self.stored.image());
-        hasher.write_u16(self.faults);
-        self.thrown.hash(hasher);
-    }
 }
 
 /// What a step of the consumer came to.

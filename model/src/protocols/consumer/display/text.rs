@@ -13,6 +13,7 @@ use crate::protocols::consumer::message::{
     CONSUMER, Fetched, Heard, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target, Timer,
 };
 use crate::protocols::consumer::{Consumer, Done};
+use fencepost_fixtures::KafkaError;
 
 /// A broker's name: A to C.
 #[must_use]
@@ -80,15 +81,7 @@ fn log(log: Log) -> String {
 /// A refusal in Kafka's words.
 #[must_use]
 pub fn refusal(refusal: Refusal) -> &'static str {
-    match refusal {
-        Refusal::FencedLeaderEpoch => "FENCED_LEADER_EPOCH",
-        Refusal::UnknownLeaderEpoch => "UNKNOWN_LEADER_EPOCH",
-        Refusal::NotLeaderOrFollower => "NOT_LEADER_OR_FOLLOWER",
-        Refusal::OffsetOutOfRange => "OFFSET_OUT_OF_RANGE",
-        Refusal::UnknownTopicId => "UNKNOWN_TOPIC_ID",
-        Refusal::LogTruncation => "LOG_TRUNCATION",
-        Refusal::OffsetNotAvailable => "OFFSET_NOT_AVAILABLE",
-    }
+    KafkaError::from(refusal).name()
 }
 
 fn at(at: EpochEnd) -> String {

@@ -46,16 +46,13 @@ const EIGHT: [&str; 8] = [
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let mut list = ConfigurationList(Vec::new());
-        for variant in EIGHT {
-            list.add(
-                Tier::Smoke,
-                variant,
-                Mutant::None,
-                "two-members-two-targets",
-                "compares the commit checks with two members, two partitions, two target changes and one commit per member",
-                Bounds::BASE,
-            );
-        }
+        list.add_variants(
+            Tier::Smoke,
+            &EIGHT,
+            "two-members-two-targets",
+            "compares the commit checks with two members, two partitions, two target changes and one commit per member",
+            Bounds::BASE,
+        );
         scenarios::larger(&mut list);
         scenarios::mutants(&mut list);
         list.0

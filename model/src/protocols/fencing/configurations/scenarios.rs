@@ -7,79 +7,62 @@ use fencepost_fixtures::variants::Release;
 
 use super::List;
 use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::fencing::bounds::Bounds;
+use crate::protocols::fencing::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
 use crate::protocols::fencing::export::ORACLE;
-use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::fencing::mutant::{self, Mutant};
 use crate::protocols::fencing::partitions::Topics;
-
-const ONE_TARGET: Bounds = Bounds { targets: 1, ..Bounds::BASE };
-const ONE_PARTITION: Topics = Topics { t: 1, u: 0 };
-const SMALL: Bounds = Bounds { targets: 1, commits: 0, ..Bounds::BASE };
 
 /// Larger bounds, one dimension at a time.
 pub(super) fn larger(list: &mut List) {
-    let bounds: &[(_, &str, &str, Bounds)] = &[
-        (
-            Smoke,
+    for variant in ["kafka-4.4", ORACLE] {
+        let mut add = |name, reason, bounds| list.add(Smoke, variant, Mutant::None, name, reason, bounds);
+        add(
             "one-lost-answer",
             "one heartbeat times out, and the client sends a full request next",
             Bounds { give_ups: 1, ..SMALL },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "leave-and-return",
             "a member leaves and rejoins with the same id",
             Bounds { leaves: 1, returns: 1, ..SMALL },
-        ),
-        (Smoke, "session-timer", "a live member's session times out", Bounds { sessions: 1, ..SMALL }),
-        (
-            Smoke,
+        );
+        add("session-timer", "a live member's session times out", Bounds { sessions: 1, ..SMALL });
+        add(
             "rebalance-timer",
             "a member is removed because it does not revoke its partitions in time",
             Bounds { rebalances: 1, stuck: true, ..SMALL },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "crash",
             "a member crashes, and its session timeout removes it",
             Bounds { crashes: 1, sessions: 1, ..SMALL },
-        ),
-        (Smoke, "join-from-outside", "one member starts outside the group", Bounds { outside: 1, ..ONE_TARGET }),
-        (
-            Smoke,
+        );
+        add("join-from-outside", "one member starts outside the group", Bounds { outside: 1, ..ONE_TARGET });
+        add(
             "smaller-subscription",
             "a subscription shrinks while the assignment interval delays the new target",
             Bounds { topics: Topics { t: 1, u: 1 }, targets: 1, subscriptions: 1, interval: true, ..Bounds::BASE },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "fetch",
             "the new owner reads the committed offset",
             Bounds { fetches: 1, targets: 1, topics: ONE_PARTITION, ..Bounds::BASE },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "transaction",
             "a producer commits offsets in a transaction",
             Bounds { transactions: 1, commits: 1, targets: 1, topics: ONE_PARTITION, ..Bounds::BASE },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "static-restart",
             "a static member leaves temporarily and rejoins with a new member id",
             Bounds { statics: 1, restarts: 1, leaves: 1, ..SMALL },
-        ),
-        (
-            Smoke,
+        );
+        add(
             "fail-over",
             "the coordinator fails over and loses the records above the high watermark",
             Bounds { fail_overs: 1, topics: ONE_PARTITION, targets: 1, ..Bounds::BASE },
-        ),
-    ];
-    for variant in ["kafka-4.4", ORACLE] {
-        for (tier, name, reason, bounds) in bounds {
-            list.add(*tier, variant, Mutant::None, name, reason, *bounds);
-        }
+        );
     }
     spent(list);
     faults(list);
@@ -265,26 +248,23 @@ fn releases(list: &mut List) {
         "the coordinator fails over to Kafka 4.2 and back; 4.2 writes no assignment epochs and uses the strict check";
     list.add(Smoke, ORACLE, Mutant::None, "rollback", reason, Bounds { topics: ONE_PARTITION, ..upgrade });
     list.add(Smoke, "kafka-4.4", Mutant::None, "rollback", reason, upgrade);
-    list.add(
+    list.add_variants(
         Smoke,
-        "kafka-4.3",
-        Mutant::None,
+        &["kafka-4.3"],
         "transaction",
         "before KIP-1319, a stale transactional commit gets ILLEGAL_GENERATION",
         Bounds { transactions: 1, commits: 0, topics: ONE_PARTITION, ..ONE_TARGET },
     );
-    list.add(
+    list.add_variants(
         Smoke,
-        "kafka-4.3",
-        Mutant::None,
+        &["kafka-4.3"],
         "smaller-subscription",
         "a subscription shrinks while the assignment interval delays the new target (H2)",
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 1, interval: true, ..ONE_TARGET },
     );
-    list.add(
+    list.add_variants(
         Smoke,
-        "kafka-4.0",
-        Mutant::None,
+        &["kafka-4.0"],
         "session-timer-and-lost-answer",
         "KAFKA-19233: a removed client cannot rejoin if its join response is lost",
         Bounds { sessions: 1, give_ups: 1, targets: 0, topics: ONE_PARTITION, ..SMALL },
@@ -300,89 +280,15 @@ fn clients(list: &mut List) {
         add("one-commit-answer-lost", "one commit times out", Bounds { commit_give_ups: 1, ..base });
         add("one-lost-answer", "one heartbeat times out", Bounds { give_ups: 1, topics: ONE_PARTITION, ..base });
     }
-    list.add(
+    list.add_variants(
         Smoke,
-        "client-exclusion",
-        Mutant::None,
+        &["client-exclusion"],
         "one-lost-answer-two-partitions",
         "a timed-out heartbeat raises the member epoch while a commit is in flight",
         Bounds { give_ups: 1, ..base },
     );
-    list.add(
-        Smoke,
-        "client-listener",
-        Mutant::RetryAnywhere,
-        "no-answer-lost",
-        "H3: a commit is retried with a new epoch for a partition that another member owns",
-        Bounds { topics: ONE_PARTITION, ..base },
-    );
 }
 
-/// Every slip that some bounds show, in the smallest of them.
 pub(super) fn mutants(list: &mut List) {
-    for (mutant, name, bounds) in slips() {
-        // What the oracle refuses all the same shows under the shipped rule.
-        let shipped = matches!(mutant, Mutant::UnreleasedEarly | Mutant::CommitsUnowned);
-        let variant = if shipped { "kafka-4.4" } else { ORACLE };
-        list.add(Smoke, variant, mutant, name, "the smallest bounds that expose the mutant", bounds);
-    }
-}
-
-fn slips() -> Vec<(Mutant, &'static str, Bounds)> {
-    let narrow = Bounds { topics: ONE_PARTITION, ..ONE_TARGET };
-    let still = Bounds { targets: 0, commits: 0, ..narrow };
-    let fetch = ("fetch", Bounds { fetches: 1, ..narrow });
-    let transaction = ("transaction", Bounds { transactions: 1, fetches: 1, ..narrow });
-    let fail_over = ("fail-over", Bounds { fail_overs: 1, ..narrow });
-    let lost_session = (
-        "fail-over-and-session-timer",
-        Bounds { fail_overs: 1, crashes: 1, sessions: 1, targets: 0, commits: 0, ..narrow },
-    );
-    let stuck = ("rebalance-timer", Bounds { rebalances: 1, stuck: true, commits: 0, ..Bounds::BASE });
-    let shrink = (
-        "smaller-subscription",
-        Bounds { topics: Topics { t: 1, u: 1 }, targets: 1, subscriptions: 1, ..Bounds::BASE },
-    );
-    let crash = ("crash", Bounds { crashes: 1, sessions: 1, ..SMALL });
-    let base = ("two-members-two-targets", Bounds::BASE);
-    let session = ("session-timer", Bounds { sessions: 1, ..ONE_TARGET });
-    let restart = ("static-restart", Bounds { statics: 1, restarts: 1, leaves: 1, ..ONE_TARGET });
-    let wide = ("wide-commits", Bounds { wide_commits: true, answers: true, ..ONE_TARGET });
-    [
-        (Mutant::RegrantForgetsOwner, ("three-targets-one-partition", Bounds { targets: 3, commits: 0, ..narrow })),
-        (Mutant::UnreleasedEarly, ("two-members-one-target", ONE_TARGET)),
-        (Mutant::RemovalSilent, ("crash", Bounds { crashes: 1, sessions: 1, ..still })),
-        (Mutant::StaticLeaveKeepsPending, ("static-leave", Bounds { statics: 1, leaves: 1, commits: 0, ..narrow })),
-        (Mutant::TimersNotArmed, lost_session),
-        (Mutant::FetchRelaxed, ("fetch-two-targets", Bounds { fetches: 1, commits: 0, ..Bounds::BASE })),
-        (Mutant::LoadsZero, ("rollback", Bounds { fail_overs: 2, other: Some(Release::V4_2), commits: 0, ..narrow })),
-        (Mutant::CommitsUnowned, ("no-target", Bounds { commits: 1, ..still })),
-        (Mutant::AckMissed, stuck),
-        (Mutant::KeepUnsubscribed, shrink),
-        (Mutant::RejoinFenced, lost_session),
-        (Mutant::EmptyGroupLags, restart),
-        (Mutant::MarkerWins, transaction),
-        (Mutant::AnswersEarly, fail_over),
-        (Mutant::GrantsAtOnce, fetch),
-        (Mutant::AbsentIsEmpty, fetch),
-        (Mutant::RevokesAtOnce, fetch),
-        (Mutant::PendingIsFree, fetch),
-        (Mutant::KeepRenews, crash),
-        (Mutant::GrantKeepsOld, base),
-        (Mutant::PendingRenews, fetch),
-        (Mutant::UnknownAccepted, session),
-        (Mutant::NewerAccepted, restart),
-        (Mutant::EpochIgnored, session),
-        (Mutant::OwnershipIgnored, fetch),
-        (Mutant::PendingRefused, session),
-        (Mutant::OffByOne, session),
-        (Mutant::PartialCommit, wide),
-        (Mutant::ReplacedAccepted, restart),
-        (Mutant::RebalanceRestarts, stuck),
-        (Mutant::FetchIgnoresStaged, transaction),
-        (Mutant::LoadForgets, fail_over),
-        (Mutant::RefusalBumps, lost_session),
-    ]
-    .map(|(mutant, (name, bounds))| (mutant, name, bounds))
-    .to_vec()
+    list.add_cases(ORACLE, "the smallest bounds that expose the mutant", mutant::cases());
 }

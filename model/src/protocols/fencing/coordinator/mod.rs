@@ -3,8 +3,6 @@
 //! Requests in, answer or error out, each row noted on the [`Trail`]. An error leaves the state as it was. Offsets are in
 //! [`super::commit`], fail-over in [`super::fail_over`].
 
-use std::hash::{Hash, Hasher};
-
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 use serde::{Deserialize, Serialize};
@@ -112,26 +110,6 @@ impl Member {
     pub(super) fn forget_released(&mut self) {
         self.grant(!self.owned(), 0);
     }
-
-    fn word(&self) -> u64 {
-        let low = |value: i8| value.to_le_bytes()[0];
-        let [a, b, c, d] = self.since.map(low);
-        let flags = self.phase as u8
-            | self.topics << 2
-            | u8::from(self.heard) << 4
-            | u8::from(self.timed) << 5
-            | u8::from(self.instance != 0) << 6;
-        u64::from_le_bytes([
-            low(self.epoch),
-            low(self.previous),
-            flags,
-            self.assigned.0 | self.pending.0 << 4,
-            a | b << 4,
-            c | d << 4,
-            low(self.mark),
-            low(self.armed),
-        ])
-    }
 }
 
 /// A heartbeat as it reaches the coordinator.
@@ -199,43 +177,6 @@ pub struct Coordinator {
     pub rebalances: u8,
     /// Fail-overs.
     pub fail_overs: u8,
-}
-
-impl Hash for Coordinator {
-    /// Seven words: all of this is hashed for every state that is generated.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        assert!(self.group_epoch < super::fail_over::MISSING && self.script_version < 8, "the epochs fit their bits");
-        for member in &self.members {
-            hasher.write_u64(member.word());
-        }
-        let low = |value: i8| value.to_le_bytes()[0];
-        let pair = |a: Partitions, b: Partitions| a.0 | b.0 << 4;
-        let flags = u8::from(self.interval_runs) | u8::from(self.other) << 1 | self.script_version << 3;
-        hasher.write_u64(u64::from_le_bytes([
-            low(self.group_epoch) | self.noted_version << 5,
-            low(self.assignment_epoch),
-            pair(self.target[0], self.target[1]),
-            pair(self.target[2], self.target[3]),
-            pair(self.script[0], self.script[1]),
-            pair(self.script[2], self.script[3]),
-            flags,
-            pair(self.forgotten, self.newer),
-        ]));
-        let [a, b, c, d] = self.committed;
-        let [e, f, g, h] = self.staged;
-        hasher.write_u64(u64::from_le_bytes([a, b, c, d, e, f, g, h]));
-        let [a, b, c, d] = self.acknowledged;
-        hasher.write_u64(u64::from_le_bytes([
-            a,
-            b,
-            c,
-            d,
-            self.fetched.0,
-            self.sessions,
-            self.rebalances,
-            self.fail_overs,
-        ]));
-    }
 }
 
 impl Coordinator {

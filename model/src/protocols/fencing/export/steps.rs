@@ -16,6 +16,7 @@ use crate::protocols::fencing::bounds::Setting;
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::{Fencing, configurations};
+use crate::protocols::rendering::bare_step;
 
 /// The most refusals that one step asks for: more would hide what it is about.
 const REFUSALS_A_STEP: usize = 4;
@@ -80,17 +81,8 @@ impl<'a> Rendering<'a> {
         );
         let refuse = self.refusals(&after)?;
         let Reply { answer, error, completes, .. } = reply;
-        self.behaviour.steps.push(Step {
-            at: None,
-            operation,
-            answer: if quiet { None } else { answer },
-            error,
-            sends: BTreeMap::default(),
-            completes,
-            state: changes(&before, &after),
-            refuse,
-            note: None,
-        });
+        let (answer, state) = (answer.filter(|_| !quiet), changes(&before, &after));
+        self.behaviour.steps.push(Step { answer, error, completes, state, refuse, ..bare_step(None, operation) });
         Ok(())
     }
 

@@ -13,6 +13,7 @@ use crate::protocols::replication::labels::description;
 use crate::protocols::replication::log::{Epoch, Log, Offset, Record, UNDEFINED};
 use crate::protocols::replication::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
 use crate::protocols::replication::{Done, Replication};
+use fencepost_fixtures::KafkaError;
 
 /// A broker's name: A to D.
 #[must_use]
@@ -58,19 +59,7 @@ fn log(log: &Log) -> String {
 }
 
 fn refusal(refusal: Refusal) -> &'static str {
-    match refusal {
-        Refusal::FencedLeaderEpoch => "FENCED_LEADER_EPOCH",
-        Refusal::UnknownLeaderEpoch => "UNKNOWN_LEADER_EPOCH",
-        Refusal::NotLeaderOrFollower => "NOT_LEADER_OR_FOLLOWER",
-        Refusal::UnknownTopicOrPartition => "UNKNOWN_TOPIC_OR_PARTITION",
-        Refusal::OffsetOutOfRange => "OFFSET_OUT_OF_RANGE",
-        Refusal::UnsupportedVersion => "UNSUPPORTED_VERSION",
-        Refusal::StaleBrokerEpoch => "STALE_BROKER_EPOCH",
-        Refusal::NotController => "NOT_CONTROLLER",
-        Refusal::InvalidRequest => "INVALID_REQUEST",
-        Refusal::InvalidUpdateVersion => "INVALID_UPDATE_VERSION",
-        Refusal::IneligibleReplica => "INELIGIBLE_REPLICA",
-    }
+    KafkaError::from(refusal).name()
 }
 
 fn entry(entry: &Entry) -> String {

@@ -19,8 +19,9 @@ use fencepost_fixtures::replication::{
 use fencepost_fixtures::trace::Step;
 use stateright::Model;
 
-use self::content::{controller, name, parsed, set};
+use self::content::{controller, name, set};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use crate::protocols::rendering::{MessageNames, bare_step, parsed};
 use crate::protocols::replication::broker::{Broker, Effect, Parked};
 use crate::protocols::replication::controller::{Image, members};
 use crate::protocols::replication::log::Offset;
@@ -46,12 +47,11 @@ pub enum Choice {
 pub struct Rendering<'a> {
     world: &'a World<Replication>,
     state: WorldState<Replication>,
-    in_flight: Vec<(Envelope<Msg>, MessageName)>,
+    messages: MessageNames<Msg>,
     parked: BTreeMap<(u8, u8, Sent), MessageName>,
     waiting: BTreeMap<(u8, Offset), (Offset, MessageName)>,
     records: BTreeMap<u8, RecordName>,
     images: Vec<Image>,
-    counts: BTreeMap<char, usize>,
     /// The choices so far.
     pub choices: Vec<Choice>,
     /// The steps so far.
@@ -66,18 +66,17 @@ impl<'a> Rendering<'a> {
         let mut rendering = Self {
             world,
             state,
-            in_flight: Vec::new(),
+            messages: MessageNames::new(),
             parked: BTreeMap::new(),
             waiting: BTreeMap::new(),
             records: BTreeMap::new(),
             images,
-            counts: BTreeMap::new(),
             choices: Vec::new(),
             steps: Vec::new(),
         };
         let leader = rendering.world.protocol.setting.bounds.start.leader;
         let log = rendering.broker(leader).log;
-        rendering.log(&log)?;
+        rendering.log(&log);
         Ok(rendering)
     }
 
@@ -98,19 +97,14 @@ impl<'a> Rendering<'a> {
     /// What the empty cluster is made of. `own` says which variant a broker follows, where it is not the trace's.
     pub fn configure(&self, own: impl Fn(u8) -> Option<String>) -> Result<Configure, String> {
         let bounds = &self.world.protocol.setting.bounds;
-        let mut rules = BTreeMap::new();
-        for id in 0..bounds.brokers {
-            if let Some(variant) = own(id) {
-                rules.insert(name(id)?, variant);
-            }
-        }
+        let rules = (0..bounds.brokers).filter_map(|id| Some((name(id), own(id)?))).collect();
         Ok(Configure {
-            brokers: (0..bounds.brokers).map(name).collect::<Result<_, _>>()?,
+            brokers: (0..bounds.brokers).map(name).collect(),
             min_isr: u16::from(bounds.min_isr),
             elr: crate::protocols::replication::controller::keeps_elr(&self.world.protocol.setting),
             unclean_election: false,
             rules,
-            old_message_format: set(bounds.old_formats)?,
+            old_message_format: set(bounds.old_formats),
         })
     }
 
@@ -118,21 +112,21 @@ impl<'a> Rendering<'a> {
     pub fn setup(&mut self) -> Result<Vec<Setup>, String> {
         let start = self.world.protocol.setting.bounds.start;
         // Who is not in sync has not heard of the partition.
-        let all: Vec<BrokerName> = members(start.isr).map(name).collect::<Result<_, _>>()?;
+        let all: Vec<BrokerName> = members(start.isr).map(name).collect();
         let change = PartitionChange {
-            leader: Some(name(start.leader)?),
+            leader: Some(name(start.leader)),
             leader_epoch: 0,
-            isr: set(start.isr)?,
+            isr: set(start.isr),
             partition_epoch: None,
             elr: std::collections::BTreeSet::new(),
             recovering: false,
         };
         let metadata = Operation::Metadata(vec![Record::Partition(change)]);
         let mut setup = vec![Setup::Do { at: all.clone(), operation: metadata }];
-        let leader = name(start.leader)?;
+        let leader = name(start.leader);
         let log = self.broker(start.leader).log;
-        for (number, LogRecord(_, _, record)) in self.log(&log)?.into_iter().enumerate() {
-            let id = parsed(&format!("s{number}"))?;
+        for (number, LogRecord(_, _, record)) in self.log(&log).into_iter().enumerate() {
+            let id = parsed(&format!("s{number}"));
             let produce = Operation::Produce(Produce { id, records: vec![record], acks: Acks::All });
             setup.push(Setup::Do { at: vec![leader.clone()], operation: produce });
         }
@@ -148,9 +142,9 @@ impl<'a> Rendering<'a> {
 
     /// What is seen of all places.
     pub fn observe(&mut self) -> Result<State, String> {
-        let mut state = State { controller: Some(controller(&self.state.actors.controller.now)?), ..State::default() };
+        let mut state = State { controller: Some(controller(&self.state.actors.controller.now)), ..State::default() };
         for id in 0..self.brokers() {
-            state.brokers.insert(name(id)?, self.replica(id)?);
+            state.brokers.insert(name(id), self.replica(id));
         }
         Ok(state)
     }
@@ -159,10 +153,7 @@ impl<'a> Rendering<'a> {
     #[must_use]
     pub fn action(&self, choice: &Choice) -> Option<ActionOf<Replication>> {
         let action = match choice {
-            Choice::Deliver(wanted, to) => {
-                let found = self.in_flight.iter().find(|(envelope, name)| name == wanted && envelope.dst == *to);
-                Action::Deliver(found?.0)
-            }
+            Choice::Deliver(name, to) => Action::Deliver(self.messages.find(name, *to)?),
             Choice::Apply(id, index) => {
                 let image = self.state.actors.controller.log.iter().find(|image| image.index == *index)?;
                 Action::Timeout(*id, Timer::Apply(*image))
@@ -184,7 +175,7 @@ impl<'a> Rendering<'a> {
     pub fn choice(&self, action: &ActionOf<Replication>) -> Result<Choice, String> {
         Ok(match action {
             Action::Deliver(envelope) | Action::Drop(envelope) => {
-                Choice::Deliver(self.message_name(envelope)?, envelope.dst)
+                Choice::Deliver(self.messages.name_of(envelope)?, envelope.dst)
             }
             Action::Timeout(id, Timer::Apply(image)) => Choice::Apply(*id, image.index),
             Action::Timeout(id, Timer::Expire { place }) => {
@@ -196,11 +187,6 @@ impl<'a> Rendering<'a> {
         })
     }
 
-    fn message_name(&self, envelope: &Envelope<Msg>) -> Result<MessageName, String> {
-        let found = self.in_flight.iter().find(|(sent, _)| sent == envelope);
-        found.map(|(_, name)| name.clone()).ok_or_else(|| format!("{envelope:?} was not sent"))
-    }
-
     /// Takes a step.
     pub fn take(&mut self, action: &ActionOf<Replication>) -> Result<(), String> {
         self.choices.push(self.choice(action)?);
@@ -209,45 +195,34 @@ impl<'a> Rendering<'a> {
         let operation = self.operation(&before, action)?;
         let after = self.world.next_state(&before, *action).ok_or("the step can't be taken")?;
         self.state = after;
-        if let Action::Deliver(envelope) | Action::Drop(envelope) = action
-            && let Some(place) = self.in_flight.iter().position(|(sent, _)| sent == envelope)
-        {
-            self.in_flight.remove(place);
+        if let Action::Deliver(envelope) | Action::Drop(envelope) = action {
+            self.messages.remove(envelope);
         }
+        let now = self.state.actors.controller.now;
         match (action, done) {
             (Action::Deliver(envelope), Some(Done::Controller(ruling))) => {
-                let sends = self.sends(envelope.dst, &ruling.sends, None, &mut BTreeMap::new())?;
+                let sends = self.sends(envelope.dst, &ruling.sends, None, &mut BTreeMap::new());
                 if let Msg::Register { broker_epoch, .. } = envelope.msg {
-                    self.registers(&before, envelope.src, broker_epoch)
+                    self.registers(&before, envelope.src, broker_epoch);
                 } else {
-                    self.control(&before.actors.controller.now, operation, sends)
+                    self.controlled(&before.actors.controller.now, &now, operation, sends);
                 }
             }
             (Action::Timeout(..), Some(Done::Controller(_))) => {
-                self.control(&before.actors.controller.now, operation, BTreeMap::new())
+                self.controlled(&before.actors.controller.now, &now, operation, BTreeMap::new());
             }
             (Action::Deliver(envelope), Some(Done::Broker(_))) if !before.actors.all[usize::from(envelope.dst)].up => {
                 // It is lost, and nobody sees it.
-                Ok(())
             }
             (Action::Deliver(envelope), Some(Done::Broker(effect))) => {
-                self.at_broker(&before, envelope.dst, Some(envelope), operation, &effect)
+                self.at_broker(&before, envelope.dst, Some(envelope), operation, &effect);
             }
             (Action::Timeout(id, _), Some(Done::Broker(effect))) => {
-                self.at_broker(&before, *id, None, operation, &effect)
+                self.at_broker(&before, *id, None, operation, &effect);
             }
-            (_, None) | (Action::Drop(_), _) => Ok(()),
+            (_, None) | (Action::Drop(_), _) => {}
         }
-    }
-
-    fn control(
-        &mut self,
-        before: &Image,
-        operation: Operation,
-        sends: BTreeMap<MessageName, Message>,
-    ) -> Result<(), String> {
-        let now = self.state.actors.controller.now;
-        self.controlled(before, &now, operation, sends)
+        Ok(())
     }
 
     fn controlled(
@@ -256,38 +231,28 @@ impl<'a> Rendering<'a> {
         after: &Image,
         operation: Operation,
         sends: BTreeMap<MessageName, Message>,
-    ) -> Result<(), String> {
+    ) {
         if after.index != before.index {
             self.images.push(*after);
         }
-        let answer = Answer { appended: Some(self.between(before, after)?), ..Answer::default() };
-        let state = State { controller: Some(controller(after)?), ..State::default() };
-        self.steps.push(Step {
-            at: Some(parsed(CONTROLLER)?),
-            operation,
-            answer: Some(answer),
-            error: None,
-            sends,
-            completes: BTreeMap::new(),
-            state: Some(state),
-            refuse: Vec::new(),
-            note: None,
-        });
-        Ok(())
+        let answer = Answer { appended: Some(self.between(before, after)), ..Answer::default() };
+        let state = State { controller: Some(controller(after)), ..State::default() };
+        let step = bare_step(Some(parsed(CONTROLLER)), operation);
+        self.steps.push(Step { answer: Some(answer), sends, state: Some(state), ..step });
     }
 
     /// A broker that comes up registers; its last process is fenced first, where it was not.
-    fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8) -> Result<(), String> {
+    fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8) {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
         if now.is_active(broker) && last.index > now.index + 1 {
             let mut between = before.actors.controller.clone();
             between.fence(&self.world.protocol.setting, broker);
-            self.controlled(&now, &between.now, Operation::Fence(name(broker)?), BTreeMap::new())?;
+            self.controlled(&now, &between.now, Operation::Fence(name(broker)), BTreeMap::new());
             now = between.now;
         }
-        let registers = Registers { broker: name(broker)?, broker_epoch: i64::from(broker_epoch), unclean: true };
-        self.controlled(&now, &last, Operation::Register(registers), BTreeMap::new())
+        let registers = Registers { broker: name(broker), broker_epoch: i64::from(broker_epoch), unclean: true };
+        self.controlled(&now, &last, Operation::Register(registers), BTreeMap::new());
     }
 
     fn at_broker(
@@ -297,15 +262,15 @@ impl<'a> Rendering<'a> {
         delivered: Option<&Envelope<Msg>>,
         operation: Operation,
         effect: &Effect,
-    ) -> Result<(), String> {
+    ) {
         let log = self.broker(id).log;
-        self.log(&log)?;
+        self.log(&log);
         let request = match &operation {
             Operation::Deliver(name) => Some(name.clone()),
             _ => None,
         };
         let mut completes = BTreeMap::new();
-        let sends = self.sends(id, &effect.sends, delivered, &mut completes)?;
+        let sends = self.sends(id, &effect.sends, delivered, &mut completes);
         if let Some(Envelope { src, msg: Msg::Fetch { sent, .. }, .. }) = delivered
             && self.broker(id).parked.contains(&Parked { from: *src, sent: *sent })
             && let Some(name) = request
@@ -349,19 +314,9 @@ impl<'a> Rendering<'a> {
         if !below.is_empty() {
             answer.truncated_below_high_watermark = Some(below);
         }
-        let state = State { brokers: BTreeMap::from([(name(id)?, self.replica(id)?)]), controller: None };
-        self.steps.push(Step {
-            at: Some(name(id)?),
-            operation,
-            answer: (answer != Answer::default()).then_some(answer),
-            error: None,
-            sends,
-            completes,
-            state: Some(state),
-            refuse: Vec::new(),
-            note: None,
-        });
-        Ok(())
+        let state = State { brokers: BTreeMap::from([(name(id), self.replica(id))]), controller: None };
+        let answer = (answer != Answer::default()).then_some(answer);
+        self.steps.push(Step { answer, sends, completes, state: Some(state), ..bare_step(Some(name(id)), operation) });
     }
 
     /// The messages that a step sends; the answers to fetches that waited are completions.
@@ -371,7 +326,7 @@ impl<'a> Rendering<'a> {
         sent: &[(u8, Msg)],
         delivered: Option<&Envelope<Msg>>,
         completes: &mut BTreeMap<MessageName, Completion>,
-    ) -> Result<BTreeMap<MessageName, Message>, String> {
+    ) -> BTreeMap<MessageName, Message> {
         let mut sends = BTreeMap::new();
         for (to, msg) in sent {
             let envelope = Envelope { src: from, dst: *to, msg: *msg };
@@ -381,11 +336,11 @@ impl<'a> Rendering<'a> {
             };
             let now = matches!((delivered, msg), (Some(Envelope { src, msg: Msg::Fetch { sent, .. }, .. }), Msg::FetchReply { sent: answered, .. }) if src == to && sent == answered);
             if let (Some(name_of_request), false) = (of_parked, now) {
-                let Content::FetchReply(reply) = self.content(&envelope)?.ok_or("an answer has no words")? else {
-                    return Err("a parked fetch is answered by something else".to_owned());
+                let Some(Content::FetchReply(reply)) = self.content(&envelope) else {
+                    panic!("a parked fetch gets a fetch response")
                 };
-                completes.insert(name_of_request.clone(), Completion::Fetched { to: name(*to)?, reply });
-                self.in_flight.push((envelope, name_of_request));
+                completes.insert(name_of_request.clone(), Completion::Fetched { to: name(*to), reply });
+                self.messages.in_flight.push((envelope, name_of_request));
                 continue;
             }
             let kind = match msg {
@@ -395,19 +350,13 @@ impl<'a> Rendering<'a> {
                 Msg::AlterPartition { .. } | Msg::AlterPartitionReply { .. } => 'a',
                 Msg::Register { .. } | Msg::Metadata { .. } => 'x',
             };
-            let message = self.next(kind)?;
-            if let Some(content) = self.content(&envelope)? {
-                let to = if *to < self.brokers() { name(*to)? } else { parsed(CONTROLLER)? };
+            let message = self.messages.next(kind);
+            if let Some(content) = self.content(&envelope) {
+                let to = if *to < self.brokers() { name(*to) } else { parsed(CONTROLLER) };
                 sends.insert(message.clone(), Message { to, content });
             }
-            self.in_flight.push((envelope, message));
+            self.messages.in_flight.push((envelope, message));
         }
-        Ok(sends)
-    }
-
-    fn next(&mut self, kind: char) -> Result<MessageName, String> {
-        let count = self.counts.entry(kind).or_default();
-        *count += 1;
-        parsed(&format!("{kind}{count}"))
+        sends
     }
 }

@@ -5,9 +5,10 @@ use fencepost_fixtures::replication::{
     Acks, Election, ElectionKind, EpochCheckpoint, Operation, Produce, Record, Start,
 };
 
-use super::content::{broker_change, id_of, name, parsed, partition};
+use super::content::{broker_change, id_of, name, partition};
 use super::{NOTHING, Rendering};
 use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::protocols::rendering::parsed;
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::message::{Damage, Election as Chosen, Msg, Sent, Timer};
@@ -19,15 +20,15 @@ impl Rendering<'_> {
         action: &ActionOf<Replication>,
     ) -> Result<Operation, String> {
         Ok(match action {
-            Action::Deliver(envelope) | Action::Drop(envelope) => Operation::Deliver(self.message_name(envelope)?),
+            Action::Deliver(envelope) | Action::Drop(envelope) => Operation::Deliver(self.messages.name_of(envelope)?),
             Action::Timeout(id, timer) => match timer {
-                Timer::Apply(image) => Operation::Metadata(self.applied(before, *id, image)?),
+                Timer::Apply(image) => Operation::Metadata(self.applied(before, *id, image)),
                 Timer::Produce | Timer::ProducePair => {
-                    let id = self.next('w')?;
+                    let id = self.messages.next('w');
                     let count = if *timer == Timer::Produce { 1 } else { 2 };
                     let next = self.records.len();
                     let records = (next..next + count).map(|number| parsed(&format!("r{number}")));
-                    Operation::Produce(Produce { id, records: records.collect::<Result<_, _>>()?, acks: Acks::All })
+                    Operation::Produce(Produce { id, records: records.collect(), acks: Acks::All })
                 }
                 Timer::AlterLogDirs => Operation::AlterLogDirs(NOTHING),
                 Timer::Copy => Operation::Copy(NOTHING),
@@ -62,11 +63,11 @@ impl Rendering<'_> {
                 Timer::Elect(election) => Operation::Elect(match election {
                     Chosen::Preferred => Election { kind: ElectionKind::Preferred, leader: None },
                     Chosen::Unclean => Election { kind: ElectionKind::Unclean, leader: None },
-                    Chosen::Chosen(broker) => Election { kind: ElectionKind::Chosen, leader: Some(name(*broker)?) },
+                    Chosen::Chosen(broker) => Election { kind: ElectionKind::Chosen, leader: Some(name(*broker)) },
                 }),
-                Timer::Fence(broker) => Operation::Fence(name(*broker)?),
-                Timer::Unfence(broker) => Operation::Unfence(name(*broker)?),
-                Timer::ShutDown(broker) => Operation::ShutDown(name(*broker)?),
+                Timer::Fence(broker) => Operation::Fence(name(*broker)),
+                Timer::Unfence(broker) => Operation::Unfence(name(*broker)),
+                Timer::ShutDown(broker) => Operation::ShutDown(name(*broker)),
             },
         })
     }
@@ -74,7 +75,7 @@ impl Rendering<'_> {
     /// The request that a broker has outstanding at another.
     fn given_up(&self, from: u8, peer: u8) -> Result<MessageName, String> {
         let of = |sent: &Sent, who: u8| who == from && sent.round == self.broker(from).round;
-        let in_flight = self.in_flight.iter().find_map(|(envelope, name)| {
+        let in_flight = self.messages.in_flight.iter().find_map(|(envelope, name)| {
             let asked = match envelope.msg {
                 Msg::Fetch { sent, .. } | Msg::EpochEndRequest { sent } | Msg::ListOffsets { sent, .. } => {
                     envelope.dst == peer && of(&sent, envelope.src)
@@ -102,40 +103,32 @@ impl Rendering<'_> {
     }
 
     /// The controller's records that a broker applies in one step.
-    fn applied(&self, before: &WorldState<Replication>, id: u8, image: &Image) -> Result<Vec<Record>, String> {
+    fn applied(&self, before: &WorldState<Replication>, id: u8, image: &Image) -> Vec<Record> {
         let known = before.actors.all[usize::from(id)].index;
         let Some(mut last) = self.images.iter().find(|image| image.index == known).copied() else {
             // After a restart it gets what the log comes to.
-            let mut records = vec![Record::Partition(partition(image)?)];
-            for broker in 0..self.brokers() {
-                let change = broker_change(image, broker)?;
-                if change != broker_change(&self.images[0], broker)? {
-                    records.push(Record::Broker(change));
-                }
-            }
-            return Ok(records);
+            return [vec![Record::Partition(partition(image))], self.broker_records(&self.images[0], image)].concat();
         };
         let mut records = Vec::new();
         for next in self.images.iter().filter(|next| next.index > known && next.index <= image.index) {
-            records.extend(self.between(&last, next)?);
+            records.extend(self.between(&last, next));
             last = *next;
         }
-        Ok(records)
+        records
+    }
+
+    fn broker_records(&self, before: &Image, after: &Image) -> Vec<Record> {
+        let changed = (0..self.brokers()).filter(|id| broker_change(before, *id) != broker_change(after, *id));
+        changed.map(|id| Record::Broker(broker_change(after, id))).collect()
     }
 
     /// The records that lead from one state of the controller to the next.
-    pub(super) fn between(&self, before: &Image, after: &Image) -> Result<Vec<Record>, String> {
-        let changed = partition(before)? != partition(after)?;
-        let partition: Vec<Record> = if changed { vec![Record::Partition(partition(after)?)] } else { Vec::new() };
-        let mut brokers = Vec::new();
-        for broker in 0..self.brokers() {
-            let change = broker_change(after, broker)?;
-            if change != broker_change(before, broker)? {
-                brokers.push(Record::Broker(change));
-            }
-        }
+    pub(super) fn between(&self, before: &Image, after: &Image) -> Vec<Record> {
+        let changed = partition(before) != partition(after);
+        let partition: Vec<Record> = if changed { vec![Record::Partition(partition(after))] } else { Vec::new() };
+        let brokers = self.broker_records(before, after);
         // As the controller appends them: whoever stops or comes back first, and whoever is lost after the partition.
         let first = before.fenced & !after.fenced != 0 || after.shutting & !before.shutting != 0;
-        Ok(if first { [brokers, partition].concat() } else { [partition, brokers].concat() })
+        if first { [brokers, partition].concat() } else { [partition, brokers].concat() }
     }
 }

@@ -3,7 +3,7 @@
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::mutant::Mutant;
-use super::partitions::Topics;
+use crate::protocols::fencing::partitions::Topics;
 
 /// The most members that a configuration can have, counting each id of a static member that restarts.
 pub const MAX_SLOTS: usize = 4;
@@ -139,3 +139,7 @@ pub struct Setting {
     /// The bounds.
     pub bounds: Bounds,
 }
+
+pub(crate) const ONE_TARGET: Bounds = Bounds { targets: 1, ..Bounds::BASE };
+pub(crate) const ONE_PARTITION: Topics = Topics { t: 1, u: 0 };
+pub(crate) const SMALL: Bounds = Bounds { targets: 1, commits: 0, ..Bounds::BASE };

@@ -1,9 +1,9 @@
 //! A configuration: the rules, the slip if any, where a behaviour begins, and how much of each kind of thing may happen.
 
-use super::log::{Epoch, Offset, UNDEFINED};
-use super::message::{MAX_BROKERS, NOBODY, Spec, Target};
 use super::mutant::Mutant;
 use super::rules::Rules;
+use crate::protocols::consumer::log::{Epoch, Offset, UNDEFINED};
+use crate::protocols::consumer::message::{MAX_BROKERS, NOBODY, Spec, Target};
 
 /// Where a behaviour begins: after the setup that its trace has. A leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

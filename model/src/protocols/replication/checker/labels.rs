@@ -323,7 +323,7 @@ pub enum Label {
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
 /// The text that a step's description shows for the label with this index.
-pub(super) fn description(index: u16) -> &'static str {
+pub(crate) fn description(index: u16) -> &'static str {
     let label = <Label as VariantArray>::VARIANTS[usize::from(index)];
     label.get_message().unwrap_or(label.into())
 }

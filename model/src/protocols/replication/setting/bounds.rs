@@ -1,8 +1,9 @@
 //! A configuration: the rules of each broker, the slip if any, and how much of each kind of thing may happen.
 
-use super::log::MAX_BROKERS;
 use super::mutant::Mutant;
 use super::rules::Rules;
+use crate::protocols::replication::controller::bit;
+use crate::protocols::replication::log::MAX_BROKERS;
 
 /// How brokers learn of the controller's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -167,7 +168,7 @@ impl Setting {
     /// Whether a broker has a message format without epochs.
     #[must_use]
     pub fn is_old_format(&self, broker: u8) -> bool {
-        self.bounds.old_formats & super::controller::bit(broker) != 0
+        self.bounds.old_formats & bit(broker) != 0
     }
 
     /// Whether the configuration has this slip.

@@ -1,0 +1,122 @@
+//! Connects the fencing actors to the checker: the packed state, its hash, and the coverage labels.
+
+mod hashing;
+pub mod labels;
+
+use std::fmt;
+
+use self::labels::NAMES;
+use super::actors::{Actor, ActorState, Actors, Role};
+use super::consumer::Consumer;
+use super::message::{Msg, Timer};
+use super::producer::Producer;
+use super::{Fencing, actors, display, properties};
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::world::{ActionOf, World, WorldState};
+
+impl Protocol for Fencing {
+    type Msg = Msg;
+    type Timer = Timer;
+    type ActorState = ActorState;
+    type Actor = Actor;
+    type Actors = Actors;
+
+    const NAME: &'static str = "fencing";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+
+    fn actors(&self) -> &[Actor] {
+        &self.actors
+    }
+
+    fn pack(&self, states: Vec<ActorState>) -> Actors {
+        let start = &self.actors[0].start;
+        let mut packed = Actors {
+            broker: actors::Broker { now: start.coordinator, held: None },
+            consumers: [Consumer::default(); actors::MAX_CONSUMERS],
+            assignor: start.assignor,
+            producer: Producer::default(),
+            topics: self.setting.bounds.topics,
+        };
+        for (id, state) in (0..).zip(states) {
+            self.set_actor_state(&mut packed, id, state);
+        }
+        packed
+    }
+
+    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
+        match self.role(id) {
+            Role::Coordinator => ActorState::Broker(actors.broker.clone()),
+            Role::Consumer(consumer) => ActorState::Consumer(actors.consumers[usize::from(consumer)]),
+            Role::Assignor => ActorState::Assignor(actors.assignor),
+            Role::Producer => ActorState::Producer(actors.producer),
+        }
+    }
+
+    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
+        match (state, self.role(id)) {
+            (ActorState::Broker(broker), _) => actors.broker = broker,
+            (ActorState::Consumer(state), Role::Consumer(consumer)) => actors.consumers[usize::from(consumer)] = state,
+            (ActorState::Assignor(assignor), _) => actors.assignor = assignor,
+            (ActorState::Producer(producer), _) => actors.producer = producer,
+            (ActorState::Consumer(_), _) => {}
+        }
+    }
+
+    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
+        match self.role(id) {
+            Role::Coordinator => actors.broker.timers(&self.setting, each),
+            Role::Consumer(consumer) => actors.consumers[usize::from(consumer)].timers(&self.setting, consumer, each),
+            Role::Assignor => actors.assignor.timers(&self.setting, each),
+            Role::Producer => actors.producer.timers(each),
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        properties::step_violations(self, before, action, after)
+    }
+
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        properties::is_quiescent(world, state)
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        NAMES
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        self.trail(before, action).iter().collect()
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::text::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::text::action(self, action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        display::text::step(self, before, action, after)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm::harm(self, walk, property)
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        display::text::actor(self, id)
+    }
+
+    fn describe_message(&self, msg: &Msg) -> String {
+        display::text::message(&self.setting, msg)
+    }
+}
