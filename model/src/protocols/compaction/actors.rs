@@ -3,7 +3,6 @@
 //! The replicas come first (0 leads at the start), then the consumer where there is one.
 
 use std::borrow::Cow;
-use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
@@ -33,18 +32,6 @@ pub struct Actors {
     pub other: Option<Box<Broker>>,
     /// The consumer; as it begins where there is none.
     pub reader: Reader,
-}
-
-impl Hash for Actors {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.broker.hash(hasher);
-        if let Some(other) = &self.other {
-            other.hash(hasher);
-        }
-        let Reader { at, target, view } = self.reader;
-        let [a, b, c] = view;
-        hasher.write_u64(u64::from_le_bytes([at, target, a.offset, a.time, b.offset, b.time, c.offset, c.time]));
-    }
 }
 
 impl Actors {

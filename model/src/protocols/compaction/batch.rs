@@ -1,7 +1,5 @@
 //! A batch as the log holds it, packed into eight bytes (1.1, 1.7): offsets, kind, producer, horizon, what records are left.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
 
 /// No offset.
@@ -55,12 +53,6 @@ pub struct Batch {
     pub due: u8,
     /// Ghost of L2 and L4: the latest, plus 1; 1 where one round passed over it, and 0 before.
     pub late: u8,
-}
-
-impl Hash for Batch {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(u64::from_le_bytes(self.image()));
-    }
 }
 
 impl Batch {

@@ -1,10 +1,8 @@
 //! A replica of the partition: its log, its cleaner, its clock, and what happens to it.
 //!
-//! Every input is one step. The steps of a round are those of `LogCleaner#cleanLog`.
+//! Every input is one step.
 
-use std::hash::{Hash, Hasher};
-
-use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule, Worth};
+use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -12,11 +10,8 @@ use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
-use super::log::{Log, copied, is_listed, word};
+use super::log::{Log, copied, is_listed};
 use super::message::{Msg, Timer};
-use super::monitor::{self, bit};
-use super::mutant::Mutant;
-use super::recopy::{Output, Pass, swap};
 use super::recovery::{Moment, recover};
 use super::round::{self, Round};
 
@@ -75,27 +70,6 @@ pub struct Broker {
     pub truth: Truth,
     /// The properties about steps that this path has violated, a bit each.
     pub wrong: u32,
-}
-
-impl Hash for Broker {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { log, round, clock, role, replicated, pairs, world, truth, wrong } = self;
-        let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } =
-            *world;
-        let Truth { dead, ended, aborted, slack } = *truth;
-        log.hash(hasher);
-        hasher.write_u64(word([rolls, cuts, policies, forgets, compacts.into(), retention, other, other_writes]));
-        let shape = [pairs.len().to_le_bytes()[0], round.is_some().into()];
-        hasher.write_u64(
-            word([*clock, *role as u8, *replicated, elected.into()]) << 32 | word(epochs) << 16 | word(shape),
-        );
-        hasher.write_u64(word(dead) << 40 | word(slack) << 16 | word(ended));
-        hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
-        Hash::hash_slice(pairs, hasher);
-        if let Some(round) = round {
-            round.hash(hasher);
-        }
-    }
 }
 
 impl Clone for Broker {
@@ -220,7 +194,7 @@ impl Broker {
                 trail.mark(Label::SegmentDeleted);
                 let before = self.log.clone();
                 self.log.delete_oldest();
-                self.compare(setting, &before);
+                self.note_removals(setting, &before);
             }
             Timer::DeleteRecords { to } => self.log.start = self.log.start.max(to),
             Timer::WriteOther => {
@@ -323,126 +297,6 @@ impl Broker {
         self.append(setting, marker, trail);
     }
 
-    fn start_round(&mut self, setting: &Setting, trail: &mut Trail) {
-        self.round = round::start(setting, &mut self.log, self.clock, trail);
-        if let Some(round) = &self.round
-            && (round.bound > self.log.stable() || round.bound > self.log.high)
-            && round.from < round.bound
-        {
-            self.wrong |= bit::S12;
-        }
-    }
-
-    fn build_map(&mut self, setting: &Setting, entries: u8, trail: &mut Trail) {
-        let Some(round) = &mut self.round else { return };
-        if !round::build_map(setting, &self.log, round, entries, trail) {
-            // The cleaner has given up on the log.
-            self.wrong |= bit::L5;
-            self.round = None;
-            return;
-        }
-        round.next = self.log.segments[0].base;
-        round.first = round.next;
-        if setting.mutant == Mutant::EmptyRangeCleaned && round.from >= round.bound {
-            // Nothing was mapped, so nothing is copied.
-            round.next = round.cleaned_to;
-        }
-        if setting.mutant == Mutant::CheckpointFirst {
-            self.log.checkpoint = round.cleaned_to;
-        }
-    }
-
-    fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
-        let mut round = self.round.filter(Round::has_group)?;
-        let pass = Pass {
-            setting,
-            log: &self.log,
-            round: &round,
-            truth: &self.truth,
-            retention: self.world.retention,
-            replicated: if self.role == Role::Leader { self.replicated } else { NONE },
-            pairs: &self.pairs,
-        };
-        let mut tracker = round.tracker;
-        let output = pass.clean(&mut tracker, trail);
-        round.tracker = tracker;
-        Some((output, round))
-    }
-
-    fn clean_group(&mut self, setting: &Setting, trail: &mut Trail) {
-        let Some((output, mut round)) = self.rewritten(setting, trail) else { return };
-        if output.failed {
-            self.wrong |= bit::L5;
-            self.round = None;
-            return;
-        }
-        let before = self.log.clone();
-        swap(&mut self.log, &output);
-        trail.mark(Label::Swapped);
-        self.swapped(setting, &before, &output, &round);
-        round.next = output.end;
-        self.round = Some(round);
-    }
-
-    /// What the properties ask when a group has been swapped.
-    fn swapped(&mut self, setting: &Setting, before: &Log, output: &Output, round: &Round) {
-        self.wrong |= output.wrong;
-        for (known, ended) in self.truth.ended.iter_mut().zip(&output.ended) {
-            *known = (*known).max(*ended);
-        }
-        self.compare(setting, before);
-        self.wrong |= monitor::swapped(&self.truth, before, &self.log, output, round);
-        if setting.bounds.reader.is_some() {
-            for key in 0..setting.bounds.keys {
-                let Some(deleted) = self.truth.deleted_at(&self.log, key) else { continue };
-                let older = |log: &Log| {
-                    let of_key = |batch: &Batch| batch.keyed().any(|(_, record)| record.key == key);
-                    log.batches.iter().take_while(|batch| batch.base < deleted).any(of_key)
-                };
-                if older(before) && !older(&self.log) {
-                    let slack = &mut self.truth.slack[usize::from(key)];
-                    *slack = (*slack).max(self.clock - round.now);
-                }
-            }
-        }
-    }
-
-    /// S1, and the ghost of S2, when `before` became the log.
-    fn compare(&mut self, setting: &Setting, before: &Log) {
-        if self.truth.note_losses(setting.bounds.keys, before, &self.log) {
-            self.wrong |= bit::S1;
-        }
-    }
-
-    fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
-        let Some(round) = self.round.take() else { return };
-        let partial = round.cleaned_to < round.bound;
-        trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
-        self.wrong |= monitor::finished(&self.log, &round);
-        if round.from >= round.bound && setting.rules.worth != Worth::PassedHorizon {
-            // It will be chosen again and again.
-            self.wrong |= bit::L5;
-        }
-        self.log.checkpoint = if setting.mutant == Mutant::DirtyFromBound { round.bound } else { round.cleaned_to };
-        let open = |producer: u8| {
-            let data = |batch: &&Batch| batch.producer() == producer && batch.base < round.bound;
-            let last = self.log.batches.iter().rfind(data);
-            last.is_some_and(Batch::is_transactional_data)
-        };
-        if (1..=setting.bounds.producers).any(open) {
-            trail.mark(Label::OpenAcross);
-        }
-        match setting.rules.tombstones {
-            HorizonRule::CheckpointPair => self.pairs = SmallVec::from_slice(&[(round.cleaned_to, self.clock)]),
-            HorizonRule::CheckpointList
-                if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
-            {
-                self.pairs.push((round.cleaned_to, self.clock));
-            }
-            _ => {}
-        }
-    }
-
     fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
         let written = self.rewritten(setting, &mut Trail::default());
         match (&self.round, moment) {
@@ -454,11 +308,10 @@ impl Broker {
         }
         if let Some((output, round)) = written.filter(|_| moment != Moment::Between) {
             let before = self.log.clone();
-            if !recover(&mut self.log, &output, moment, setting.mutant, trail) {
-                self.wrong |= bit::S15;
-            }
+            let in_order = recover(&mut self.log, &output, moment, setting.mutant, trail);
+            self.note_recovery(in_order);
             if self.log != before {
-                self.swapped(setting, &before, &output, &round);
+                self.note_swap(setting, &before, &output, &round);
             }
         }
         self.round = None;

@@ -2,8 +2,6 @@
 //!
 //! `UnifiedLog`, `ProducerStateManager` and `TransactionIndex` in Kafka.
 
-use std::hash::{Hash, Hasher};
-
 use fencepost_fixtures::variants::{CompactionRules, EmptiedMarker};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -272,34 +270,6 @@ impl Log {
             out.extend([u8::from(exists), epoch, last_data, open, undecided, seen]);
         }
     }
-}
-
-impl Hash for Log {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { batches, segments, aborted, producers, start, end, high, checkpoint, times } = self;
-        let lengths = [batches.len(), segments.len(), aborted.len(), times.len()].map(|length| length.to_le_bytes()[0]);
-        hasher.write_u64(word(lengths) << 32 | word([*start, *end, *high, *checkpoint]));
-        Batch::hash_slice(batches, hasher);
-        for segment in segments {
-            hasher.write_u64(word([segment.base, segment.mtime]));
-        }
-        for entry in aborted {
-            hasher.write_u64(word([entry.last, entry.first, entry.producer]));
-        }
-        for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
-            hasher.write_u64(word([exists.into(), epoch, last_data, open, undecided, seen]));
-        }
-        for time in times {
-            hasher.write_u8(*time);
-        }
-    }
-}
-
-/// Up to eight bytes as one word to hash.
-#[inline]
-pub(super) fn word<const N: usize>(bytes: [u8; N]) -> u64 {
-    const { assert!(N <= 8) };
-    bytes.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte))
 }
 
 /// The search copies a log at every step, and `SmallVec::clone` goes element by element.

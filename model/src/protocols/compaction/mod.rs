@@ -72,39 +72,35 @@
 
 pub mod actors;
 pub mod batch;
-pub mod bounds;
 pub mod broker;
+mod checker;
+mod cleaner;
 pub mod configurations;
 pub mod display;
 pub mod enabled;
 pub mod export;
 pub mod history;
-pub mod labels;
 pub mod log;
 pub mod log_selection;
 pub mod message;
 pub(crate) mod monitor;
-pub mod mutant;
 pub mod properties;
 pub mod reader;
-mod reads;
 pub mod recopy;
 pub mod recovery;
 pub mod round;
+mod setting;
 pub mod transactions;
 
-use std::fmt;
 use std::sync::Arc;
 
-use self::actors::{Actor, ActorState, Actors, Part};
+use self::actors::{Actor, Part};
 use self::bounds::Setting;
 use self::broker::{Broker, Effect};
-use self::labels::{NAMES, Trail};
-use self::message::{Msg, Timer};
-use self::reader::Reader;
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+pub use self::checker::labels;
+use self::labels::Trail;
+pub use self::setting::{bounds, mutant};
+use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The protocol under one configuration.
 #[derive(Clone, Debug)]
@@ -151,101 +147,5 @@ impl Compaction {
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
         self.effect(before, action).map_or_else(Trail::default, |effect| effect.trail)
-    }
-}
-
-impl Protocol for Compaction {
-    type Msg = Msg;
-    type Timer = Timer;
-    type ActorState = ActorState;
-    type Actor = Actor;
-    type Actors = Actors;
-
-    const NAME: &'static str = "compaction";
-    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
-
-    fn actors(&self) -> &[Actor] {
-        &self.actors
-    }
-
-    fn pack(&self, states: Vec<ActorState>) -> Actors {
-        let broker = Broker::new(&self.setting, 0);
-        let mut packed = Actors { broker, other: None, reader: Reader::default() };
-        for (id, state) in (0..).zip(states) {
-            self.set_actor_state(&mut packed, id, state);
-        }
-        packed
-    }
-
-    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
-        match (self.part(id), &actors.other) {
-            (Part::Broker(1), Some(other)) => ActorState::Broker(Broker::clone(other)),
-            (Part::Broker(_), _) => ActorState::Broker(actors.broker.clone()),
-            (Part::Reader, _) => ActorState::Reader(actors.reader),
-        }
-    }
-
-    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
-        match (state, self.part(id)) {
-            (ActorState::Broker(broker), Part::Broker(0)) => actors.broker = broker,
-            (ActorState::Broker(broker), _) => actors.other = Some(Box::new(broker)),
-            (ActorState::Reader(reader), _) => actors.reader = reader,
-        }
-    }
-
-    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
-        match (self.part(id), &actors.other) {
-            (Part::Broker(0), _) => enabled::timers(&self.setting, 0, &actors.broker, each),
-            (Part::Broker(id), Some(other)) => enabled::timers(&self.setting, id, other, each),
-            _ => {}
-        }
-    }
-
-    fn properties(&self) -> &'static [Claim<Self>] {
-        properties::CLAIMS
-    }
-
-    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> u32 {
-        properties::step_violations(self, before, action)
-    }
-
-    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
-        properties::is_quiescent(world, state)
-    }
-
-    fn label_names(&self) -> &'static [&'static str] {
-        NAMES
-    }
-
-    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
-    }
-
-    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::text::state(state, formatter)
-    }
-
-    fn describe_action(&self, action: &ActionOf<Self>) -> String {
-        display::text::action(self, action)
-    }
-
-    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
-        display::text::step(self, before, action, after)
-    }
-
-    fn scene(&self, walk: &Walk<Self>) -> Scene {
-        display::scene::scene(self, walk)
-    }
-
-    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        display::harm::harm(self, walk, property)
-    }
-
-    fn actor_name(&self, id: u8) -> String {
-        display::text::actor(self, id)
-    }
-
-    fn describe_message(&self, msg: &Msg) -> String {
-        display::text::message(msg)
     }
 }

@@ -1,12 +1,18 @@
 //! Ghost code that records what a cleaning round did to the log.
 //!
-//! A whole round can be one step of the model, so the properties cannot see the log between its swaps. These functions
-//! compare the log before and after a swap, and return bits for `Broker::wrong`. No decision of a broker reads those bits.
+//! A whole round can be one step of the model, so the properties cannot see the log between its swaps. The broker
+//! reports each event to a `note_` method here, which judges it and sets bits in `Broker::wrong`. These methods return nothing
+//! and change only ghost state, so no decision of a broker depends on them.
+
+use fencepost_fixtures::variants::{HorizonRule, Worth};
 
 use super::batch::{Batch, NONE};
+use super::bounds::Setting;
+use super::broker::Broker;
 use super::history::Truth;
+use super::labels::{Label, Trail};
 use super::log::Log;
-use super::recopy::Output;
+use super::recopy::{Output, Pass};
 use super::round::Round;
 
 /// The properties about steps, by their place in `properties::CLAIMS`.
@@ -41,6 +47,126 @@ pub mod bit {
     pub const L4: u32 = 1 << 23;
     /// L5.
     pub const L5: u32 = 1 << 24;
+}
+
+impl Broker {
+    /// S12: a round must not reach unstable records.
+    pub(super) fn note_round_start(&mut self) {
+        if let Some(round) = &self.round
+            && (round.bound > self.log.stable() || round.bound > self.log.high)
+            && round.from < round.bound
+        {
+            self.wrong |= bit::S12;
+        }
+    }
+
+    /// L5: the cleaner gave up on the log.
+    pub(super) fn note_cleaner_failure(&mut self) {
+        self.wrong |= bit::L5;
+    }
+
+    /// A rewritten group replaced its sources.
+    pub(super) fn note_swap(&mut self, setting: &Setting, before: &Log, output: &Output, round: &Round) {
+        self.wrong |= output.wrong;
+        for (known, ended) in self.truth.ended.iter_mut().zip(&output.ended) {
+            *known = (*known).max(*ended);
+        }
+        self.note_removals(setting, before);
+        self.wrong |= swapped(&self.truth, before, &self.log, output, round);
+        if setting.bounds.reader.is_some() {
+            for key in 0..setting.bounds.keys {
+                let Some(deleted) = self.truth.deleted_at(&self.log, key) else { continue };
+                let older = |log: &Log| {
+                    let of_key = |batch: &Batch| batch.keyed().any(|(_, record)| record.key == key);
+                    log.batches.iter().take_while(|batch| batch.base < deleted).any(of_key)
+                };
+                if older(before) && !older(&self.log) {
+                    let slack = &mut self.truth.slack[usize::from(key)];
+                    *slack = (*slack).max(self.clock - round.now);
+                }
+            }
+        }
+    }
+
+    /// S1 and S2: records of `before` may be gone from the log.
+    pub(super) fn note_removals(&mut self, setting: &Setting, before: &Log) {
+        if self.truth.note_losses(setting.bounds.keys, before, &self.log) {
+            self.wrong |= bit::S1;
+        }
+    }
+
+    pub(super) fn note_round_end(&mut self, setting: &Setting, round: &Round) {
+        self.wrong |= finished(&self.log, round);
+        if round.from >= round.bound && setting.rules.worth != Worth::PassedHorizon {
+            // The round had nothing to map, so the log will be chosen again and again.
+            self.wrong |= bit::L5;
+        }
+    }
+
+    /// S15: the old segments that survive a crash must be a suffix of their group.
+    pub(super) fn note_recovery(&mut self, in_order: bool) {
+        if !in_order {
+            self.wrong |= bit::S15;
+        }
+    }
+}
+
+impl Pass<'_> {
+    /// S6: a tombstone that deletes its key must not get a horizon before it is mapped.
+    pub(super) fn note_stamp(&self, left: &Batch, output: &mut Output, trail: &mut Trail) {
+        let above = left.keyed().any(|(offset, record)| {
+            record.tombstone
+                && offset >= self.round.cleaned_to
+                && self.truth.newest(self.log, record.key) == Some((offset, true))
+        });
+        if above {
+            trail.mark(Label::CStampedAbove);
+            output.wrong |= bit::S6;
+        }
+    }
+
+    /// S7: a tombstone or a marker was removed. Its retention counts from the round that stamped it or, in designs without
+    /// stamps, from the first round that retained it.
+    pub(super) fn note_removal(&self, batch: &Batch, output: &mut Output) {
+        if batch.due == 0 || self.round.now < batch.due {
+            output.wrong |= bit::S7;
+        }
+        if batch.is_control() {
+            let ended = &mut output.ended[usize::from(batch.producer() - 1)];
+            *ended = (*ended).max(batch.base + 1);
+        }
+    }
+
+    /// L2 and L4: a tombstone or a marker stays. Updates its ghost deadlines. `covered` means that the round could remove it.
+    pub(super) fn note_retained(&self, rule: HorizonRule, left: &mut Batch, covered: bool, output: &mut Output) {
+        let Self { setting, round, retention, .. } = *self;
+        let stamps = matches!(rule, HorizonRule::BatchHeader | HorizonRule::RecordHeader);
+        if left.due == 0 && (left.horizon != 0 || !stamps) {
+            left.due = round.now + retention;
+        }
+        if !setting.bounds.watch || !covered {
+            return;
+        }
+        match left.late {
+            0 => left.late = 1,
+            1 => left.late = round.now + retention + 1,
+            end if round.now + 1 >= end => output.wrong |= if left.is_control() { bit::L4 } else { bit::L2 },
+            _ => {}
+        }
+    }
+
+    /// L3 and S5: `left` is the copy of `batch`.
+    pub(super) fn note_copy(&self, batch: &Batch, left: &Batch, output: &mut Output) {
+        if left.is_empty() {
+            return;
+        }
+        if batch.is_transactional_data() && self.truth.is_aborted(batch) {
+            output.wrong |= bit::L3;
+        }
+        if batch.horizon != 0 && left.horizon != batch.horizon {
+            output.wrong |= bit::S5;
+        }
+    }
 }
 
 /// S4, S14 and the headers of L1, when a group has been swapped in.

@@ -10,7 +10,6 @@ use super::bounds::{MAX_KEYS, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
 use super::log::{Entry, Log, Producer};
-use super::monitor::bit;
 use super::mutant::Mutant;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
@@ -160,8 +159,8 @@ impl Pass<'_> {
             } else {
                 self.data(*batch, source, output, trail)
             };
-            self.check_batch(batch, left.as_ref(), output);
             if let Some(left) = left {
+                self.note_copy(batch, &left, output);
                 output.batches.push(left);
             }
         }
@@ -227,7 +226,7 @@ impl Pass<'_> {
             return true;
         }
         if setting.mutant == Mutant::TombstonesAtOnce {
-            output.wrong |= self.early(batch);
+            self.note_removal(batch, output);
             return false;
         }
         match age(trail) {
@@ -235,7 +234,7 @@ impl Pass<'_> {
             Age::Before => trail.mark(Label::B6),
             Age::Over => {
                 trail.mark(Label::B7);
-                output.wrong |= self.early(batch);
+                self.note_removal(batch, output);
                 return false;
             }
         }
@@ -260,15 +259,7 @@ impl Pass<'_> {
                 let delay = if rules.tombstones == HorizonRule::RecordHeader { 0 } else { self.retention };
                 left.horizon = round.now + delay;
                 trail.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
-                let above = left.keyed().any(|(offset, record)| {
-                    record.tombstone
-                        && offset >= round.cleaned_to
-                        && self.truth.newest(self.log, record.key) == Some((offset, true))
-                });
-                if above {
-                    trail.mark(Label::CStampedAbove);
-                    output.wrong |= bit::S6;
-                }
+                self.note_stamp(&left, output, trail);
             }
         }
         if left.horizon == batch.horizon {
@@ -280,7 +271,7 @@ impl Pass<'_> {
         }
         if left.has_tombstone() {
             let covered = batch.last() < round.cleaned_to;
-            output.wrong |= self.watch(rules.tombstones, &mut left, covered, bit::L2);
+            self.note_retained(rules.tombstones, &mut left, covered, output);
         }
         left
     }
@@ -304,8 +295,7 @@ impl Pass<'_> {
             _ => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
-            output.wrong |= self.early(&batch);
-            end(output, &batch);
+            self.note_removal(&batch, output);
             return None;
         }
         if batch.is_empty() {
@@ -323,8 +313,7 @@ impl Pass<'_> {
         let age = self.age(setting.rules.markers, batch.horizon, batch.base, source, trail);
         match age {
             _ if at_once => {
-                output.wrong |= self.early(&batch);
-                end(output, &batch);
+                self.note_removal(&batch, output);
                 return None;
             }
             Age::Unstamped => {
@@ -344,12 +333,11 @@ impl Pass<'_> {
                 if swapped.chain(&output.batches).any(|earlier| earlier.is_control() && !earlier.is_empty()) {
                     trail.mark(Label::LaterMarkerFirst);
                 }
-                output.wrong |= self.early(&batch);
-                end(output, &batch);
+                self.note_removal(&batch, output);
                 return kept.then(|| batch.emptied());
             }
         }
-        output.wrong |= self.watch(setting.rules.markers, &mut left, true, bit::L4);
+        self.note_retained(setting.rules.markers, &mut left, true, output);
         Some(left)
     }
 
@@ -417,50 +405,6 @@ impl Pass<'_> {
         }
         last_of_producer || last_of_round
     }
-
-    /// S7: what protects goes only when its time has come, counted from the round that stamped it, or where nothing is
-    /// stamped from the first that retained it.
-    fn early(&self, batch: &Batch) -> u32 {
-        if batch.due == 0 || self.round.now < batch.due { bit::S7 } else { 0 }
-    }
-
-    /// The ghosts of a batch that protects and is retained. Returns the property, `late`, where it should have gone.
-    fn watch(&self, rule: HorizonRule, left: &mut Batch, covered: bool, late: u32) -> u32 {
-        let Self { setting, round, retention, .. } = *self;
-        let stamps = matches!(rule, HorizonRule::BatchHeader | HorizonRule::RecordHeader);
-        if left.due == 0 && (left.horizon != 0 || !stamps) {
-            left.due = round.now + retention;
-        }
-        if !setting.bounds.watch || !covered {
-            return 0;
-        }
-        match left.late {
-            0 => left.late = 1,
-            1 => left.late = round.now + retention + 1,
-            end if round.now + 1 >= end => return late,
-            _ => {}
-        }
-        0
-    }
-
-    /// L3, S5: what became of one batch.
-    fn check_batch(&self, batch: &Batch, left: Option<&Batch>, output: &mut Output) {
-        let Some(left) = left else { return };
-        if !left.is_empty() {
-            if batch.is_transactional_data() && self.truth.is_aborted(batch) {
-                output.wrong |= bit::L3;
-            }
-            if batch.horizon != 0 && left.horizon != batch.horizon {
-                output.wrong |= bit::S5;
-            }
-        }
-    }
-}
-
-/// Notes a marker that was removed or emptied.
-fn end(output: &mut Output, marker: &Batch) {
-    let ended = &mut output.ended[usize::from(marker.producer() - 1)];
-    *ended = (*ended).max(marker.base + 1);
 }
 
 /// Puts a rewritten group in the place of its sources.

@@ -61,7 +61,6 @@ pub mod export;
 pub mod log;
 pub mod message;
 pub mod properties;
-mod reads;
 mod setting;
 
 use std::sync::Arc;

@@ -74,7 +74,6 @@ pub mod message;
 pub mod partitions;
 pub mod producer;
 pub mod properties;
-mod reads;
 pub mod reconciliation;
 mod setting;
 

@@ -77,7 +77,6 @@ pub mod log;
 pub mod message;
 pub mod metadata;
 pub mod properties;
-mod reads;
 mod recovery;
 pub mod replica_state;
 mod setting;

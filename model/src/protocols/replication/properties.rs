@@ -137,7 +137,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         statement: "truncation by leader epoch keeps the prefix that the follower shares with the leader",
         assumption: "there is a leader epoch to compare",
         holds: |_, state| state.violated & bit_of::P3_EXACT == 0,
-        applies: |_, state| state.network.iter().any(|one| super::reads::may_truncate(&one.msg)),
+        applies: |_, state| state.network.iter().any(|one| may_truncate(&one.msg)),
     },
     Claim {
         id: "P4a",
@@ -458,4 +458,9 @@ fn may_commit(world: &World<Replication>, state: &State) -> bool {
 
 fn all_is_committed(state: &State) -> bool {
     leader(state).is_none_or(|leader| leader.high == leader.log.end)
+}
+
+/// True for a response that can make a follower truncate by leader epoch.
+pub(super) fn may_truncate(msg: &Msg) -> bool {
+    matches!(msg, Msg::FetchReply { answer: Fetched::Diverging { .. }, .. } | Msg::EpochEndReply { answer: Ok(_), .. })
 }

@@ -5,7 +5,7 @@ use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
 
-pub(super) const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
+const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
 const KAFKA: &str = "kafka-4.4";
 const MTIME: &str = "segment-mtime";
 

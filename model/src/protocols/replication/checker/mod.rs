@@ -2,6 +2,7 @@
 
 mod hashing;
 pub mod labels;
+mod reads;
 
 use std::fmt;
 

@@ -4,8 +4,7 @@
 
 use crate::engine::protocol::Aim;
 use crate::protocols::compaction::configurations::ORACLE;
-use crate::protocols::compaction::configurations::mutants::cases;
-use crate::protocols::compaction::mutant::Mutant;
+use crate::protocols::compaction::mutant::{Mutant, cases};
 use crate::protocols::goal_list::GoalList;
 
 /// What the oracle does as well, or what no trace can show.

@@ -1,10 +1,10 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::Consumer;
-use super::actors::ActorState;
-use super::message::{CLUSTER, CONSUMER, Msg};
 use crate::engine::survey::{Reads, Scope};
 use crate::engine::world::{ActionOf, Envelope};
+use crate::protocols::consumer::Consumer;
+use crate::protocols::consumer::actors::ActorState;
+use crate::protocols::consumer::message::{CLUSTER, CONSUMER, Msg};
 
 impl Reads for Consumer {
     /// The properties read both actors, but not the network.

@@ -1,11 +1,11 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::Fencing;
-use super::actors::ActorState;
-use super::coordinator::Coordinator;
-use super::message::{Msg, Timer};
 use crate::engine::survey::{Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::actors::ActorState;
+use crate::protocols::fencing::coordinator::Coordinator;
+use crate::protocols::fencing::message::{Msg, Timer};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]

@@ -1,14 +1,15 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::Replication;
-use super::actors::ActorState;
-use super::broker::Role;
-use super::controller::Image;
-use super::enabled::can_apply;
-use super::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
-use super::message::{Fetched, Msg};
 use crate::engine::survey::{Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::actors::ActorState;
+use crate::protocols::replication::broker::Role;
+use crate::protocols::replication::controller::Image;
+use crate::protocols::replication::enabled::can_apply;
+use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
+use crate::protocols::replication::message::Msg;
+use crate::protocols::replication::properties::may_truncate;
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
@@ -30,11 +31,6 @@ pub enum View {
         fetch_epochs: [u16; MAX_BROKERS],
         may_truncate: bool,
     },
-}
-
-/// True for a response that can make a follower truncate by leader epoch.
-pub(super) fn may_truncate(msg: &Msg) -> bool {
-    matches!(msg, Msg::FetchReply { answer: Fetched::Diverging { .. }, .. } | Msg::EpochEndReply { answer: Ok(_), .. })
 }
 
 impl Reads for Replication {

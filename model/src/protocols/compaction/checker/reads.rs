@@ -1,11 +1,11 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::Compaction;
-use super::actors::ActorState;
-use super::bounds::MAX_KEYS;
-use super::message::Msg;
 use crate::engine::survey::{Reads, Scope, StateSpace};
 use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::actors::ActorState;
+use crate::protocols::compaction::bounds::MAX_KEYS;
+use crate::protocols::compaction::message::Msg;
 
 impl Compaction {
     pub(crate) fn state_space(&self) -> StateSpace {

@@ -1,0 +1,79 @@
+//! Hashes that pack many small fields into a few writes, because every generated state is hashed.
+//!
+//! A field that is missing here makes a search by fingerprint merge different states.
+
+use std::hash::{Hash, Hasher};
+
+use crate::protocols::compaction::actors::Actors;
+use crate::protocols::compaction::batch::Batch;
+use crate::protocols::compaction::broker::{Broker, World};
+use crate::protocols::compaction::history::Truth;
+use crate::protocols::compaction::log::{Log, Producer};
+use crate::protocols::compaction::reader::Reader;
+
+impl Hash for Actors {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.broker.hash(hasher);
+        if let Some(other) = &self.other {
+            other.hash(hasher);
+        }
+        let Reader { at, target, view } = self.reader;
+        let [a, b, c] = view;
+        hasher.write_u64(u64::from_le_bytes([at, target, a.offset, a.time, b.offset, b.time, c.offset, c.time]));
+    }
+}
+
+impl Hash for Broker {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let Self { log, round, clock, role, replicated, pairs, world, truth, wrong } = self;
+        let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } =
+            *world;
+        let Truth { dead, ended, aborted, slack } = *truth;
+        log.hash(hasher);
+        hasher.write_u64(word([rolls, cuts, policies, forgets, compacts.into(), retention, other, other_writes]));
+        let shape = [pairs.len().to_le_bytes()[0], round.is_some().into()];
+        hasher.write_u64(
+            word([*clock, *role as u8, *replicated, elected.into()]) << 32 | word(epochs) << 16 | word(shape),
+        );
+        hasher.write_u64(word(dead) << 40 | word(slack) << 16 | word(ended));
+        hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
+        Hash::hash_slice(pairs, hasher);
+        if let Some(round) = round {
+            round.hash(hasher);
+        }
+    }
+}
+
+impl Hash for Log {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let Self { batches, segments, aborted, producers, start, end, high, checkpoint, times } = self;
+        let lengths = [batches.len(), segments.len(), aborted.len(), times.len()].map(|length| length.to_le_bytes()[0]);
+        hasher.write_u64(word(lengths) << 32 | word([*start, *end, *high, *checkpoint]));
+        Batch::hash_slice(batches, hasher);
+        for segment in segments {
+            hasher.write_u64(word([segment.base, segment.mtime]));
+        }
+        for entry in aborted {
+            hasher.write_u64(word([entry.last, entry.first, entry.producer]));
+        }
+        for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
+            hasher.write_u64(word([exists.into(), epoch, last_data, open, undecided, seen]));
+        }
+        for time in times {
+            hasher.write_u8(*time);
+        }
+    }
+}
+
+/// Up to eight bytes as one word to hash.
+#[inline]
+fn word<const N: usize>(bytes: [u8; N]) -> u64 {
+    const { assert!(N <= 8) };
+    bytes.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte))
+}
+
+impl Hash for Batch {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        hasher.write_u64(u64::from_le_bytes(self.image()));
+    }
+}

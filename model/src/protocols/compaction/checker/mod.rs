@@ -1,0 +1,113 @@
+//! Connects the compaction actors to the checker: the packed state, its hash, and the coverage labels.
+
+mod hashing;
+pub mod labels;
+mod reads;
+
+use std::fmt;
+
+use self::labels::NAMES;
+use super::actors::{Actor, ActorState, Actors, Part};
+use super::broker::Broker;
+use super::message::{Msg, Timer};
+use super::reader::Reader;
+use super::{Compaction, display, enabled, properties};
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::world::{ActionOf, World, WorldState};
+
+impl Protocol for Compaction {
+    type Msg = Msg;
+    type Timer = Timer;
+    type ActorState = ActorState;
+    type Actor = Actor;
+    type Actors = Actors;
+
+    const NAME: &'static str = "compaction";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+
+    fn actors(&self) -> &[Actor] {
+        &self.actors
+    }
+
+    fn pack(&self, states: Vec<ActorState>) -> Actors {
+        let broker = Broker::new(&self.setting, 0);
+        let mut packed = Actors { broker, other: None, reader: Reader::default() };
+        for (id, state) in (0..).zip(states) {
+            self.set_actor_state(&mut packed, id, state);
+        }
+        packed
+    }
+
+    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
+        match (self.part(id), &actors.other) {
+            (Part::Broker(1), Some(other)) => ActorState::Broker(Broker::clone(other)),
+            (Part::Broker(_), _) => ActorState::Broker(actors.broker.clone()),
+            (Part::Reader, _) => ActorState::Reader(actors.reader),
+        }
+    }
+
+    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
+        match (state, self.part(id)) {
+            (ActorState::Broker(broker), Part::Broker(0)) => actors.broker = broker,
+            (ActorState::Broker(broker), _) => actors.other = Some(Box::new(broker)),
+            (ActorState::Reader(reader), _) => actors.reader = reader,
+        }
+    }
+
+    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
+        match (self.part(id), &actors.other) {
+            (Part::Broker(0), _) => enabled::timers(&self.setting, 0, &actors.broker, each),
+            (Part::Broker(id), Some(other)) => enabled::timers(&self.setting, id, other, each),
+            _ => {}
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> u32 {
+        properties::step_violations(self, before, action)
+    }
+
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        properties::is_quiescent(world, state)
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        NAMES
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        self.trail(before, action).iter().collect()
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::text::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::text::action(self, action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        display::text::step(self, before, action, after)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm::harm(self, walk, property)
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        display::text::actor(self, id)
+    }
+
+    fn describe_message(&self, msg: &Msg) -> String {
+        display::text::message(msg)
+    }
+}

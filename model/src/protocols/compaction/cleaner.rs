@@ -1,0 +1,94 @@
+//! The steps of a broker's cleaning round, as in `LogCleaner#cleanLog`.
+
+use fencepost_fixtures::variants::HorizonRule;
+use smallvec::SmallVec;
+
+use super::batch::{Batch, NONE};
+use super::bounds::Setting;
+use super::broker::{Broker, Role};
+use super::labels::{Label, Trail};
+use super::mutant::Mutant;
+use super::recopy::{Output, Pass, swap};
+use super::round::{self, Round};
+
+impl Broker {
+    pub(super) fn start_round(&mut self, setting: &Setting, trail: &mut Trail) {
+        self.round = round::start(setting, &mut self.log, self.clock, trail);
+        self.note_round_start();
+    }
+
+    pub(super) fn build_map(&mut self, setting: &Setting, entries: u8, trail: &mut Trail) {
+        let Some(round) = &mut self.round else { return };
+        if !round::build_map(setting, &self.log, round, entries, trail) {
+            self.note_cleaner_failure();
+            self.round = None;
+            return;
+        }
+        round.next = self.log.segments[0].base;
+        round.first = round.next;
+        if setting.mutant == Mutant::EmptyRangeCleaned && round.from >= round.bound {
+            // Nothing was mapped, so nothing is copied.
+            round.next = round.cleaned_to;
+        }
+        if setting.mutant == Mutant::CheckpointFirst {
+            self.log.checkpoint = round.cleaned_to;
+        }
+    }
+
+    pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
+        let mut round = self.round.filter(Round::has_group)?;
+        let pass = Pass {
+            setting,
+            log: &self.log,
+            round: &round,
+            truth: &self.truth,
+            retention: self.world.retention,
+            replicated: if self.role == Role::Leader { self.replicated } else { NONE },
+            pairs: &self.pairs,
+        };
+        let mut tracker = round.tracker;
+        let output = pass.clean(&mut tracker, trail);
+        round.tracker = tracker;
+        Some((output, round))
+    }
+
+    pub(super) fn clean_group(&mut self, setting: &Setting, trail: &mut Trail) {
+        let Some((output, mut round)) = self.rewritten(setting, trail) else { return };
+        if output.failed {
+            self.note_cleaner_failure();
+            self.round = None;
+            return;
+        }
+        let before = self.log.clone();
+        swap(&mut self.log, &output);
+        trail.mark(Label::Swapped);
+        self.note_swap(setting, &before, &output, &round);
+        round.next = output.end;
+        self.round = Some(round);
+    }
+
+    pub(super) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
+        let Some(round) = self.round.take() else { return };
+        let partial = round.cleaned_to < round.bound;
+        trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
+        self.note_round_end(setting, &round);
+        self.log.checkpoint = if setting.mutant == Mutant::DirtyFromBound { round.bound } else { round.cleaned_to };
+        let open = |producer: u8| {
+            let data = |batch: &&Batch| batch.producer() == producer && batch.base < round.bound;
+            let last = self.log.batches.iter().rfind(data);
+            last.is_some_and(Batch::is_transactional_data)
+        };
+        if (1..=setting.bounds.producers).any(open) {
+            trail.mark(Label::OpenAcross);
+        }
+        match setting.rules.tombstones {
+            HorizonRule::CheckpointPair => self.pairs = SmallVec::from_slice(&[(round.cleaned_to, self.clock)]),
+            HorizonRule::CheckpointList
+                if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
+            {
+                self.pairs.push((round.cleaned_to, self.clock));
+            }
+            _ => {}
+        }
+    }
+}
