@@ -7,6 +7,7 @@
 //! | appending, as a leader or as a follower | [`log_append`](super::log_append) |
 //! | reading | [`log_read`](super::log_read) |
 //! | the high watermark and the last stable offset | `log_bounds` |
+//! | rebuilding the producer state | `producer_rebuild` |
 //! | cutting its end or its start | [`log_truncate`](super::log_truncate) |
 //! | putting a cleaned segment in place of others | [`swap`](super::swap) |
 //!
@@ -210,7 +211,7 @@ impl Log {
         aborted
     }
 
-    /// Closes the active segment and begins another one at the log's end. An active segment without batches stays.
+    /// Closes the active segment and begins another one at the log's end. An empty segment with that base is created anew.
     /// The closed one is durable when this returns, and so is the state of the producers.
     pub fn roll(&mut self, now: Millis) -> Result<(), LogError> {
         self.roll_at(self.next_offset, now)
@@ -221,12 +222,8 @@ impl Log {
         let fs = self.fs.clone();
         let base = base.max(self.next_offset);
         let Some(active) = self.segments.last_entry() else { return Ok(()) };
-        if active.get().size() == 0 && *active.key() == base {
-            return Ok(());
-        }
         active.into_mut().close(&*fs)?;
-        self.producers.set_map_end(base);
-        self.producers.take_snapshot(&*fs)?;
+        self.snapshot_producers_at(base)?;
         self.flush(base)?;
         let segment = Segment::create(&*fs, &self.directory, base, FileStage::Final, &self.config, now)?;
         self.segments.insert(base, segment);
@@ -256,10 +253,11 @@ impl Log {
         if let Some(mut active) = self.segments.last_entry() {
             active.get_mut().close(&*fs)?;
         }
-        self.producers.set_map_end(self.next_offset);
-        self.producers.take_snapshot(&*fs)?;
+        self.snapshot_producers_at(self.next_offset)?;
         self.recovery_point = self.recovery_point.min(self.active_base());
-        self.flush(self.next_offset)
+        self.flush(self.next_offset)?;
+        // The flush does nothing if the active segment is empty, but that segment and its snapshot may be new.
+        Ok(fs.sync_dir(&self.directory)?)
     }
 
     /// Renames the files of a segment to `.deleted`, and its snapshot with them; they go after `file.delete.delay.ms`.

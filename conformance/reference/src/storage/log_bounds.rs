@@ -14,8 +14,6 @@ use super::segment_files::FileKind;
 pub(super) struct ReadBounds {
     /// The first offset of the oldest transaction that is open or whose marker is not replicated.
     first_unstable: Option<Offset>,
-    /// The first unstable offset of a transaction that began below the log start.
-    located_log_start: Offset,
     /// True if the high watermark's file position is known.
     high_watermark_aligned: bool,
 }
@@ -51,16 +49,16 @@ impl Log {
         self.update_first_unstable();
     }
 
+    /// Kafka knows the position of a transaction that it appended. It looks up any other position on every call.
     pub(super) fn update_first_unstable(&mut self) {
-        let within_log = |first| if first < self.log_start { self.read_bounds.located_log_start } else { first };
-        self.read_bounds.first_unstable = self.producers.first_unstable_offset().map(within_log);
-    }
-
-    /// Must be called after the log start moves and after the producer state is rebuilt.
-    pub(super) fn locate_log_start(&mut self) -> Result<(), LogError> {
-        let needed = self.producers.first_unstable_offset().is_some_and(|first| first < self.log_start);
-        self.read_bounds.located_log_start = if needed { self.locate(self.log_start)? } else { self.log_start };
-        Ok(())
+        self.read_bounds.first_unstable = self.producers.first_unstable_offset().map(|first| {
+            if first >= self.log_start && !self.producers.was_reloaded(first) {
+                return first;
+            }
+            // The exact offset is a safe bound if the segment cannot be read. A fetch from there reports the error.
+            let first = first.max(self.log_start);
+            self.locate(first).unwrap_or(first)
+        });
     }
 
     /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.

@@ -123,7 +123,7 @@ impl LogRules {
     }
 
     /// True for the fixed variant, with or without a mutant. It also fixes the Kafka bugs that have no switch of their own:
-    /// in the look-up by time, the high watermark and the last stable offset.
+    /// in the look-up by time, the high watermark, the last stable offset and the rebuild of the producer state.
     pub(super) fn is_fixed(&self) -> bool {
         Self { cleaner: Rules { mutation: None, ..self.cleaner }, ..*self } == Self::repaired()
     }

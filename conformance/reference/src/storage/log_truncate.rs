@@ -11,23 +11,6 @@ use super::names::{Millis, Offset};
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileStage};
 
-/// Why the oldest segment may go.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Breach {
-    LogStart,
-    Time,
-    Size,
-}
-
-/// The oldest segment, as far as its retention is concerned.
-#[derive(Debug, Clone, Copy)]
-struct Oldest {
-    /// The base of the one after it, or the log's end.
-    end: Offset,
-    size: u64,
-    largest_timestamp: Millis,
-}
-
 impl Log {
     /// Cuts everything of `offset` and above; a batch that spans it goes as a whole, and the log still ends at `offset`.
     pub fn truncate_to(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
@@ -51,16 +34,23 @@ impl Log {
                 fs.sync_dir(&self.directory)?;
             }
         }
-        if let Some(mut active) = self.segments.last_entry() {
-            active.get_mut().truncate_to(&*fs, offset)?;
-            active.get_mut().flush(&*fs)?;
+        if let Some(active) = self.segments.values_mut().next_back() {
+            if self.rules.is_fixed() {
+                active.load_largest();
+            }
+            let size = active.size();
+            active.truncate_to(&*fs, offset)?;
+            if active.size() < size {
+                active.set_modified(&*fs, now)?;
+            }
+            active.flush(&*fs)?;
         }
         fs.sync_dir(&self.directory)?;
         self.next_offset = offset;
         self.recovery_point = self.recovery_point.min(offset);
         self.log_start = self.log_start.min(offset);
         self.epochs.truncate_from_end(offset);
-        self.rebuild_producers(now)?;
+        self.rebuild_producers(offset, now)?;
         // The rebuild counts completed transactions as unreplicated again. Kafka clears them only if the high watermark is
         // affected; otherwise the next append moves the last stable offset back.
         if self.high_watermark >= offset || self.rules.is_fixed() {
@@ -84,7 +74,6 @@ impl Log {
         self.next_offset = offset;
         self.log_start = offset;
         self.recovery_point = offset;
-        self.locate_log_start()?;
         self.set_high_watermark(offset);
         Ok(())
     }
@@ -139,7 +128,6 @@ impl Log {
             self.high_watermark = self.high_watermark.max(offset);
             self.epochs.truncate_from_start(offset);
             self.producers.on_log_start(&*fs, offset)?;
-            self.locate_log_start()?;
             self.update_first_unstable();
         }
         Ok(())
@@ -149,11 +137,12 @@ impl Log {
     /// size. It stops at the first one that stays, and at the high watermark. How many went.
     pub fn delete_old_segments(&mut self, now: Millis) -> Result<usize, LogError> {
         let mut deleted = 0;
-        while let Some((base, oldest)) = self.oldest()? {
-            let Some(_breach) = self.breach(&oldest, now) else { break };
+        while let Some((&base, oldest)) = self.segments.first_key_value()
+            && self.is_deletable(oldest, now)?
+        {
             // The log keeps an active segment.
             if self.segments.len() == 1 {
-                if oldest.size == 0 {
+                if oldest.size() == 0 {
                     break;
                 }
                 self.roll(now)?;
@@ -169,23 +158,17 @@ impl Log {
         Ok(deleted)
     }
 
-    fn oldest(&self) -> Result<Option<(Offset, Oldest)>, LogError> {
-        let Some((base, segment)) = self.segments.first_key_value() else { return Ok(None) };
-        let largest_timestamp = segment.largest_timestamp(&*self.fs)?;
-        Ok(Some((*base, Oldest { end: self.end_of(*base), size: segment.size(), largest_timestamp })))
-    }
-
-    fn breach(&self, oldest: &Oldest, now: Millis) -> Option<Breach> {
-        let is_old = |limit: Millis| now.0.wrapping_sub(oldest.largest_timestamp.0) > limit.0;
-        let is_large = |limit: u64| self.size().saturating_sub(oldest.size) >= limit;
-        match () {
-            () if oldest.end > self.high_watermark => None,
+    fn is_deletable(&self, oldest: &Segment, now: Millis) -> Result<bool, LogError> {
+        let end = self.end_of(oldest.base());
+        let is_large = |limit: u64| self.size().saturating_sub(oldest.size()) >= limit;
+        Ok(match self.config.retention_ms {
+            _ if end > self.high_watermark => false,
             // Kafka compares the next segment's base with the log start, so this never deletes the active segment.
-            () if oldest.end <= self.log_start && self.segments.len() > 1 => Some(Breach::LogStart),
-            () if !self.config.delete => None,
-            () if self.config.retention_ms.is_some_and(is_old) => Some(Breach::Time),
-            () if self.config.retention_bytes.is_some_and(is_large) => Some(Breach::Size),
-            () => None,
-        }
+            _ if end <= self.log_start && self.segments.len() > 1 => true,
+            _ if !self.config.delete => false,
+            _ if self.config.retention_bytes.is_some_and(is_large) => true,
+            Some(limit) => now.0.wrapping_sub(oldest.largest_timestamp(&*self.fs)?.0) > limit.0,
+            None => false,
+        })
     }
 }

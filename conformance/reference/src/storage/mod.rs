@@ -84,6 +84,7 @@ pub mod offset_index;
 pub mod partition;
 pub mod producer_append;
 pub mod producer_entry;
+mod producer_rebuild;
 pub mod producer_snapshot;
 pub mod producer_state;
 pub mod reader;

@@ -24,6 +24,8 @@ struct Transaction {
     producer: ProducerId,
     /// The marker's offset, once there is one.
     last_offset: Option<Offset>,
+    /// True if it comes from a snapshot or a replay.
+    reloaded: bool,
 }
 
 /// The state. See the module.
@@ -90,6 +92,16 @@ impl ProducerState {
         [first(&self.ongoing), first(&self.unreplicated)].into_iter().flatten().min()
     }
 
+    /// True if the transaction that starts at `first` comes from a snapshot or a replay.
+    pub(super) fn was_reloaded(&self, first: Offset) -> bool {
+        self.unreplicated.get(&first).or(self.ongoing.get(&first)).is_some_and(|transaction| transaction.reloaded)
+    }
+
+    /// True if there is no producer and no unreplicated transaction.
+    pub(super) fn is_empty(&self) -> bool {
+        self.producers.is_empty() && self.unreplicated.is_empty()
+    }
+
     /// The high watermark has moved: the transactions whose marker is below it no longer hold anything back.
     pub fn on_high_watermark(&mut self, high_watermark: Offset) {
         self.unreplicated.retain(|_, transaction| transaction.last_offset.is_none_or(|last| last >= high_watermark));
@@ -122,7 +134,8 @@ impl ProducerState {
             None
         };
         if let (None, Some(first)) = (open_before, entry.transaction_start) {
-            self.ongoing.insert(first, Transaction { producer, last_offset: None });
+            let reloaded = origin == AppendOrigin::Replay;
+            self.ongoing.insert(first, Transaction { producer, last_offset: None, reloaded });
         }
         self.producers.insert(producer, entry);
         Ok(completed)
@@ -168,6 +181,21 @@ impl ProducerState {
                 timestamp: record.timestamp,
             },
         )
+    }
+
+    /// Kafka merges a replayed segment into the state at once (`UnifiedLog#loadProducersFromRecords`). A producer that expired
+    /// and then returned to its epoch from `before` the offset `from` therefore keeps its earlier batches.
+    pub(super) fn keep_batches_of_unchanged_epochs(
+        &mut self,
+        before: BTreeMap<ProducerId, ProducerEntry>,
+        from: Offset,
+    ) {
+        for (producer, old) in before {
+            if let Some(entry) = self.producers.get_mut(&producer).filter(|entry| entry.epoch == old.epoch) {
+                let batches = std::mem::replace(&mut entry.batches, old.batches);
+                batches.into_iter().filter(|batch| batch.last_offset >= from).for_each(|batch| entry.push_batch(batch));
+            }
+        }
     }
 
     /// What an append of these producers may change, to take it back if one of its batches is refused.
@@ -256,7 +284,8 @@ impl ProducerState {
                 Ok(entries) => {
                     for entry in entries.into_iter().filter(|entry| !entry.is_expired(now, self.expiration)) {
                         if let Some(first) = entry.transaction_start {
-                            let transaction = Transaction { producer: entry.producer, last_offset: None };
+                            let transaction =
+                                Transaction { producer: entry.producer, last_offset: None, reloaded: true };
                             self.ongoing.insert(first, transaction);
                         }
                         self.producers.insert(entry.producer, entry);

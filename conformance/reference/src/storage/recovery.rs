@@ -26,7 +26,6 @@ use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{LogConfig, LogRules};
 use super::names::{Millis, Offset};
-use super::producer_append::AppendOrigin;
 use super::producer_state::ProducerState;
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileName, FileStage};
@@ -82,9 +81,7 @@ impl Log {
         }
         log.settle(open)?;
         log.producers = producers(open);
-        // Only `LogLoader#load` does this. A truncation can therefore reload the snapshot of an earlier clean stop.
-        log.remove_stray_snapshots()?;
-        log.rebuild_producers(open.now)?;
+        log.load_producers(open.clean_shutdown, open.now)?;
         log.update_first_unstable();
         Ok(log)
     }
@@ -132,9 +129,7 @@ impl Log {
         let fs = self.fs.clone();
         self.producers =
             ProducerState::new(&self.directory, open.config.producer_id_expiration_ms, open.rules.empty_marker);
-        self.replay_producers(open.log_start, base, open.now)?;
-        // A later recovery starts from this snapshot, even if the cleaner has removed the batches below it by then.
-        self.producers.take_snapshot(&*fs)?;
+        self.rebuild_producers(base, open.now)?;
         let mut segment = Segment::rebuild(&*fs, &self.directory, base, &open.config)?;
         let cut = segment.recover(&*fs, &mut self.producers, &mut self.epochs)?;
         segment.finish_rebuild(&*fs)?;
@@ -196,54 +191,6 @@ impl Log {
         self.epochs.truncate_from_end(self.next_offset);
         self.epochs.truncate_from_start(self.log_start);
         self.epochs.flush(&*fs)
-    }
-
-    /// Removes the snapshots that belong to no segment, but for one above all of them, which a clean stop leaves.
-    fn remove_stray_snapshots(&mut self) -> Result<(), LogError> {
-        let last = self.active_base();
-        let mut strays = self.producers.snapshots(&*self.fs)?;
-        strays.retain(|snapshot| !self.segments.contains_key(snapshot));
-        let newest = strays.last().copied().filter(|newest| *newest >= last);
-        for stray in strays.into_iter().filter(|stray| Some(*stray) != newest) {
-            self.producers.remove_snapshot(&*self.fs, stray)?;
-        }
-        Ok(())
-    }
-
-    /// Brings the producers to the log's end: from the last snapshot that reads, and the batches after it. Kafka takes the
-    /// lack of any snapshot after a clean stop for an upgrade and begins with no producers; here they are replayed.
-    pub(super) fn rebuild_producers(&mut self, now: Millis) -> Result<(), LogError> {
-        self.replay_producers(self.log_start, self.next_offset, now)?;
-        self.producers.set_map_end(self.next_offset);
-        self.producers.take_snapshot(&*self.fs)?;
-        self.locate_log_start()
-    }
-
-    fn replay_producers(&mut self, log_start: Offset, end: Offset, now: Millis) -> Result<(), LogError> {
-        let fs = self.fs.clone();
-        self.producers.truncate_and_reload(&*fs, log_start, end, now)?;
-        let from = self.producers.map_end().max(log_start);
-        if from >= end {
-            return Ok(());
-        }
-        for segment in self.segments_between(from, end).cloned().collect::<Vec<_>>() {
-            let path = segment.path(FileKind::Log);
-            for batch in segment.batches(&*fs, segment.start_of(&*fs, from)?) {
-                let batch = batch?;
-                let view = batch.view(&path)?;
-                if view.last_offset() < from || view.base_offset() >= end {
-                    continue;
-                }
-                if let super::batch_reader::LogBatch::V2(batch) = &view {
-                    // What was appended is taken as it is; one that cannot be understood has nothing to say.
-                    if let Ok(Some(completed)) = self.producers.append(AppendOrigin::Replay, batch) {
-                        self.producers.complete(&completed);
-                    }
-                }
-            }
-        }
-        self.producers.set_map_end(end);
-        Ok(())
     }
 }
 

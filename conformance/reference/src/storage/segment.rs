@@ -5,6 +5,7 @@
 //! [`segment_recovery`](super::segment_recovery).
 
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use super::batch::{HEADER_BYTES, LAST_OFFSET_DELTA_AT, MAGIC_AT};
 use super::batch_reader::{BatchReader, LogBatch};
@@ -31,7 +32,8 @@ pub struct Segment {
     pub(super) time_index: TimeIndex,
     pub(super) transaction_index: TransactionIndex,
     pub(super) bytes_since_index: u64,
-    pub(super) largest: Option<TimestampOffset>,
+    /// Read from the time index on first use, as in Kafka. See [`Self::truncate_to`] for why that matters.
+    pub(super) largest: OnceLock<Option<TimestampOffset>>,
     /// The max timestamp of the first batch: the segment's age counts from it.
     pub(super) first_timestamp: Option<Millis>,
     pub(super) created: Millis,
@@ -61,7 +63,7 @@ impl Segment {
             time_index: TimeIndex::create(fs, &path(FileKind::TimeIndex), base, max_bytes)?,
             transaction_index: TransactionIndex::create(fs, &path(FileKind::TransactionIndex))?,
             bytes_since_index: 0,
-            largest: None,
+            largest: OnceLock::new(),
             first_timestamp: None,
             created: now,
         })
@@ -84,13 +86,13 @@ impl Segment {
             let fault = format!("an entry for byte {} of a log of {size} bytes", beyond.position);
             return Err(LogError::corrupt(&path(FileKind::OffsetIndex), offset_index.size(), fault));
         }
-        let mut segment = Self {
+        let segment = Self {
             directory: directory.to_owned(),
             base,
             stage,
             size,
             index_interval: config.index_interval_bytes,
-            largest: time_index.last(),
+            largest: OnceLock::new(),
             offset_index,
             time_index,
             transaction_index: TransactionIndex::open(fs, &path(FileKind::TransactionIndex), base)?,
@@ -104,7 +106,6 @@ impl Segment {
             let fault = format!("an entry for byte {}, where no such batch starts", last.position);
             return Err(LogError::corrupt(&path(FileKind::OffsetIndex), segment.offset_index.size(), fault));
         }
-        segment.bytes_since_index = size - segment.offset_index.last().map_or(0, |last| u64::from(last.position));
         Ok(segment)
     }
 
@@ -160,10 +161,14 @@ impl Segment {
 
     /// The largest timestamp of its records, else the time of its last write (`LogSegment#largestTimestamp`).
     pub fn largest_timestamp(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
-        match self.largest {
+        match self.load_largest() {
             Some(largest) if largest.timestamp.0 >= 0 => Ok(largest.timestamp),
             _ => self.modified(fs),
         }
+    }
+
+    pub(super) fn load_largest(&self) -> Option<TimestampOffset> {
+        *self.largest.get_or_init(|| self.time_index.last())
     }
 
     /// The max timestamp of the first batch, if there is one.
@@ -220,7 +225,7 @@ impl Segment {
         self.note_timestamp(batch);
         if self.bytes_since_index > self.index_interval {
             self.offset_index.append(fs, offset, self.size)?;
-            if let Some(largest) = self.largest {
+            if let Some(largest) = self.load_largest() {
                 self.time_index.maybe_append(fs, largest, false)?;
             }
             self.bytes_since_index = 0;
@@ -298,6 +303,9 @@ impl Segment {
     }
 
     /// Drops everything of `offset` and above: a batch that spans it goes as a whole.
+    ///
+    /// As in Kafka, the segment loses its largest timestamp if that was not used since the segment was opened and the
+    /// truncation empties the time index.
     pub fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         let position = self.find(fs, offset)?.map(|batch| batch.position);
         self.offset_index.truncate_to(fs, offset)?;
@@ -311,14 +319,14 @@ impl Segment {
             self.first_timestamp = None;
         }
         self.bytes_since_index = 0;
-        self.read_largest_timestamp(fs)
+        if self.load_largest().is_some() { self.read_largest_timestamp(fs) } else { Ok(()) }
     }
 
     /// The time index is sparse, so the batches after its last entry count too (`LogSegment#readLargestTimestamp`).
     fn read_largest_timestamp(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
-        self.largest = self.time_index.last();
+        self.largest.take();
         let path = self.path(FileKind::Log);
-        let from = self.largest.map_or(self.base, |entry| entry.offset);
+        let from = self.load_largest().map_or(self.base, |entry| entry.offset);
         for batch in self.batches(fs, self.start_of(fs, from)?) {
             self.note_timestamp(&batch?.view(&path)?);
         }
@@ -327,14 +335,14 @@ impl Segment {
 
     fn note_timestamp(&mut self, batch: &LogBatch<'_>) {
         let timestamp = batch.max_timestamp();
-        if timestamp.0 > self.largest.map_or(-1, |largest| largest.timestamp.0) {
-            self.largest = Some(TimestampOffset { timestamp, offset: batch.last_offset() });
+        if timestamp.0 > self.load_largest().map_or(-1, |largest| largest.timestamp.0) {
+            self.largest = Some(TimestampOffset { timestamp, offset: batch.last_offset() }).into();
         }
     }
 
     /// Nothing more will be appended (for now): the largest timestamp gets its entry.
     pub fn close(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
-        match self.largest {
+        match self.load_largest() {
             Some(largest) => Ok(self.time_index.maybe_append(fs, largest, true)?),
             None => Ok(()),
         }

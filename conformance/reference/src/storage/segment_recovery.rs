@@ -6,6 +6,7 @@
 //! rebuilt when it is opened.
 
 use std::path::Path;
+use std::sync::OnceLock;
 
 use super::batch_reader::LogBatch;
 use super::fs::{FileSystem, remove_if_exists};
@@ -42,7 +43,7 @@ impl Segment {
             time_index: TimeIndex::create(fs, &path(FileKind::TimeIndex), base, max_bytes)?,
             transaction_index: TransactionIndex::create(fs, &path(FileKind::TransactionIndex))?,
             bytes_since_index: 0,
-            largest: None,
+            largest: OnceLock::new(),
             first_timestamp: None,
             created: fs.modified(&path(FileKind::Log))?,
         })
@@ -92,6 +93,8 @@ impl Segment {
             producers.set_map_end(least);
         }
         self.close(fs)?;
+        // Kafka counts only appended bytes towards the next index entry.
+        self.bytes_since_index = 0;
         Ok(whole - self.size)
     }
 
@@ -111,7 +114,7 @@ impl Segment {
         self.transaction_index.truncate_to(fs, self.base)?;
         self.size = 0;
         self.bytes_since_index = 0;
-        self.largest = None;
+        self.largest.take();
         self.first_timestamp = None;
         Ok(())
     }

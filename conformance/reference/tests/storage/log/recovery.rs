@@ -5,8 +5,10 @@ use std::sync::Arc;
 use fencepost_reference::storage::fs::FileSystem;
 use fencepost_reference::storage::log::Log;
 use fencepost_reference::storage::log_read::Isolation::LogEnd;
+use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
-use fencepost_reference::storage::names::Offset;
+use fencepost_reference::storage::names::{Millis, Offset};
+use fencepost_reference::storage::recovery::OpenLog;
 
 use super::crash::{losses, three_segments};
 use super::support::{
@@ -190,4 +192,51 @@ fn a_truncation_keeps_the_producer_snapshot_of_an_earlier_clean_stop() {
     log.roll(NOW).expect("rolled");
     log.truncate_to(Offset(2), NOW).expect("truncated");
     assert!(fs.exists(&file("00000000000000000001.snapshot")).expect("readable"));
+}
+
+/// `UnifiedLog#rebuildProducerState` treats this as an upgrade from a release without producer state.
+#[test]
+fn kafka_forgets_its_producers_after_a_clean_stop_without_snapshots() {
+    for (rules, producers) in [(LogRules::kafka_4_4(), 0), (LogRules::repaired(), 1)] {
+        let (fs, mut log) = new_log();
+        put_in_transaction(&mut log, &mut Producer::new(7), "a", Some("1"));
+        log.close().expect("closed");
+        fs.remove(&file("00000000000000000001.snapshot")).expect("removed");
+        let log = Log::open(fs, &directory(), &OpenLog { rules, ..opening(true, 1) }).expect("the log opens");
+        assert_eq!(log.producers().producers().len(), producers);
+    }
+}
+
+/// `LogSegment#bytesSinceLastIndexEntry` is not restored.
+#[test]
+fn the_index_interval_starts_again_when_a_log_is_opened() {
+    for clean_shutdown in [true, false] {
+        let (fs, mut log) = new_log();
+        put(&mut log, "a", Some("1"));
+        log.close().expect("closed");
+        let mut log = Log::open(fs.clone(), &directory(), &opening(clean_shutdown, 0)).expect("the log opens");
+        put(&mut log, "b", Some("1"));
+        assert_eq!(fs.len(&file("00000000000000000000.index")).expect("readable"), 0);
+    }
+}
+
+/// `LocalLog#roll` replaces the segment (KAFKA-6388).
+#[test]
+fn rolling_an_empty_segment_renews_its_file() {
+    let (fs, mut log) = new_log();
+    log.roll(Millis(9000)).expect("rolled");
+    assert_eq!(fs.modified(&file("00000000000000000000.log")).expect("readable"), Millis(9000));
+}
+
+#[test]
+fn a_clean_stop_makes_an_empty_active_segment_and_its_snapshot_durable() {
+    let (fs, mut log) = new_log();
+    put(&mut log, "a", Some("1"));
+    log.flush(Offset(1)).expect("flushed");
+    log.roll(NOW).expect("rolled");
+    log.close().expect("closed");
+    let fs = fs.after_power_cut(Loss::Everything);
+    for name in ["00000000000000000001.log", "00000000000000000001.snapshot"] {
+        assert!(fs.exists(&file(name)).expect("readable"), "{name}");
+    }
 }

@@ -1,0 +1,88 @@
+//! Rebuilds the producer state after a start or a truncation (docs/compaction.md 3.4; Kafka's
+//! `UnifiedLog#rebuildProducerState`).
+//!
+//! It matters which snapshots exist. A snapshot remembers batches that the cleaner removes later, and loading one drops
+//! expired producers, while a replay brings them back.
+
+use super::batch_reader::LogBatch;
+use super::log::Log;
+use super::log_error::LogError;
+use super::names::{Millis, Offset};
+use super::producer_append::AppendOrigin;
+use super::segment::Segment;
+use super::segment_files::FileKind;
+
+impl Log {
+    /// Loads the producer state of a log that is being opened.
+    pub(super) fn load_producers(&mut self, clean_shutdown: bool, now: Millis) -> Result<(), LogError> {
+        // Only `LogLoader#load` does this. A truncation can therefore reload the snapshot of an earlier clean stop.
+        self.remove_stray_snapshots()?;
+        // Kafka assumes that such a log was written before producer state existed.
+        if clean_shutdown && self.producers.snapshots(&*self.fs)?.is_empty() && !self.rules.is_fixed() {
+            let mut offsets = self.last_two_bases().into_iter().chain([self.next_offset]);
+            return offsets.try_for_each(|offset| self.snapshot_producers_at(offset));
+        }
+        self.rebuild_producers(self.next_offset, now)
+    }
+
+    /// Loads the newest valid snapshot at or below `end`, replays the batches up to `end`, and takes a snapshot there.
+    pub(super) fn rebuild_producers(&mut self, end: Offset, now: Millis) -> Result<(), LogError> {
+        // Kafka assumes that a log without producers has none after a truncation either. It still loads the snapshot, so a
+        // transaction that was open there stays open although its marker is in the log.
+        let skips_replay = self.producers.is_empty() && self.producers.map_end() >= end && !self.rules.is_fixed();
+        self.producers.truncate_and_reload(&*self.fs, self.log_start, end, now)?;
+        if !skips_replay {
+            let from = self.producers.map_end().max(self.log_start);
+            let snapshot_bases = self.last_two_bases();
+            for segment in self.segments_between(from, end).cloned().collect::<Vec<_>>() {
+                let from = from.max(segment.base());
+                if snapshot_bases.contains(&segment.base()) {
+                    self.snapshot_producers_at(from)?;
+                }
+                self.replay_producers(&segment, from)?;
+            }
+        }
+        self.snapshot_producers_at(end)
+    }
+
+    /// Records that the producer state covers the log below `offset`, and writes a snapshot unless it has one that recent.
+    pub(super) fn snapshot_producers_at(&mut self, offset: Offset) -> Result<(), LogError> {
+        self.producers.set_map_end(offset);
+        self.producers.take_snapshot(&*self.fs)
+    }
+
+    fn replay_producers(&mut self, segment: &Segment, from: Offset) -> Result<(), LogError> {
+        let path = segment.path(FileKind::Log);
+        let before = self.producers.producers().clone();
+        for batch in segment.batches(&*self.fs, segment.start_of(&*self.fs, from)?) {
+            // A batch whose marker cannot be parsed leaves the state unchanged.
+            if let LogBatch::V2(batch) = batch?.view(&path)?
+                && batch.last_offset() >= from
+                && let Ok(Some(completed)) = self.producers.append(AppendOrigin::Replay, &batch)
+            {
+                self.producers.complete(&completed);
+            }
+        }
+        if !self.rules.is_fixed() {
+            self.producers.keep_batches_of_unchanged_epochs(before, from);
+        }
+        Ok(())
+    }
+
+    /// The base offsets of the segments that a truncation is most likely to reach, in ascending order.
+    fn last_two_bases(&self) -> Vec<Offset> {
+        self.segments.keys().skip(self.segments.len().saturating_sub(2)).copied().collect()
+    }
+
+    /// Removes the snapshots that belong to no segment, except the newest one in the active segment.
+    fn remove_stray_snapshots(&mut self) -> Result<(), LogError> {
+        let last = self.active_base();
+        let mut strays = self.producers.snapshots(&*self.fs)?;
+        strays.retain(|snapshot| !self.segments.contains_key(snapshot));
+        let newest = strays.last().copied().filter(|newest| *newest >= last);
+        for stray in strays.into_iter().filter(|stray| Some(*stray) != newest) {
+            self.producers.remove_snapshot(&*self.fs, stray)?;
+        }
+        Ok(())
+    }
+}
