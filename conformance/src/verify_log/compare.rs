@@ -3,7 +3,7 @@
 //! Replicas may start and end at different offsets, and each is compacted on its own. They diverge where the same offset
 //! holds different records, where their leader epochs cannot be of one log, or where one lacks the latest value of a key.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::VecDeque;
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
@@ -15,6 +15,7 @@ use twox_hash::XxHash3_128;
 use super::VerifyError;
 use super::epochs::Epochs;
 use super::inspection::counted;
+use super::keys::Keys;
 use super::listing::{Listing, SegmentFile};
 use super::live::ATTEMPTS;
 use super::segment_reader::{DECOMPRESSED_LIMIT, Item, SegmentReader, leader_epoch};
@@ -71,10 +72,10 @@ impl Comparison {
 
     /// Reads both logs in offset order, and returns the first divergence.
     fn merge(&mut self, mut replicas: [Replica<'_>; 2], stop: &AtomicBool) -> Result<Option<(i64, String)>, String> {
-        // Values that only one replica has, by key. A later record with the key explains their absence from the other.
-        let mut unexplained: HashMap<u128, (i64, usize)> = HashMap::new();
+        // For each replica, the values that only it has. A later record with the key explains their absence.
+        let mut unexplained = [Keys::default(), Keys::default()];
         let mut found: Option<(i64, String)> = None;
-        while found.is_none() || !unexplained.is_empty() {
+        while found.is_none() || unexplained.iter().any(|keys| keys.count() > 0) {
             if stop.load(Ordering::Relaxed) {
                 return Err("the run was interrupted".to_owned());
             }
@@ -84,7 +85,9 @@ impl Comparison {
             let follows_a_gap = replicas[side].advance(entry);
             let twin = heads[1 - side].filter(|twin| twin.offset == entry.offset);
             for key in [entry.key, twin.and_then(|twin| twin.key)].iter().flatten() {
-                unexplained.remove(key);
+                for keys in &mut unexplained {
+                    keys.remove(*key);
+                }
             }
             let other = &mut replicas[1 - side];
             let mut difference = None;
@@ -96,7 +99,7 @@ impl Comparison {
                 self.not_compared += 1;
                 // A tombstone may have come and gone in a gap that the lagging replica has not reached.
                 if follows_a_gap && entry.offset > other.end && !std::mem::replace(&mut other.missed_a_gap, true) {
-                    unexplained.retain(|_, (_, holder)| *holder == side);
+                    unexplained[1 - side] = Keys::default();
                 }
             } else {
                 self.not_compared += 1;
@@ -108,7 +111,7 @@ impl Comparison {
                             Some(format!("its leader epoch in {} does not fit the other log", self.replicas[side]));
                     }
                     Some(key) if entry.is_plain_value && found.is_none() => {
-                        unexplained.insert(key, (entry.offset, side));
+                        unexplained[side].insert(key, entry.offset);
                     }
                     None if other.listing.first_dirty.is_none() => difference = Some(self.only_in(side)),
                     _ => {}
@@ -116,7 +119,8 @@ impl Comparison {
             }
             found = found.or(difference.map(|text| (entry.offset, text)));
         }
-        Ok(unexplained.into_values().min().map(|(offset, side)| (offset, self.only_in(side))).or(found))
+        let first = (0..2).filter_map(|side| Some((unexplained[side].lowest_offset()?, side))).min();
+        Ok(first.map(|(offset, side)| (offset, self.only_in(side))).or(found))
     }
 
     fn only_in(&self, side: usize) -> String {

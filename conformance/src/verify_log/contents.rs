@@ -1,5 +1,7 @@
 //! Checks the records of intact batches against the rules of transactions and compaction (docs/compaction.md 7).
 
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::path::Path;
 
 use fencepost_reference::storage::batch_reader::LogBatch;
@@ -28,6 +30,8 @@ pub(super) struct Contents<'a> {
     pub(super) keys: Keys,
     /// The ABORT markers of this segment that end a transaction with records: producer, offset and position.
     aborts: Vec<(i64, i64, u64)>,
+    /// For each ABORT marker of this segment, by producer and offset: where its index entry may start.
+    valid_starts: BTreeMap<(i64, i64), RangeInclusive<i64>>,
 }
 
 fn problem((file, position): Place<'_>, (rule, offset, text): Broken) -> Problem {
@@ -38,6 +42,20 @@ fn marker_of(entry: &AbortedTxn) -> (i64, i64) {
     (entry.producer_id.0, entry.last_offset.0)
 }
 
+fn wrong_start(entry: &AbortedTxn, valid: &RangeInclusive<i64>) -> Option<Broken> {
+    let ((producer, marker), first) = (marker_of(entry), entry.first_offset.0);
+    let (rule, fault) = match first {
+        _ if valid.contains(&first) => return None,
+        _ if first > *valid.end() => (Rule::S9, format!("the transaction includes offset {}", valid.end())),
+        _ => (Rule::S11, format!("the transaction cannot start below {}", valid.start())),
+    };
+    Some((
+        rule,
+        marker,
+        format!("the entry for producer {producer}'s abort at {marker} starts at {first}, but {fault}"),
+    ))
+}
+
 fn and_more(count: usize) -> String {
     if count == 0 { String::new() } else { format!(" (and {count} more in this segment)") }
 }
@@ -45,7 +63,14 @@ fn and_more(count: usize) -> String {
 impl<'a> Contents<'a> {
     pub(super) fn new(listing: &'a Listing, first_epoch_start: Option<i64>) -> Self {
         let latest_start = listing.start().max(first_epoch_start.unwrap_or(0));
-        Self { listing, latest_start, transactions: Transactions::default(), keys: Keys::default(), aborts: Vec::new() }
+        Self {
+            listing,
+            latest_start,
+            transactions: Transactions::default(),
+            keys: Keys::default(),
+            aborts: Vec::new(),
+            valid_starts: BTreeMap::new(),
+        }
     }
 
     pub(super) fn take(
@@ -71,6 +96,7 @@ impl<'a> Contents<'a> {
                     }
                 }
                 Some(Ok(Some(_))) => {
+                    self.valid_starts.insert((producer, offset), self.transactions.valid_starts(producer, offset));
                     let needs_entry = self.transactions.abort(producer, offset, false).is_some();
                     self.aborts.extend(needs_entry.then_some((producer, offset, at.1)));
                 }
@@ -115,6 +141,7 @@ impl<'a> Contents<'a> {
     ) {
         let path = self.listing.file(segment.base, FileKind::TransactionIndex);
         let mut aborts = std::mem::take(&mut self.aborts);
+        let valid_starts = std::mem::take(&mut self.valid_starts);
         let mut unmarked = self.transactions.end_of_segment(before.into_iter().flatten().map(marker_of)).into_iter();
         let after = indexes::aborted(&path).ok().filter(|_| !segment.is_gone());
         let (Some(before), Some(after)) = (before, after) else {
@@ -135,6 +162,11 @@ impl<'a> Contents<'a> {
             let number = before.iter().position(|entry| entry.last_offset.0 == offset).unwrap_or(0);
             let text = text + &and_more(unmarked.len());
             problems.add(problem((&path, (number * ENTRY_BYTES) as u64), (rule, offset, text)));
+        } else {
+            problems.extend(after.iter().enumerate().find_map(|(number, entry)| {
+                let broken = wrong_start(entry, valid_starts.get(&marker_of(entry))?)?;
+                Some(problem((&path, (number * ENTRY_BYTES) as u64), broken))
+            }));
         }
         if unmarked.len() > 0 && !aborts.is_empty() {
             problems.skip(Rule::S11, "the same index violates S9");

@@ -34,6 +34,9 @@ impl Gaps {
                     FileStage::Deleted => name.base_offset.0 >= listing.segments[0].base,
                 })
         };
+        if self.last_compacted >= Some(first_dirty.max(listing.start())) {
+            problems.skip(Check::Missing, "a segment has gaps that no cleaner checkpoint explains");
+        }
         let mut lost = Vec::new();
         for gap in self.between_segments.iter().filter(|gap| gap.end > listing.start()) {
             if was_cleaned(gap) {

@@ -2,7 +2,7 @@
 
 use twox_hash::XxHash3_128;
 
-/// The keys of committed records below the first dirty offset.
+/// A set of record keys, each with its newest offset.
 ///
 /// A key is stored as 80 bits of its hash: 16 choose a sorted bucket, and 64 are kept in it. That takes about 20 bytes per
 /// key, where a hash table would take up to three times as much while it grows.
@@ -10,16 +10,21 @@ use twox_hash::XxHash3_128;
 pub struct Keys {
     /// Each hash with its newest offset.
     buckets: Vec<Vec<(u64, i64)>>,
+    count: usize,
 }
 
 impl Keys {
     /// Adds a committed record, and returns the newest other offset of its key. Records may come in any order, because
     /// those of a transaction count only when its marker is read.
     pub fn take(&mut self, key: &[u8], offset: i64) -> Option<i64> {
-        let [first, second, _, _, _, _, _, _, hash @ ..] = XxHash3_128::oneshot(key).to_le_bytes();
-        let hash = u64::from_le_bytes(hash);
+        self.insert(XxHash3_128::oneshot(key), offset)
+    }
+
+    /// Like [`Self::take`], for a key that is already hashed.
+    pub(super) fn insert(&mut self, hash: u128, offset: i64) -> Option<i64> {
+        let (bucket, hash) = split(hash);
         self.buckets.resize_with(1 << u16::BITS, Vec::new);
-        let bucket = &mut self.buckets[usize::from(u16::from_le_bytes([first, second]))];
+        let bucket = &mut self.buckets[bucket];
         match bucket.binary_search_by_key(&hash, |(hash, _)| *hash) {
             Ok(index) => {
                 let (_, newest) = &mut bucket[index];
@@ -30,16 +35,37 @@ impl Keys {
                     bucket.reserve_exact(bucket.len() / 8 + 4);
                 }
                 bucket.insert(index, (hash, offset));
+                self.count += 1;
                 None
             }
         }
     }
 
+    pub(super) fn remove(&mut self, hash: u128) {
+        let (bucket, hash) = split(hash);
+        if let Some(bucket) = self.buckets.get_mut(bucket)
+            && let Ok(index) = bucket.binary_search_by_key(&hash, |(hash, _)| *hash)
+        {
+            bucket.remove(index);
+            self.count -= 1;
+        }
+    }
+
+    pub(super) fn lowest_offset(&self) -> Option<i64> {
+        self.buckets.iter().flatten().map(|(_, offset)| *offset).min()
+    }
+
     /// How many keys there are.
     #[must_use]
     pub fn count(&self) -> usize {
-        self.buckets.iter().map(Vec::len).sum()
+        self.count
     }
+}
+
+/// Returns the number of a hash's bucket, and the bits that are stored there.
+fn split(hash: u128) -> (usize, u64) {
+    let [first, second, _, _, _, _, _, _, stored @ ..] = hash.to_le_bytes();
+    (u16::from_le_bytes([first, second]).into(), u64::from_le_bytes(stored))
 }
 
 /// A key as a report can show it.

@@ -59,6 +59,8 @@ pub(super) struct Listing {
     pub(super) high_watermark: Option<i64>,
     pub(super) log_start: Option<i64>,
     pub(super) bad_checkpoints: Vec<(PathBuf, io::Error)>,
+    /// True if a checkpoint file is damaged, even if this partition's line is intact.
+    pub(super) has_malformed_checkpoint: bool,
 }
 
 impl Listing {
@@ -68,9 +70,15 @@ impl Listing {
         let home = path_in_log_dir(path).map_err(failed)?;
         let parent = home.parent().unwrap_or(&home).to_owned();
         let mut bad_checkpoints = Vec::new();
+        let mut has_malformed_checkpoint = false;
         let [first_dirty, high_watermark, log_start] = CHECKPOINTS.map(|name| {
             let file = parent.join(name);
-            checkpoint(&file, topic_partition(&home)?).map_err(|error| bad_checkpoints.push((file, error))).ok()?
+            let partition = topic_partition(&home)?;
+            let offset = if_present(open(&file).and_then(io::read_to_string)).transpose()?.and_then(|text| {
+                has_malformed_checkpoint |= !is_well_formed(&text);
+                checkpoint(&text, partition)
+            });
+            offset.map_err(|error| bad_checkpoints.push((file, error))).ok()?
         });
         let mut files = BTreeMap::new();
         for entry in fs::read_dir(path).map_err(failed)? {
@@ -90,7 +98,17 @@ impl Listing {
             return Err(VerifyError::NoSegments(path.to_owned()));
         }
         let path = path.to_owned();
-        Ok(Self { path, parent, files, segments, first_dirty, high_watermark, log_start, bad_checkpoints })
+        Ok(Self {
+            path,
+            parent,
+            files,
+            segments,
+            first_dirty,
+            high_watermark,
+            log_start,
+            bad_checkpoints,
+            has_malformed_checkpoint,
+        })
     }
 
     pub(super) fn file(&self, base: i64, kind: FileKind) -> PathBuf {
@@ -136,14 +154,21 @@ pub(crate) fn topic_partition(path: &Path) -> Option<(&str, u32)> {
 }
 
 /// The partition's offset in a checkpoint file. Other partitions' lines may be damaged.
-fn checkpoint(path: &Path, (topic, partition): (&str, u32)) -> io::Result<Option<i64>> {
-    let Some(text) = if_present(open(path).and_then(io::read_to_string))? else { return Ok(None) };
+fn checkpoint(text: &str, (topic, partition): (&str, u32)) -> io::Result<Option<i64>> {
     if text.lines().next().is_some_and(|version| version != "0") {
         return Err(damaged("the first line is not the version 0"));
     }
     let prefix = format!("{topic} {partition} ");
     let offset = text.lines().rev().find_map(|line| line.strip_prefix(&prefix));
     offset.map(|offset| offset.parse().map_err(|_| damaged(format!("`{offset}` is not an offset")))).transpose()
+}
+
+/// True if a checkpoint file is empty, or has as many `TOPIC PARTITION OFFSET` lines as its second line says.
+fn is_well_formed(text: &str) -> bool {
+    let is_entry = |line: &str| line.split(' ').skip(1).map(|field| field.parse::<i64>().is_ok()).eq([true; 2]);
+    let mut lines = text.lines().skip(1);
+    let count = lines.next().and_then(|count| count.parse().ok());
+    text.is_empty() || (count == Some(lines.clone().count()) && lines.all(is_entry))
 }
 
 /// Opens a regular file for reading. A pipe or a device could block forever.

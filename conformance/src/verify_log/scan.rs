@@ -46,6 +46,9 @@ pub(super) fn scan(listing: &Listing, stop: &AtomicBool, progress: &mut dyn FnMu
     for (path, error) in &listing.bad_checkpoints {
         scan.unusable(Check::Checkpoints, path, error);
     }
+    if listing.has_malformed_checkpoint {
+        scan.problems.skip(Check::Checkpoints, "a file has a wrong entry count or a malformed line");
+    }
     let mut done = 0;
     for (number, segment) in listing.segments.iter().enumerate() {
         let next_base = listing.segments.get(number + 1).map(|next| next.base);
@@ -160,7 +163,7 @@ impl Scan<'_> {
             let malformed = |text| Problem::new(Rule::Batch, &segment.log, position, None, text);
             match item {
                 Item::Batch(batch) => {
-                    self.batch(&batch, &segment.log, position, next_base);
+                    self.batch(&batch, segment, position, next_base);
                     continue;
                 }
                 Item::End => {}
@@ -182,7 +185,8 @@ impl Scan<'_> {
         Ok(())
     }
 
-    fn batch(&mut self, batch: &LogBatch<'_>, file: &Path, position: u64, next_base: Option<i64>) {
+    fn batch(&mut self, batch: &LogBatch<'_>, segment: &SegmentFile, position: u64, next_base: Option<i64>) {
+        let file = segment.log.as_path();
         self.counts.batches += u64::from(!batch.is_legacy());
         self.counts.old_batches += u64::from(batch.is_legacy());
         self.log_end = batch.next_offset().0;
@@ -212,6 +216,10 @@ impl Scan<'_> {
         }
         if let Some(base) = next_base.filter(|base| last >= *base) {
             let text = format!("offsets {first} to {last} overlap the next segment, which starts at {base}");
+            return self.damage(problem(Rule::Offsets, text));
+        }
+        if last.saturating_sub(segment.base) > i32::MAX.into() {
+            let text = format!("offset {last} is too far above the segment's base offset for an index entry");
             return self.damage(problem(Rule::Offsets, text));
         }
         if let Some(next) = self.next.filter(|next| first < *next) {

@@ -86,8 +86,8 @@ impl SegmentReader {
     }
 }
 
-/// Message formats 0 and 1 have no leader epoch.
+/// Message formats 0 and 1 have no leader epoch, and a batch that was converted from them has -1.
 pub(super) fn leader_epoch(batch: &LogBatch<'_>) -> Option<i32> {
     let LogBatch::V2(batch) = batch else { return None };
-    Some(batch.leader_epoch().0).filter(|epoch| *epoch >= 0)
+    Some(batch.leader_epoch().0).filter(|epoch| *epoch != -1)
 }

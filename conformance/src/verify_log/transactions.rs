@@ -2,6 +2,7 @@
 //! (docs/compaction.md 3; S8, S9, S11).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use super::Rule;
 
@@ -13,7 +14,8 @@ pub type Broken = (Rule, i64, String);
 struct Open {
     first: i64,
     epoch: i16,
-    has_records: bool,
+    /// The last offsets of its first and last batches that still have records.
+    records: Option<(i64, i64)>,
     keys: Vec<(Box<[u8]>, i64)>,
 }
 
@@ -25,6 +27,8 @@ pub struct Transactions {
     aborts: BTreeSet<(i64, i64)>,
     /// The last offset of each producer's transactional data.
     last_data: BTreeMap<i64, i64>,
+    /// The last offset of each producer's committed records.
+    last_committed: BTreeMap<i64, i64>,
 }
 
 impl Transactions {
@@ -48,8 +52,10 @@ impl Transactions {
             broken = Some((Rule::S8, open.first, text));
             self.open.remove(&producer);
         }
-        let open = self.open.entry(producer).or_insert(Open { first, epoch, has_records: false, keys: Vec::new() });
-        open.has_records |= records > 0;
+        let open = self.open.entry(producer).or_insert(Open { first, epoch, records: None, keys: Vec::new() });
+        if records > 0 {
+            open.records = Some((open.records.map_or(last, |(oldest, _)| oldest), last));
+        }
         open.keys.extend(keys);
         self.last_data.insert(producer, last);
         broken
@@ -57,14 +63,23 @@ impl Transactions {
 
     /// A COMMIT marker: the keyed records that it commits.
     pub fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
-        self.open.remove(&producer).map(|open| open.keys).unwrap_or_default()
+        let Some(open) = self.open.remove(&producer) else { return Vec::new() };
+        self.last_committed.extend(open.records.map(|(_, newest)| (producer, newest)));
+        open.keys
+    }
+
+    /// The first offsets with which an index entry hides the producer's open transaction and none of its committed records.
+    /// The exact offset is unknown after compaction or retention.
+    pub(super) fn valid_starts(&self, producer: i64, marker: i64) -> RangeInclusive<i64> {
+        let lowest = self.last_committed.get(&producer).map_or(0, |last| last.saturating_add(1));
+        lowest..=self.open.get(&producer).and_then(|open| open.records).map_or(marker, |(oldest, _)| oldest)
     }
 
     /// An ABORT marker. `is_listed` is whether the index of its segment has an entry that ends here.
     pub fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
         self.aborts.insert((producer, offset));
         let open = self.open.remove(&producer)?;
-        (open.has_records && !is_listed).then(|| {
+        (open.records.is_some() && !is_listed).then(|| {
             let text = format!(
                 "the ABORT of producer {producer} at {offset} ends a transaction that starts at {}, but the \
                  transaction index has no entry for it",

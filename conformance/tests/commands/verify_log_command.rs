@@ -47,6 +47,10 @@ fn one_cause_gives_one_finding() {
         ("poke *12.timeindex 0", "indexes", "with timestamp"),
         ("poke *12.txnindex 34", "indexes", "1 of 34 bytes"),
         ("rm *12.txnindex", "s9", "file is missing"),
+        ("poke *12.txnindex 17", "s9", "starts at 127"),
+        ("dd if=/dev/zero of=00000000000000000012.txnindex bs=1 seek=17 count=1 conv=notrunc", "s11", "starts at 0"),
+        ("poke *48.log 320", "offsets", "too far above"),
+        ("printf '\\200' | dd of=00000000000000000012.log bs=1 seek=12 conv=notrunc", "epochs", "epoch -2147483648"),
         ("poke *12.log 8", "batch", "incomplete batch"),
         ("poke *12.log 11", "checksum", "checksum"),
         ("dd if=/dev/zero of=00000000000000000048.log bs=20 count=1 conv=notrunc", "batch", "12 bytes"),
@@ -83,6 +87,33 @@ fn a_damaged_or_unreadable_file_does_not_stop_the_run() {
     assert_eq!(rules(&report["partitions"][0]), ["indexes", "checksum"]);
     assert_eq!(check(&report["partitions"][0], "s9")["verdict"], "not checked");
     assert_eq!(check(&report["partitions"][1], "s13")["verdict"], "holds");
+}
+
+#[test]
+fn a_check_does_not_hold_where_damage_cannot_be_ruled_out() {
+    for (change, rule) in [
+        ("poke *48.log 327", "missing"),
+        ("printf '0\\n2\\norders 0 6' > ../replication-offset-checkpoint", "checkpoints"),
+        ("printf '0\\n2\\norders 0 60\\nother 0' > ../replication-offset-checkpoint", "checkpoints"),
+    ] {
+        assert_eq!(check(&verify(&changed(change), "logs/orders-0", 0), rule)["verdict"], "not checked", "{change}");
+    }
+}
+
+/// A broker moves the first leader epoch at once after `DeleteRecords`, and checkpoints the log start offset later.
+#[test]
+fn duplicate_keys_are_a_violation_only_above_every_known_log_start() {
+    for (change, exit, verdict) in [
+        ("true", 0, "holds"),
+        ("rm ../log-start*", 0, "not checked"),
+        ("rm ../log-start* ../purged-case-0/leader-epoch*", 1, "violated"),
+    ] {
+        let sandbox = changed(change);
+        let inside = sandbox.run("cd logs/purged-case-0 && fencepost-conformance verify-log . --json -", exit);
+        for report in [serde_json::from_str(&inside).unwrap(), verify(&sandbox, "logs/purged-case-0", exit)] {
+            assert_eq!(check(&report, "s13")["verdict"], verdict, "{change}");
+        }
+    }
 }
 
 #[test]
