@@ -4,5 +4,7 @@ set -euo pipefail
 driver=conformance/drivers/kafka
 jar=$driver/target-4.4.0/fencepost-kafka-driver.jar
 [ -f "$jar" ] || mvn -q -B -f "$driver" package -Dkafka.version=4.4.0 -Dmaven.test.skip
+target="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"
+"$FENCEPOST_CONFORMANCE" replay --step-timeout 60 --target "$target" --hold-against all conformance/tests/data/fuzz/kafka
 exec "$FENCEPOST_CONFORMANCE" fuzz --seed 0 --count "${1:-200}" --out "$(dirname "$jar")" --step-timeout 60 \
-  --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"
+  --target "$target"

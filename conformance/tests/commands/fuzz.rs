@@ -35,3 +35,11 @@ fn a_run_that_compares_nothing_is_an_error() {
         assert_contains(&Sandbox::new().run(&format!("fencepost-conformance fuzz {arguments}"), 2), message);
     }
 }
+
+/// These traces depend on Kafka's snapshots and file times, which other implementations need not copy. They are therefore
+/// not in the corpus. `.ci/checks/fuzz-kafka.sh` replays the folder `kafka` on Kafka.
+#[test]
+fn the_reference_passes_the_traces_of_earlier_differences() {
+    let report = Sandbox::new().run("fencepost-conformance replay \"$CRATE/tests/data/fuzz\"", 0);
+    assert_contains(&report, "+ 0 failed + 0 inconclusive + 0 not run");
+}

@@ -1,0 +1,24 @@
+schema: 0
+id: compaction/fuzz/truncation-after-a-restart-loses-the-largest-timestamp-repaired
+title: A segment keeps the age of its records in a truncation after a restart
+protocol: compaction
+variant: delete-horizon-repaired
+holds_for: [delete-horizon-repaired]
+origin: {written: {source: docs/compaction.md}}
+rests_on: [LogSegment#truncateTo]
+decisive: 8
+configure: {now_ms: 5000, delete_retention_ms: 100, map_entries: 10, index_interval_bytes: 4096, transaction_protocol: 2, cleanup_policy: [compact, delete], retention_ms: 100}
+setup: []
+start: {log: []}
+steps:
+- do: {append: {records: [{key: a, value: v}]}}
+  answer: {first: 0, last: 0}
+- do: {clock_ms: 5101}
+- do: {append: {records: [{key: b, value: v}]}}
+  answer: {first: 1, last: 1}
+- do: {restart: {}}
+- do: {truncate: 1}
+- do: {roll: {}}
+- do: {high_watermark: 1}
+- do: {delete_segments: {}}
+  state: {segments: [1], log_start: 1}

@@ -1,0 +1,26 @@
+schema: 0
+id: compaction/fuzz/reopened-transaction-starts-in-a-gap
+title: The last stable offset skips the cleaned start of a transaction that a truncation reopens
+protocol: compaction
+variant: kafka-4.4
+holds_for: [kafka-4.4]
+origin: {written: {source: the responses of Apache Kafka 4.4.0}}
+rests_on: [UnifiedLog#maybeIncrementFirstUnstableOffset]
+decisive: 8
+configure: {now_ms: 5000, delete_retention_ms: 100, map_entries: 10, index_interval_bytes: 0, transaction_protocol: 2}
+setup: []
+start: {log: []}
+steps:
+- do: {append: {producer: p, transactional: true, records: [{key: a, value: v}]}}
+  answer: {first: 0, last: 0}
+- do: {append: {records: [{key: a, value: v}]}}
+  answer: {first: 1, last: 1}
+- do: {restart: {}}
+- do: {end_transaction: {producer: p, result: commit}}
+  answer: {first: 2, last: 2}
+- do: {roll: {}}
+- do: {high_watermark: 3}
+- do: {clean: {}}
+  answer: {from: 0, bound: 3, cleaned_to: 3, map_entries: 1}
+- do: {truncate: 2}
+  state: {last_stable: 1}
