@@ -357,12 +357,12 @@ impl Coordinator {
     /// A stable fetch is a write without records: it reads the latest state and waits for what was written before.
     fn offset_fetch(&mut self, request: &OffsetFetchRequest) -> Result<Output, ErrorCode> {
         if request.require_stable {
-            let response = offset_fetch::fetch(&self.rules, &self.state, request)?;
+            let response = offset_fetch::fetch(&self.rules, &self.topics, &self.state, request)?;
             return Ok(self.write(Vec::new(), None, Response::Fetch(response)));
         }
         let latest = self.rules.slips(Mutation::FetchReadsUnreplicated);
         let state = if latest { &self.state } else { self.replicated.as_ref().unwrap_or(&self.state) };
-        let response = offset_fetch::fetch(&self.rules, state, request)?;
+        let response = offset_fetch::fetch(&self.rules, &self.topics, state, request)?;
         let end = self.log.end_offset();
         Ok(Output { reply: Reply::Answered(Ok(Response::Fetch(response))), appended: end..end })
     }

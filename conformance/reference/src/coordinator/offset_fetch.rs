@@ -7,12 +7,19 @@ use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::Epoch;
+use crate::coordinator::records::Uuid;
 use crate::coordinator::request::{FetchResponse, FetchedOffset, NamedPartition, OffsetFetchRequest};
 use crate::coordinator::rules::Rules;
 use crate::coordinator::state::State;
+use crate::coordinator::topics::Topics;
 
 /// Answers a fetch from this state: the latest one for a stable fetch, what is replicated for another.
-pub(crate) fn fetch(rules: &Rules, state: &State, request: &OffsetFetchRequest) -> Result<FetchResponse, ErrorCode> {
+pub(crate) fn fetch(
+    rules: &Rules,
+    topics: &Topics,
+    state: &State,
+    request: &OffsetFetchRequest,
+) -> Result<FetchResponse, ErrorCode> {
     // A group that does not exist has no offsets, and one without members checks nobody; neither is an error.
     if let Some(group) = state.groups.get(&request.group_id) {
         check(rules, group, request)?;
@@ -24,7 +31,9 @@ pub(crate) fn fetch(rules: &Rules, state: &State, request: &OffsetFetchRequest) 
         all = state.offsets.committed(&request.group_id).map(|(partition, _)| partition.clone()).collect();
         &all
     };
-    Ok(FetchResponse { partitions: partitions.iter().map(|partition| one(rules, state, request, partition)).collect() })
+    Ok(FetchResponse {
+        partitions: partitions.iter().map(|partition| one(rules, topics, state, request, partition)).collect(),
+    })
 }
 
 fn check(rules: &Rules, group: &ConsumerGroup, request: &OffsetFetchRequest) -> Result<(), ErrorCode> {
@@ -46,7 +55,13 @@ fn check(rules: &Rules, group: &ConsumerGroup, request: &OffsetFetchRequest) -> 
     })
 }
 
-fn one(rules: &Rules, state: &State, request: &OffsetFetchRequest, partition: &NamedPartition) -> FetchedOffset {
+fn one(
+    rules: &Rules,
+    topics: &Topics,
+    state: &State,
+    request: &OffsetFetchRequest,
+    partition: &NamedPartition,
+) -> FetchedOffset {
     let none = FetchedOffset {
         partition: partition.clone(),
         offset: -1,
@@ -58,7 +73,10 @@ fn one(rules: &Rules, state: &State, request: &OffsetFetchRequest, partition: &N
     if unstable && !rules.slips(Mutation::UnstableOffsetAnswered) {
         return FetchedOffset { error: ErrorCode::UnstableOffsetCommit, ..none };
     }
-    match state.offsets.committed_at(&request.group_id, partition) {
+    // A recreated topic must not inherit the old one's offset. A fetch of all offsets names no topic id to compare with.
+    let requested = topics.id(partition.topic.as_str()).filter(|_| request.partitions.is_some());
+    let same_topic = |stored: Uuid| stored == Uuid::ZERO || requested.is_none_or(|id| id == stored);
+    match state.offsets.committed_at(&request.group_id, partition).filter(|stored| same_topic(stored.value.topic_id)) {
         Some(stored) => FetchedOffset {
             offset: stored.value.offset,
             leader_epoch: stored.value.leader_epoch,
