@@ -10,8 +10,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How messages, processes and disks of a trace of replication meet Kafka's brokers. */
 class ReplicationTest {
@@ -60,6 +62,19 @@ class ReplicationTest {
 
     private static void assertNothing(JsonNode answer) {
         assertTrue(answer.has("ok") && !answer.get("ok").has("sends") && !answer.get("ok").has("completes"), answer::toString);
+    }
+
+    /** The fetcher holds a lock while it waits. The timeout only turns a deadlock into a failure. */
+    @ParameterizedTest
+    @ValueSource(strings = {"reset", "stop", "crash"})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_broker_shuts_down_while_its_fetcher_waits_for_list_offsets(String how) {
+        Sent fetch = Sent.of(cluster.stepAt("C", POLL));
+        Sent outOfRange = recorded("{'to':'C','fetch_reply':{'error':'OFFSET_OUT_OF_RANGE'}}");
+        assertTrue(Sent.of(deliver("f1", "A", "C", outOfRange, fetch)).content().has("list_offsets"));
+        assertNothing(how.equals("reset")
+            ? cluster.say("{'cmd':'reset','trace':'replication/next','configure':{'brokers':['A'],'min_isr':1}}")
+            : cluster.stepAt("C", "{'" + how + "':{}}"));
     }
 
     @Test
