@@ -62,7 +62,7 @@ final class FencingTrace implements Trace {
 
     @Override
     public ObjectNode observe(String broker) {
-        return observation.of(coordinator.shard(), members::name, this::producerName);
+        return observation.of(coordinator, members::name, this::producerName);
     }
 
     @Override
@@ -187,6 +187,10 @@ final class FencingTrace implements Trace {
             nothing -> ClassicRequests.joined(response.join()));
         // The assignor did not see the new id where the group needed no new target.
         Observation.memberIds(coordinator.shard()).forEach(members::name);
+        if (reply != null && reply.error() == null) {
+            // The join may have converted the group to a classic one, whose members the observation does not list.
+            members.name(response.join().memberId());
+        }
         members.givesIdTo(null);
         return noted(reply);
     }

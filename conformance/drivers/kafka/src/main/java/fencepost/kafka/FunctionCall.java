@@ -190,7 +190,7 @@ final class FunctionCall {
             // A log that does not load is an outcome of this function, not a failure of the driver.
             return Reply.of(Errors.forException(failure));
         }
-        return Reply.of(JSON.objectNode().set("state", observation.of(coordinator.shard(), id -> id, String::valueOf)));
+        return Reply.of(JSON.objectNode().set("state", observation.of(coordinator, id -> id, String::valueOf)));
     }
 
     private Reply writeAssignment() {

@@ -1,5 +1,6 @@
 package fencepost.kafka;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.Method;
@@ -10,8 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
 import org.apache.kafka.coordinator.group.OffsetAndMetadata;
+import org.apache.kafka.coordinator.group.OffsetMetadataManager;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
 
@@ -39,7 +42,8 @@ final class Observation {
      * @param memberName the name that the trace has for a member id
      * @param producerName the name that the trace has for a producer id
      */
-    ObjectNode of(GroupCoordinatorShard shard, Function<String, String> memberName, Function<Long, String> producerName) {
+    ObjectNode of(Coordinator coordinator, Function<String, String> memberName, Function<Long, String> producerName) {
+        GroupCoordinatorShard shard = coordinator.shard();
         ObjectNode state = JsonNodeFactory.instance.objectNode();
         ConsumerGroup group = consumerGroup(shard);
         if (group != null) {
@@ -50,7 +54,7 @@ final class Observation {
             group.members().forEach((id, member) -> state.set(memberName.apply(id), member(member)));
         }
         Object offsets = KafkaRelease.peek(shard, "offsetMetadataManager");
-        state.set("offsets", offsets(KafkaRelease.peek(offsets, "offsets")));
+        state.set("offsets", committedOffsets(coordinator));
         ObjectNode staged = state.putObject("staged");
         Map<?, ?> pending = (Map<?, ?>) KafkaRelease.peek(offsets, "pendingTransactionalOffsets");
         pending.forEach((producer, of) -> {
@@ -60,6 +64,14 @@ final class Observation {
             }
         });
         return state;
+    }
+
+    /** Fetches all offsets of the group as an administrator does, but at the log end instead of the high watermark. */
+    private JsonNode committedOffsets(Coordinator coordinator) {
+        var request = new OffsetFetchRequestGroup().setGroupId(Requests.GROUP).setTopics(null);
+        var offsets = (OffsetMetadataManager) KafkaRelease.peek(coordinator.shard(), "offsetMetadataManager");
+        var response = offsets.fetchAllOffsets(request, coordinator.endOffset());
+        return new Answers(cluster).fetch(response).answer().get("offsets");
     }
 
     static boolean hasMember(GroupCoordinatorShard shard, String memberId) {

@@ -3,10 +3,13 @@ package fencepost.kafka.compaction;
 import fencepost.kafka.Skipped;
 import java.io.IOException;
 import java.security.DigestException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.LogCleaningAbortedException;
+import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.LogToClean;
 
@@ -20,6 +23,7 @@ import org.apache.kafka.storage.internals.log.LogToClean;
  */
 final class Round {
     private static final StackWalker STACK = StackWalker.getInstance();
+    private static final int LOWERED_MESSAGE_BYTES = 4 * 1024;
 
     private enum Part { MAPS, COPIES, ENDED }
 
@@ -41,7 +45,12 @@ final class Round {
 
     /** All of it, in this thread. */
     void run() {
+        // The cleaner must handle batches that were written before max.message.bytes was lowered.
+        Map<String, Object> lowered = new HashMap<>(chosen.log().config().originals());
+        lowered.put("max.message.bytes", LOWERED_MESSAGE_BYTES);
+        LogConfig original = chosen.log().updateConfig(new LogConfig(lowered));
         clean();
+        chosen.log().updateConfig(original);
         rethrow();
     }
 

@@ -198,12 +198,14 @@ final class ReaderProcess implements AutoCloseable {
         metadata.updateWithCurrentRequestVersion(response, false, time.milliseconds());
     }
 
-    /** All waits run out. */
+    /** Ends the wait. A reset waits exactly one backoff. A validation that threw waits for the request timeout. */
     void elapse() {
+        boolean resets = subscriptions.isAssigned(PARTITION) && subscriptions.isOffsetResetNeeded(PARTITION);
+        int waitMs = resets ? RETRY_BACKOFF_MS : REQUEST_TIMEOUT_MS + 1;
         if (time instanceof ManualClock manual) {
-            manual.advance(REQUEST_TIMEOUT_MS + 1);
+            manual.advance(waitMs);
         } else if (time instanceof ShiftedClock shifted) {
-            shifted.advance(REQUEST_TIMEOUT_MS + 1);
+            shifted.advance(waitMs);
         }
     }
 
