@@ -21,10 +21,8 @@ const OUT_OF_REACH: &[(&str, &str)] = &[
     ("session-not-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
     ("producer-epoch-not-checked", "a producer of a trace has no epoch of its own"),
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
-    ("empty-segments-not-merged", "no trace has an empty segment that spans 2^31 offsets"),
     ("oversized-batch-fails", "a trace sets no `max.message.bytes`"),
     ("inner-magic-ignored", "no trace has a compressed batch of an old format with another one inside"),
-    ("other-control-discarded", "a trace has no control records but markers"),
     ("empty-value-is-tombstone", "a value of a trace is a name, and no name is empty"),
     (
         "bound-below-first-dirty",

@@ -15,7 +15,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-COVERED_BRANCHES = 915
+COVERED_BRANCHES = 952
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[3]
