@@ -176,7 +176,7 @@ gate_agreement-fresh() {
 gate_older-kafka() {
   needs_java || return 0
   build_release
-  for version in 4.3.1 4.2.1 4.1.2; do
+  for version in 4.3.2 4.3.1 4.2.1 4.1.2; do
     bash "$drivers/kafka/replay" "$version"
     bash "$drivers/kafka/replay-at" "$version"
   done

@@ -238,6 +238,10 @@
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0'
   reason: 'a recreated topic is not adopted: it is fetched by its old id (README 6)'
+- trace: consumer/reset/response-raises-the-last-seen-epoch
+  step: '3'
+  message: 'sends: expected nothing, got to A: ListOffsets: latest, leader epoch 1'
+  reason: a new leader epoch cancels the ListOffsets request in flight, and it is sent again (README 7)
 - pinned:
     compared:
     - consumer/*
@@ -274,7 +278,7 @@
       093f0d07 0985d430 0a64fb91 0a719437 0be7ae8e
       0c483333 0cc2e1d5 0e53d24f 0e7693eb 0eef2d49 0f89a668
       1066f6ce 1136df69 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02
-      14d3460a 15b85e1e 16b3f8cb 179f6799
+      14d3460a 15b85e1e 16660cb7 16b3f8cb 179f6799
       18528b7e 18d2576a 18f95fc7 1a0ab122 1b2151bb
       1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13
       2021e45a 20cb0c08 20e723c5 20e932cf 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
@@ -300,7 +304,7 @@
       729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
       741a5569 756f56b6 75f78952 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
       785887f3 7871aa45 7942e182 79f77e86 7a4e7031 7b22ec44
-      7c83bfb4 7e3840ce 7e8c4d20 7f9e587f
+      7c5c4643 7c83bfb4 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
       802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83c65c90
       8463d2b6 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
       8bae8706
@@ -321,7 +325,7 @@
       c4039ab2 c4e1d75e c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
       c8b0c7d0 c92c8405 c9cb78e0 cabe8d60 cacfa900
       ccf0fbd6 cf164eac cf1b664f cfe1315c
-      d07fed4a d0d88bf5 d11121f6 d19f06ac d26d2d1d d3a0a180
+      d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d3a0a180
       d4863a05 d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc
@@ -332,4 +336,4 @@
       f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929
       f57e26f2 f59ae20d f648f9f6 f7ab1b68
       f94680ad fb23df71
-      fc110f3d fc905347 fcc0c46b fdfc41cc fe92f96d ff19da0d ffd6f037
+      fc110f3d fc905347 fcc0c46b fdfc41cc fe92f96d ff19da0d ffabfeee ffd6f037
