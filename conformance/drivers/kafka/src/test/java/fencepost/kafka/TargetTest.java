@@ -98,9 +98,9 @@ class TargetTest {
     }
 
     @Test
-    void another_preferred_assignor_answers_the_same_target_and_bumps_from_4_4_on() {
+    void another_preferred_assignor_answers_the_same_target_and_bumps_from_4_3_2_on() {
         group.answer("{'heartbeat':{'member':'a','epoch':" + epoch(1) + ",'owned':['t-0'],'assignor':'range'}}");
-        assertEquals(KafkaRelease.version().startsWith("4.4") ? 2 : 1, group.groupEpoch());
+        assertEquals(KafkaRelease.version().compareTo("4.3.2") >= 0 ? 2 : 1, group.groupEpoch());
         assertEquals("stable", group.state().get("a").get("state").asText());
     }
 }
