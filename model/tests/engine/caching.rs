@@ -1,22 +1,41 @@
 //! The one-pass search agrees with Stateright, and the audit catches a wrong declaration.
 
 use fencepost_model::engine::survey::{Reads, Scope, StateSpace};
-use fencepost_model::engine::world::{ActionOf, Envelope};
+use fencepost_model::engine::world::{Action, ActionOf, Envelope};
 use serde_json::Value;
 
 use crate::program::Folder;
-use crate::toy::{AnyToy, DeadToy, Msg, Rule, State, Toy};
+use crate::toy::{Msg, Rule, State, Timer, Toy};
 
-/// The second toy hides that its quiescence property reads the network.
-impl<const WRONG: bool> Reads for AnyToy<WRONG> {
+/// What the toy leaves out of its declaration.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Hidden {
+    Nothing,
+    TimersReadTheDesk,
+    AskingReadsTheDesk,
+    StepsReadTheDesk,
+    StepsCanViolate,
+    QuiescenceReadsTheNetwork,
+}
+
+impl Reads for Toy {
     type View = ();
 
     fn timers_read(&self, _: u8) -> Option<u8> {
-        None
+        (self.peeks != Some(Hidden::TimersReadTheDesk)).then_some(0)
     }
 
-    fn step_reads(&self, _: &ActionOf<Self>) -> Scope {
-        Scope::Own
+    fn timer_is_local(&self, timer: &Timer) -> bool {
+        *timer != Timer::Ask || self.peeks == Some(Hidden::AskingReadsTheDesk)
+    }
+
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
+        let own = matches!(action, Action::Timeout(..)) || self.peeks == Some(Hidden::StepsReadTheDesk);
+        if own { Scope::Own } else { Scope::Actor(0) }
+    }
+
+    fn may_violate(&self, _: &State, _: &ActionOf<Self>) -> bool {
+        self.peeks != Some(Hidden::StepsCanViolate)
     }
 
     fn actor_view(&self, _: &State) -> Option<()> {
@@ -24,17 +43,29 @@ impl<const WRONG: bool> Reads for AnyToy<WRONG> {
     }
 
     fn network_view(&self, network: &[Envelope<Msg>]) -> Option<()> {
-        (WRONG || !network.is_empty()).then_some(())
+        (self.peeks == Some(Hidden::QuiescenceReadsTheNetwork) || !network.is_empty()).then_some(())
     }
 }
 
 #[test]
-fn the_audit_catches_a_wrong_declaration() {
-    let toy = Toy::new(Rule::Careless, 2);
-    let states = StateSpace::uncached(&toy).audit(usize::MAX).expect("nothing is cached");
-    assert_eq!(StateSpace::cached(&toy).audit(usize::MAX), Ok(states));
-    let difference = StateSpace::cached(&DeadToy::new(Rule::Careless, 2)).audit(usize::MAX).expect_err("a difference");
-    assert!(difference.contains("wrong property results"), "{difference}");
+fn the_audit_catches_each_kind_of_wrong_declaration() {
+    let audit = |space: fn(&Toy) -> StateSpace, hidden| {
+        let mut toy = Toy::new(Rule::Careless, 2);
+        toy.peeks = Some(hidden);
+        space(&toy).audit(usize::MAX)
+    };
+    let states = audit(StateSpace::uncached, Hidden::Nothing).expect("nothing is cached");
+    assert_eq!(audit(StateSpace::cached, Hidden::Nothing), Ok(states));
+    for (hidden, expected) in [
+        (Hidden::TimersReadTheDesk, "wrong timers"),
+        (Hidden::AskingReadsTheDesk, "wrong reason to skip"),
+        (Hidden::StepsReadTheDesk, "wrong result of"),
+        (Hidden::StepsCanViolate, "wrong result of"),
+        (Hidden::QuiescenceReadsTheNetwork, "wrong property results"),
+    ] {
+        let found = audit(StateSpace::cached, hidden);
+        assert!(found.as_ref().is_err_and(|difference| difference.contains(expected)), "{hidden:?}: {found:?}");
+    }
 }
 
 #[test]

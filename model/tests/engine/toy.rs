@@ -142,6 +142,8 @@ impl Actor for ToyActor {
 pub(crate) struct AnyToy<const DEAD: bool> {
     actors: Vec<ToyActor>,
     lossy: bool,
+    /// If set, a client asks only while the desk has the ticket, and its steps are judged by the desk's state.
+    pub(crate) peeks: Option<crate::caching::Hidden>,
 }
 
 pub(crate) type Toy = AnyToy<false>;
@@ -149,7 +151,11 @@ pub(crate) type DeadToy = AnyToy<true>;
 
 impl<const DEAD: bool> AnyToy<DEAD> {
     pub(crate) fn new(rule: Rule, asks: u8) -> Self {
-        Self { actors: vec![ToyActor::Desk(rule), ToyActor::Client { asks }, ToyActor::Client { asks }], lossy: false }
+        Self {
+            actors: vec![ToyActor::Desk(rule), ToyActor::Client { asks }, ToyActor::Client { asks }],
+            lossy: false,
+            peeks: None,
+        }
     }
 
     pub(crate) fn lossy(self) -> Self {
@@ -219,7 +225,8 @@ impl<const DEAD: bool> Protocol for AnyToy<DEAD> {
         actors[usize::from(id)] = state;
     }
     fn timers(&self, actors: &Vec<State>, id: u8, each: &mut dyn FnMut(Timer)) {
-        timers(actors[usize::from(id)]).into_iter().for_each(each);
+        let waits = self.peeks.is_some() && actors[0] != State::Desk(0);
+        timers(actors[usize::from(id)]).into_iter().filter(|timer| !waits || *timer != Timer::Ask).for_each(each);
     }
     fn lossy(&self) -> bool {
         self.lossy
@@ -229,7 +236,13 @@ impl<const DEAD: bool> Protocol for AnyToy<DEAD> {
     }
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
         let granted = self.labels(before, action, after).contains(&0);
-        if granted && before.actors[0] != State::Desk(0) { 2 } else { 0 }
+        if (granted || self.peeks.is_some() && matches!(action, Action::Deliver(_)))
+            && before.actors[0] != State::Desk(0)
+        {
+            2
+        } else {
+            0
+        }
     }
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
         state.network.is_empty()

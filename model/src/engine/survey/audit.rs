@@ -1,8 +1,9 @@
 //! Compares everything that a representation says about a state with what the uncached model says.
+//! A step that it skips must lead to a state that was already found.
 
 use std::collections::VecDeque;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use stateright::Model;
 
 use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint};
@@ -15,6 +16,7 @@ pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
     let (key, initial) = space.initial();
     let mut seen = HashMap::default();
     seen.insert(key, fingerprint(&world.initial()));
+    let mut found: HashSet<_> = seen.values().copied().collect();
     let mut queue = VecDeque::from([initial]);
     let mut labels = LabelSets::default();
     labels.wanted = true;
@@ -29,23 +31,34 @@ pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
         }
         let mut actions = Vec::new();
         world.actions(&state, &mut actions);
-        if actions.len() != next.nodes.len() {
+        if next.counts != [actions.len()] {
             return differs("timers");
         }
-        for (index, (action, node)) in actions.into_iter().zip(next.nodes).enumerate() {
-            let after = space.state(&node);
-            if world.next_state(&state, action).as_ref() != Some(&after) {
-                return differs(&format!("result of `{}`", protocol.describe_action(&action)));
+        let mut new = Vec::new();
+        for (position, action) in actions.into_iter().enumerate() {
+            let differs = |what: &str| differs(&format!("{what} `{}`", protocol.describe_action(&action)));
+            let after = world.next_state(&state, action).expect("a listed action can be taken");
+            let (expected_labels, print) = (protocol.labels(&state, &action, &after), fingerprint(&after));
+            let successor = new.len();
+            if successor == next.nodes.len() || next.step_of(successor) != position {
+                if !found.contains(&print) || !labels.sets.contains(&expected_labels) {
+                    return differs("reason to skip");
+                }
+                continue;
             }
-            if labels.sets[next.labels[index] as usize] != protocol.labels(&state, &action, &after) {
-                return differs(&format!("labels of `{}`", protocol.describe_action(&action)));
+            if space.state(&next.nodes[successor]) != after {
+                return differs("result of");
             }
-            match seen.insert(next.keys[index], fingerprint(&after)) {
-                None => queue.push_back(node),
-                Some(other) if other != fingerprint(&after) => return differs("key of a successor"),
-                Some(_) => {}
+            if labels.sets[next.labels[successor] as usize] != expected_labels {
+                return differs("labels of");
+            }
+            new.push(found.insert(print));
+            if seen.insert(next.keys[successor], print) != (!new[successor]).then_some(print) {
+                return differs("key after");
             }
         }
+        expander.accept(&mut next, &new);
+        queue.extend(next.nodes.into_iter().zip(new).filter_map(|(node, new)| new.then_some(node)));
     }
     Ok(states)
 }

@@ -54,7 +54,7 @@ struct Task<N> {
     lanes: Vec<Vec<(Mixed, u32)>>,
 }
 
-pub(super) fn run<'a, N: Send>(
+pub(super) fn run<'a, N: Clone + Send>(
     (key, initial): (Key, N),
     new_expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
     request: &Request<'_>,
@@ -131,12 +131,12 @@ fn take_batch<'t, N>(
     &mut tasks[..count]
 }
 
-/// Runs the three phases, and returns the number of successors.
-fn process<N: Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards: &mut [Shard]) -> u64 {
+/// Runs the three phases, and returns the number of steps.
+fn process<N: Clone + Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards: &mut [Shard]) -> u64 {
     let per_lane = SHARDS.div_ceil(workers.len());
     let lane_of: [usize; SHARDS] = std::array::from_fn(|shard| shard / per_lane);
     share(workers, batch, &|worker, task| worker.expand(task, &lane_of));
-    let generated = batch.iter().map(|task| task.next.nodes.len() as u64).sum();
+    let generated = batch.iter().map(|task| task.next.counts.iter().sum::<usize>() as u64).sum();
 
     let owned = shards.chunks_mut(per_lane).enumerate();
     let mut lanes: Vec<_> = owned.map(|(lane, shards)| (lane * per_lane, shards, Vec::new())).collect();
@@ -151,7 +151,7 @@ fn process<N: Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards
         }
     });
 
-    share(workers, batch, &|_, task| task.keep_winners());
+    share(workers, batch, &|worker, task| task.keep_winners(worker.expander.as_ref()));
     generated
 }
 
@@ -217,8 +217,9 @@ impl<'a, N> Worker<'a, N> {
             let steps = (task.first..)
                 .zip(&task.next.counts)
                 .flat_map(|(state, count)| (0..*count).map(move |action| StepAt { state, action }));
-            for (set, step) in task.next.labels.iter().zip(steps) {
+            for (successor, set) in task.next.labels.iter().enumerate() {
                 if *set == self.labels_placed {
+                    let step = steps.clone().nth(task.next.step_of(successor)).expect("every successor has a step");
                     self.new_labels.push((*set, step));
                     self.labels_placed += 1;
                 }
@@ -227,7 +228,7 @@ impl<'a, N> Worker<'a, N> {
         }
         task.next.labels.clear();
         task.lanes.resize_with(lane_of[SHARDS - 1] + 1, Vec::new);
-        for (position, key) in (0..).zip(task.next.keys.drain(..).map(Mixed::of)) {
+        for (position, key) in (0..).zip(task.next.keys.iter().copied().map(Mixed::of)) {
             task.lanes[lane_of[key.shard()]].push((key, position));
         }
     }
@@ -247,28 +248,36 @@ impl<'a, N> Worker<'a, N> {
     }
 }
 
-impl<N> Task<N> {
-    fn keep_winners(&mut self) {
-        let Successors { counts, nodes, .. } = &mut self.next;
-        let winners = self.lanes.iter_mut().flat_map(|lane| lane.drain(..)).map(|(_, position)| position as usize);
-        let branches = self.branches.insert(Branches::new(self.first, counts, winners));
-        counts.clear();
-        let mut left = branches.new_states();
-        let small = size_of::<N>() <= 64;
-        if small {
-            // Swapping a small state costs less than an unpredictable branch.
-            for (kept, position) in branches.winners().enumerate() {
-                nodes.swap(kept, position);
-            }
-            nodes.truncate(left);
+impl<N: Clone> Task<N> {
+    fn keep_winners(&mut self, expander: &dyn Expand<N>) {
+        let mut won = vec![false; self.next.nodes.len()];
+        self.lanes.iter_mut().flat_map(|lane| lane.drain(..)).for_each(|(_, at)| won[at as usize] = true);
+        expander.accept(&mut self.next, &won);
+        // Which successors won cannot be predicted, so this does not branch on it.
+        let (mut winners, mut count) = (vec![0; won.len()], 0);
+        for (at, won) in won.iter().enumerate() {
+            winners[count] = at;
+            count += usize::from(*won);
         }
-        let mut winners =
-            nodes.drain(..).enumerate().filter(|(at, _)| small || branches.won(*at)).map(|(_, node)| node);
-        while left > 0 {
-            let mut block = Vec::with_capacity(left.min(TASK_STATES));
-            block.extend(winners.by_ref().take(TASK_STATES));
-            left -= block.len();
-            self.blocks.push(block);
+        winners.truncate(count);
+        let steps = winners.iter().map(|at| self.next.step_of(*at));
+        self.branches = Some(Branches::new(self.first, &self.next.counts, steps));
+        let Successors { counts, steps, keys, nodes, .. } = &mut self.next;
+        counts.clear();
+        steps.clear();
+        keys.clear();
+        if std::mem::needs_drop::<N>() {
+            let mut moved = nodes.drain(..).zip(won).filter_map(|(node, won)| won.then_some(node));
+            for chunk in winners.chunks(TASK_STATES) {
+                let mut block = Vec::with_capacity(chunk.len());
+                block.extend(moved.by_ref().take(chunk.len()));
+                self.blocks.push(block);
+            }
+        } else {
+            // Plain data is cheaper to copy than to filter.
+            let copy = |chunk: &[usize]| chunk.iter().map(|at| nodes[*at].clone()).collect();
+            self.blocks.extend(winners.chunks(TASK_STATES).map(copy));
+            nodes.clear();
         }
     }
 }

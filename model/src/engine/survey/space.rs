@@ -20,7 +20,7 @@ pub(super) fn fingerprint(state: &impl Hash) -> Key {
 pub(super) trait Space: Sync {
     type Protocol: Protocol;
     /// A state as it waits in the queue.
-    type Node: Send;
+    type Node: Clone + Send;
 
     fn world(&self) -> &World<Self::Protocol>;
     fn initial(&self) -> (Key, Self::Node);
@@ -31,16 +31,30 @@ pub(super) trait Space: Sync {
 
 /// One thread's access to a [`Space`].
 pub(super) trait Expand<N>: Send {
-    /// Appends the successors of `nodes` in the order of their actions. Facts that are not `open` may be left out.
+    /// Appends the successors of `nodes` in the order of their actions. It may leave out facts that are not `open`,
+    /// and successors that a breadth-first search has already found.
     /// From one call to the next, `open` never grows and `labels` never resumes.
     fn expand(&mut self, nodes: &[N], open: Facts, labels: &mut LabelSets, next: &mut Successors<N>);
+
+    /// Learns which successors are new. This must happen before any of them is expanded.
+    fn accept(&self, _next: &mut Successors<N>, _new: &[bool]) {}
+}
+
+/// A step that was not left out.
+pub(super) struct Taken {
+    /// The positions of its state among the expanded states, and of the step among all their steps.
+    pub(super) parent: u32,
+    pub(super) position: u32,
+    pub(super) event_bit: u32,
 }
 
 /// The result of expanding some states.
 pub(super) struct Successors<N> {
-    /// For each expanded state, its facts and the number of its successors.
+    /// For each expanded state, its facts and the number of its actions.
     pub(super) facts: Vec<Facts>,
     pub(super) counts: Vec<usize>,
+    /// Empty if every step has a successor here. Otherwise the step to each successor.
+    pub(super) steps: Vec<Taken>,
     pub(super) keys: Vec<Key>,
     pub(super) nodes: Vec<N>,
     /// The labels of each step, as numbered by [`LabelSets`], while labels are wanted.
@@ -49,11 +63,24 @@ pub(super) struct Successors<N> {
 
 impl<N> Default for Successors<N> {
     fn default() -> Self {
-        Self { facts: Vec::new(), counts: Vec::new(), keys: Vec::new(), nodes: Vec::new(), labels: Vec::new() }
+        Self {
+            facts: Vec::new(),
+            counts: Vec::new(),
+            steps: Vec::new(),
+            keys: Vec::new(),
+            nodes: Vec::new(),
+            labels: Vec::new(),
+        }
     }
 }
 
 impl<N> Successors<N> {
+    /// The position among all steps of the step that leads to a successor.
+    #[inline]
+    pub(super) fn step_of(&self, successor: usize) -> usize {
+        self.steps.get(successor).map_or(successor, |step| step.position as usize)
+    }
+
     #[inline]
     pub(super) fn push(&mut self, key: Key, node: N, labels: u32) {
         self.keys.push(key);

@@ -20,16 +20,12 @@ impl Branches {
         Self { first_parent, counts: counts.collect(), won: won.into() }
     }
 
-    pub(super) fn won(&self, position: usize) -> bool {
-        self.won[position / 64] >> (position % 64) & 1 == 1
-    }
-
-    pub(super) fn new_states(&self) -> usize {
+    fn new_states(&self) -> usize {
         self.won.iter().map(|word| word.count_ones() as usize).sum()
     }
 
     /// The positions of the steps that found new states, in ascending order.
-    pub(super) fn winners(&self) -> impl Iterator<Item = usize> {
+    fn winners(&self) -> impl Iterator<Item = usize> {
         self.won.iter().enumerate().flat_map(|(word, bits)| ones(*bits).map(move |bit| word * 64 + bit))
     }
 }

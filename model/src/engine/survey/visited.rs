@@ -39,43 +39,62 @@ pub(super) fn home(hash: u64, places: usize) -> usize {
     ((u128::from(hash) * places as u128) >> 64) as usize
 }
 
-/// One cache line: up to seven keys, then zeros.
+const BUCKET_KEYS: usize = 8;
+
+/// One cache line of keys. Until it is full, its last word holds their number, and the unused words hold zero.
 #[derive(Clone, Copy, Default)]
 #[repr(align(64))]
-struct Bucket {
-    keys: [u64; 7],
-    used: usize,
+struct Bucket([u64; BUCKET_KEYS]);
+
+impl Bucket {
+    #[inline]
+    fn used(&self) -> usize {
+        usize::try_from(self.0[BUCKET_KEYS - 1]).map_or(BUCKET_KEYS, |last| last.min(BUCKET_KEYS))
+    }
+}
+
+const SEGMENT_BUCKETS: usize = 128;
+/// A shard doubles when its segments hold this many keys on average.
+const SEGMENT_KEYS: usize = SEGMENT_BUCKETS * BUCKET_KEYS * 4 / 5;
+
+/// All segments have the same size, so the memory that one shard frees when it grows fits the next.
+type Segment = Box<[Bucket; SEGMENT_BUCKETS]>;
+
+fn segments(count: usize) -> Vec<Segment> {
+    (0..count).map(|_| Box::new([Bucket::default(); SEGMENT_BUCKETS])).collect()
 }
 
 pub(super) struct Shard {
-    /// A full bucket overflows into its neighbour, which the processor loads with it.
-    buckets: Vec<Bucket>,
+    /// A full bucket overflows into its neighbour.
+    segments: Vec<Segment>,
     used: usize,
-    /// The keys that do not fit a bucket: zero, and those of more than 64 bits.
+    /// The keys that do not fit a bucket: those that look like its count, and those of more than 64 bits.
     others: HashSet<Mixed>,
 }
 
 impl Shard {
     pub(super) fn new() -> Self {
-        Self { buckets: vec![Bucket::default(); 8], used: 0, others: HashSet::default() }
+        Self { segments: segments(1), used: 0, others: HashSet::default() }
     }
 
-    /// Reads the bucket that [`Self::insert`] will read.
+    /// Reads the bucket that [`Self::insert`] will read, and its neighbour.
     #[inline]
-    pub(super) fn load(&self, key: Mixed) -> usize {
-        self.buckets[home(key.low, self.buckets.len())].used
+    pub(super) fn load(&self, key: Mixed) -> u64 {
+        let at = home(key.low, self.segments.len() * SEGMENT_BUCKETS);
+        let (segment, at) = (&self.segments[at / SEGMENT_BUCKETS], at % SEGMENT_BUCKETS);
+        segment[at].0[0] ^ segment[at ^ 1].0[0]
     }
 
     /// Returns true if the key is new.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the search's hottest loop")]
     pub(super) fn insert(&mut self, key: Mixed) -> bool {
-        if key.high != 0 || key.low == 0 {
+        if key.high != 0 || key.low < BUCKET_KEYS as u64 {
             return self.insert_other(key);
         }
-        let new = place(&mut self.buckets, key.low);
+        let new = place(&mut self.segments, key.low);
         self.used += usize::from(new);
-        if self.used > self.buckets.len() * 5 {
+        if self.used > self.segments.len() * SEGMENT_KEYS {
             self.grow();
         }
         new
@@ -88,26 +107,29 @@ impl Shard {
 
     #[cold]
     fn grow(&mut self) {
-        let mut larger = vec![Bucket::default(); self.buckets.len() * 2];
-        for bucket in &self.buckets {
-            for key in &bucket.keys[..bucket.used] {
-                place(&mut larger, *key);
+        let larger = segments(2 * self.segments.len());
+        for segment in std::mem::replace(&mut self.segments, larger) {
+            for bucket in segment.iter() {
+                for key in &bucket.0[..bucket.used()] {
+                    place(&mut self.segments, *key);
+                }
             }
         }
-        self.buckets = larger;
     }
 }
 
 /// Whether a key is new cannot be predicted, so the usual path does not branch on it.
 #[inline]
-fn place(buckets: &mut [Bucket], key: u64) -> bool {
-    let (home, mut tries) = (home(key, buckets.len()), 0);
+fn place(segments: &mut [Segment], key: u64) -> bool {
+    let (home, mut tries) = (home(key, segments.len() * SEGMENT_BUCKETS), 0);
     loop {
-        let bucket = &mut buckets[home ^ tries];
-        let new = bucket.keys.iter().map(|other| other ^ key).fold(u64::MAX, u64::min) != 0;
-        if let Some(free) = bucket.keys.get_mut(bucket.used) {
-            *free = key * u64::from(new);
-            bucket.used += usize::from(new);
+        let at = home ^ tries;
+        let bucket = &mut segments[at / SEGMENT_BUCKETS][at % SEGMENT_BUCKETS];
+        let new = bucket.0.iter().map(|other| other ^ key).fold(u64::MAX, u64::min) != 0;
+        let used = bucket.used();
+        if used < BUCKET_KEYS {
+            bucket.0[BUCKET_KEYS - 1] += u64::from(new);
+            bucket.0[used] = std::hint::select_unpredictable(new, key, bucket.0[used]);
             return new;
         }
         if !new {

@@ -1,19 +1,20 @@
 //! One thread's caches. It takes a block of states through one cache after the other.
 
+use super::actions::{Actions, Chosen};
 use super::interner::Codes;
 use super::memo::Memo;
-use super::misses::{Misses, SHORT_LIST, Step};
+use super::misses::{Compute, Misses, Step};
 use super::reads::Reads;
-use super::{NETWORK, NONE, Node, Tables, VIOLATED, step_key};
-use crate::engine::survey::space::{Expand, Facts, LabelSets, Successors, narrow};
+use super::{NETWORK, Node, Tables, VIOLATED, sleep};
+use crate::engine::survey::space::{Expand, Facts, Key, LabelSets, Successors, Taken, narrow};
 
-pub(super) struct Expander<'a, P: Reads> {
-    tables: &'a Tables<P>,
-    misses: Misses<'a, P>,
+pub(super) struct Expander<'a> {
+    misses: Box<dyn Compute + 'a>,
+    actors: usize,
+    prunes: bool,
     codes: Codes<'a, 8>,
-    /// By actor, its state and the other state that is read: its list of timers, and its view.
-    actors: Memo<3, [u32; 3]>,
-    /// By the views of all parts, the network's first.
+    actions: Actions,
+    /// By the views of all parts.
     facts: Memo<8, Facts>,
     /// By event, the actor's state and the other state that is read.
     steps: Memo<3, Step>,
@@ -23,133 +24,109 @@ pub(super) struct Expander<'a, P: Reads> {
     unneeded: Memo<3, u32>,
     /// By the last actor's state and the entries to remove.
     pruned: Memo<2, u32>,
-    /// The event of each of the block's actions, and the position of the state that has it.
-    events: Vec<u32>,
-    sources: Vec<u32>,
 }
 
-impl<P: Reads> Expand<Node> for Expander<'_, P> {
+impl Expand<Node> for Expander<'_> {
     fn expand(&mut self, nodes: &[Node], open: Facts, labels: &mut LabelSets, next: &mut Successors<Node>) {
-        self.list_actions(nodes, &mut next.counts);
-        let Self { misses, codes, events, sources, .. } = self;
-        next.facts.extend(self.facts.resolve(&mut |at, _| misses.facts(&nodes[at], open)));
-        let steps = self.steps.resolve(&mut |at, _| misses.step(&nodes[sources[at] as usize], events[at], labels));
+        let misses = self.misses.as_mut();
+        self.actions.look_up(nodes, misses);
+        self.actions.views(nodes, &mut self.facts.keys);
+        next.facts.extend_from_slice(self.facts.resolve(&mut |at, _| misses.facts(&nodes[at].parts, open)));
+
+        let (first_state, first_step) = (narrow(next.counts.len()), narrow(next.counts.iter().sum()));
+        let chosen = self.actions.choose(nodes, &mut next.counts);
+        let before = |action: &Chosen| &nodes[action.parent as usize].parts;
+        self.steps.keys.extend(chosen.iter().map(|action| action.event.key(before(action))));
+        let steps = self.steps.resolve(&mut |at, _| misses.step(before(&chosen[at]), chosen[at].event, labels));
+        // Two steps that only read an actor also commute, but only their results show that.
+        let mut kept = 0;
+        for at in 0..chosen.len() {
+            let (action, step) = (chosen[at], steps[at]);
+            (chosen[kept], steps[kept]) = (action, step);
+            let footprint = action.footprint.given(step.local != before(&action)[action.event.actor()]);
+            kept += usize::from(nodes[action.parent as usize].awake.includes(footprint));
+        }
+        let (chosen, steps) = (&chosen[..kept], &steps[..kept]);
+        next.steps.extend(chosen.iter().map(|action| Taken {
+            parent: first_state + action.parent,
+            position: first_step + action.position,
+            event_bit: action.footprint.event_bit(),
+        }));
         if labels.wanted {
             next.labels.extend(steps.iter().map(|step| step.labels));
         }
-        self.networks.keys.extend(sources.iter().zip(steps).map(|(source, step)| {
+        self.networks.keys.extend(chosen.iter().zip(steps).map(|(action, step)| {
             // All steps that leave the network alone share one entry.
-            let changes = u32::from(step.delivered != NONE) | u32::from(step.output != 0);
-            [nodes[*source as usize][NETWORK] * changes, step.delivered, step.output]
+            let delivered = action.event.delivered();
+            [before(action)[NETWORK] * u32::from(delivered | step.output != 0), delivered, step.output]
         }));
         let networks = self.networks.resolve(&mut |_, inputs| misses.network(inputs));
 
-        let parts = self.tables.locals.len();
-        let key = |node: &Node| {
-            (0..parts).fold(codes.sparse(VIOLATED, node[VIOLATED]), |key, part| key | codes.of(part, node[part]))
-        };
-        let keys: Vec<_> = nodes.iter().map(key).collect();
         let start = next.nodes.len();
-        next.nodes.extend(sources.iter().map(|source| nodes[*source as usize]));
-        next.keys.extend(next.nodes[start..].iter_mut().zip(steps).enumerate().map(|(at, (node, step))| {
-            let actor = events[at] as usize & 7;
-            let network = node[NETWORK] ^ networks[at];
-            let flipped = std::mem::replace(&mut node[actor], step.local) ^ step.local;
-            node[NETWORK] = network;
-            node[VIOLATED] |= step.violated;
-            (keys[sources[at] as usize] ^ codes.of(actor, flipped))
-                | codes.of(NETWORK, network)
-                | codes.sparse(VIOLATED, step.violated)
-        }));
-        if P::PRUNES {
-            self.prune(next, start);
+        next.nodes.extend(chosen.iter().map(|action| nodes[action.parent as usize]));
+        let successors = &mut next.nodes[start..];
+        for (((node, action), step), flipped) in successors.iter_mut().zip(chosen).zip(steps).zip(networks) {
+            node.parts[action.event.actor()] = step.local;
+            node.parts[NETWORK] ^= *flipped;
+            node.parts[VIOLATED] |= step.violated;
+            node.awake = step.awake;
         }
+        if self.prunes {
+            self.prune(successors);
+        }
+        self.keys(successors, &mut next.keys);
+    }
+
+    fn accept(&self, next: &mut Successors<Node>, new: &[bool]) {
+        sleep::wake_later_steps(next, new);
     }
 }
 
-impl<'a, P: Reads> Expander<'a, P> {
-    pub(super) fn new(tables: &'a Tables<P>) -> Self {
+impl<'a> Expander<'a> {
+    pub(super) fn new<P: Reads>(tables: &'a Tables<P>) -> Self {
         Self {
-            tables,
-            misses: Misses::new(tables),
+            misses: Box::new(Misses::new(tables)),
+            actors: tables.locals.len(),
+            prunes: P::PRUNES,
             codes: Codes::new(&tables.bits),
-            actors: Memo::new(),
-            facts: Memo::new(),
-            steps: Memo::new(),
-            networks: Memo::new(),
-            unneeded: Memo::new(),
-            pruned: Memo::new(),
-            events: Vec::new(),
-            sources: Vec::new(),
+            actions: Actions::new(tables.actors().map(|actor| tables.world.protocol.timers_read(actor)).collect()),
+            facts: Memo::default(),
+            steps: Memo::default(),
+            networks: Memo::default(),
+            unneeded: Memo::default(),
+            pruned: Memo::default(),
         }
     }
 
-    /// Fills `events` in the order of `World`, and the keys of `steps` and `facts`.
-    fn list_actions(&mut self, nodes: &[Node], counts: &mut Vec<usize>) {
-        let tables = self.tables;
-        for actor in tables.actors() {
-            let other = usize::from(tables.world.protocol.timers_read(actor).unwrap_or(actor));
-            self.actors.keys.extend(nodes.iter().map(|node| [actor.into(), node[usize::from(actor)], node[other]]));
+    fn keys(&mut self, nodes: &[Node], keys: &mut Vec<Key>) {
+        let start = keys.len();
+        keys.extend(nodes.iter().map(|node| self.codes.sparse(VIOLATED, node.parts[VIOLATED])));
+        let used = nodes.iter().fold([0; 8], |used, node| std::array::from_fn(|part| used[part] | node.parts[part]));
+        for part in (0..self.actors).chain([NETWORK]) {
+            self.codes.add(part, used[part], keys[start..].iter_mut().zip(nodes.iter().map(|node| node.parts[part])));
         }
-        let actors = self.actors.resolve(&mut |at, [actor, ..]| self.misses.actor(&nodes[at % nodes.len()], actor));
-        let networks: Vec<_> = nodes.iter().map(|node| tables.networks.entry(node[NETWORK])).collect();
-        self.facts
-            .keys
-            .extend(nodes.iter().zip(&networks).map(|(node, (_, view))| [*view, node[VIOLATED], 0, 0, 0, 0, 0, 0]));
-        let events = &mut self.events;
-        events.clear();
-        let first = counts.len();
-        for (at, ((messages, _), views)) in networks.into_iter().zip(&mut self.facts.keys).enumerate() {
-            let (before, mut previous) = (events.len(), NONE);
-            // Equal messages are one action.
-            events.extend(messages.iter().filter(|event| std::mem::replace(&mut previous, **event) != **event));
-            for (actor, view) in views[2..2 + tables.locals.len()].iter_mut().enumerate() {
-                let (start, count);
-                [start, count, *view] = actors[actor * nodes.len() + at];
-                let (list, count) = (&self.misses.timer_events[start as usize..], count as usize);
-                if count <= SHORT_LIST {
-                    events.extend_from_slice(&list[..SHORT_LIST]);
-                    events.truncate(events.len() - SHORT_LIST + count);
-                } else {
-                    events.extend_from_slice(&list[..count]);
-                }
-            }
-            counts.push(events.len() - before);
-        }
-        // Mark where each state's actions end. The running sum of the marks is then the state's position.
-        self.sources.clear();
-        self.sources.resize(events.len() + 1, 0);
-        let (mut end, mut position) = (0, 0);
-        for count in &counts[first..] {
-            end += count;
-            self.sources[end] += 1;
-        }
-        self.sources.pop();
-        self.steps.keys.extend(events.iter().zip(&mut self.sources).map(|(event, source)| {
-            position += *source;
-            *source = position;
-            step_key(*event, &nodes[position as usize])
-        }));
     }
 
-    /// Removes the last actor's entries that no other actor needs, in the successors from `start` on.
-    fn prune(&mut self, next: &mut Successors<Node>, start: usize) {
-        let last = self.tables.locals.len() - 1;
-        let mut candidates: Vec<_> = (start..next.nodes.len()).map(|at| (at, u32::MAX)).collect();
+    /// Removes the last actor's entries that no other actor needs.
+    fn prune(&mut self, nodes: &mut [Node]) {
+        let last = self.actors - 1;
+        let mut candidates: Vec<_> = (0..nodes.len()).map(|at| (at, u32::MAX)).collect();
         for actor in 0..last {
-            let nodes = candidates.iter().map(|(at, _)| &next.nodes[*at]);
-            self.unneeded.keys.extend(nodes.map(|node| [narrow(actor), node[actor], node[last]]));
-            let unneeded = self.unneeded.resolve(&mut |_, inputs| self.misses.unneeded(inputs));
-            for ((_, entries), unneeded) in candidates.iter_mut().zip(unneeded) {
-                *entries &= unneeded;
+            let states = candidates.iter().map(|(at, _)| &nodes[*at].parts);
+            self.unneeded.keys.extend(states.map(|parts| [narrow(actor), parts[actor], parts[last]]));
+            let mut kept = 0;
+            for (at, unneeded) in
+                self.unneeded.resolve(&mut |_, inputs| self.misses.unneeded(inputs)).iter().enumerate()
+            {
+                candidates[kept] = (candidates[at].0, candidates[at].1 & unneeded);
+                kept += usize::from(candidates[kept].1 != 0);
             }
-            candidates.retain(|(_, entries)| *entries != 0);
+            candidates.truncate(kept);
         }
-        self.pruned.keys.extend(candidates.iter().map(|(at, entries)| [next.nodes[*at][last], *entries]));
-        for ((at, _), pruned) in
-            candidates.into_iter().zip(self.pruned.resolve(&mut |_, inputs| self.misses.pruned(inputs)))
-        {
-            next.keys[at] ^= self.codes.of(last, std::mem::replace(&mut next.nodes[at][last], *pruned) ^ pruned);
+        self.pruned.keys.extend(candidates.iter().map(|(at, entries)| [nodes[*at].parts[last], *entries]));
+        let pruned = self.pruned.resolve(&mut |_, inputs| self.misses.pruned(inputs));
+        for ((at, _), pruned) in candidates.into_iter().zip(pruned) {
+            nodes[at].parts[last] = *pruned;
         }
     }
 }

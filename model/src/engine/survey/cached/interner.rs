@@ -97,7 +97,9 @@ impl<const N: usize> KeyBits<N> {
     }
 }
 
-/// One thread's tables of [`KeyBits::code`]: one for a number's lowest byte and one for the rest.
+const LOW: u32 = 1024;
+
+/// One thread's tables of [`KeyBits::code`]: one for the numbers below [`LOW`] and one for its multiples.
 pub(super) struct Codes<'a, const N: usize> {
     bits: &'a KeyBits<N>,
     tables: [[Vec<Key>; 2]; N],
@@ -108,12 +110,17 @@ impl<'a, const N: usize> Codes<'a, N> {
         Self { bits, tables: std::array::from_fn(|_| Default::default()) }
     }
 
+    /// Adds the code of each number to its key. No number exceeds `most`.
     #[inline]
-    pub(super) fn of(&mut self, part: usize, number: u32) -> Key {
-        let [low, high] = &self.tables[part];
-        match (low.get(number as usize % 256), high.get(number as usize / 256)) {
-            (Some(low), Some(high)) => low | high,
-            _ => self.extend(part, number),
+    pub(super) fn add<'k>(&mut self, part: usize, most: u32, keys: impl Iterator<Item = (&'k mut Key, u32)>) {
+        let [low, high] = &mut self.tables[part];
+        low.extend((narrow(low.len())..=most.min(LOW - 1)).map(|number| self.bits.code(part, number)));
+        high.extend((narrow(high.len())..=most / LOW).map(|number| self.bits.code(part, number * LOW)));
+        let (low, high) = (low.as_slice(), high.as_slice());
+        if most < LOW {
+            keys.for_each(|(key, number)| *key |= low[number as usize]);
+        } else {
+            keys.for_each(|(key, number)| *key |= low[(number % LOW) as usize] | high[(number / LOW) as usize]);
         }
     }
 
@@ -121,14 +128,6 @@ impl<'a, const N: usize> Codes<'a, N> {
     #[inline]
     pub(super) fn sparse(&self, part: usize, flags: u32) -> Key {
         if flags == 0 { 0 } else { self.bits.code(part, flags) }
-    }
-
-    #[cold]
-    fn extend(&mut self, part: usize, number: u32) -> Key {
-        let [low, high] = &mut self.tables[part];
-        low.extend((narrow(low.len())..=number % 256).map(|number| self.bits.code(part, number)));
-        high.extend((narrow(high.len())..=number / 256).map(|number| self.bits.code(part, number * 256)));
-        self.bits.code(part, number)
     }
 }
 

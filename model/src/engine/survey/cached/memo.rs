@@ -1,20 +1,23 @@
 //! A cache that answers many lookups at once, so that the processor can wait for their memory together.
 
 use super::NONE;
+use crate::engine::survey::space::narrow;
 use crate::engine::survey::visited::home;
 
-/// A cache may always grow to this size. Beyond it, it gets one byte per lookup that it has served.
-const FREE_BYTES: usize = 16 << 20;
+/// A cache's entries may always take this much. Beyond it, they get one byte per lookup that the cache has served.
+const FREE_BYTES: usize = 12 << 20;
+const SLOTS_PER_ENTRY: usize = 3;
 
 /// Maps `N` numbers of interned values to a result. Keys are compared in full.
 pub(super) struct Memo<const N: usize, V> {
-    /// Open addressing with linear probing. A slot is empty if its key starts with [`NONE`].
-    slots: Vec<([u32; N], V)>,
-    used: usize,
+    /// Positions in `entries`, with linear probing. An empty slot holds 0.
+    slots: Vec<u32>,
+    /// Oldest first, which keeps the entries that a level needs close together. The first is a placeholder.
+    entries: Vec<([u32; N], V)>,
     lookups: usize,
     /// The keys of the next [`Self::resolve`]. The result for a key that starts with [`NONE`] is never stored.
     pub(super) keys: Vec<[u32; N]>,
-    hashes: Vec<u64>,
+    candidates: Vec<u32>,
     values: Vec<V>,
 }
 
@@ -26,64 +29,73 @@ fn hash<const N: usize>(key: &[u32; N]) -> u64 {
     })
 }
 
+impl<const N: usize, V: Copy + Default> Default for Memo<N, V> {
+    fn default() -> Self {
+        let entries = vec![([NONE; N], V::default())];
+        Self { slots: vec![0; 256], entries, lookups: 0, keys: Vec::new(), candidates: Vec::new(), values: Vec::new() }
+    }
+}
+
 impl<const N: usize, V: Copy + Default> Memo<N, V> {
-    pub(super) fn new() -> Self {
-        Self { slots: Self::empty(256), used: 0, lookups: 0, keys: Vec::new(), hashes: Vec::new(), values: Vec::new() }
-    }
-
-    fn empty(slots: usize) -> Vec<([u32; N], V)> {
-        vec![([NONE; N], V::default()); slots]
-    }
-
     /// Returns the result of each of [`Self::keys`], and clears them. `compute` receives a key's position.
-    pub(super) fn resolve(&mut self, compute: &mut dyn FnMut(usize, [u32; N]) -> V) -> &[V] {
+    pub(super) fn resolve(&mut self, compute: &mut dyn FnMut(usize, [u32; N]) -> V) -> &mut [V] {
         self.lookups += self.keys.len();
         self.make_room();
-        self.hashes.clear();
-        self.hashes.extend(self.keys.iter().map(hash));
-        let slots = self.slots.as_mut_slice();
-        std::hint::black_box(self.hashes.iter().fold(0, |sum, hash| sum ^ slots[home(*hash, slots.len())].0[0]));
+        let (slots, entries) = (self.slots.as_slice(), self.entries.as_slice());
+        self.candidates.clear();
+        self.candidates.extend(self.keys.iter().map(|key| slots[home(hash(key), slots.len())]));
+        // Take each key's first candidate without branching, and reuse the list for the positions where that was wrong.
+        let (candidates, mut wrong) = (self.candidates.as_mut_slice(), 0);
         self.values.clear();
-        self.values.extend(self.keys.iter().zip(&self.hashes).enumerate().map(|(position, (key, hash))| {
-            let at = Self::find(slots, key, *hash);
-            if slots[at].0[0] != NONE {
-                return slots[at].1;
-            }
-            let value = compute(position, *key);
-            if key[0] != NONE {
-                // Recent entries are the most likely to be needed, so the new one goes first.
-                slots[at] = (*key, value);
-                slots.swap(at, home(*hash, slots.len()));
-                self.used += 1;
-            }
-            value
+        self.values.extend(self.keys.iter().zip(0_u32..).map(|(key, position)| {
+            let (found, value) = &entries[candidates[position as usize] as usize];
+            candidates[wrong] = position;
+            wrong += usize::from(found != key);
+            *value
         }));
-        self.keys.clear();
-        &self.values
-    }
-
-    #[inline]
-    fn find(slots: &[([u32; N], V)], key: &[u32; N], hash: u64) -> usize {
-        let mut at = home(hash, slots.len());
-        while slots[at].0 != *key && slots[at].0[0] != NONE {
-            at = (at + 1) & (slots.len() - 1);
+        for at in 0..wrong {
+            let position = self.candidates[at] as usize;
+            let key = self.keys[position];
+            self.values[position] = self.find_or_insert(key, || compute(position, key));
         }
-        at
+        self.keys.clear();
+        &mut self.values
     }
 
-    /// Grows the table, or else empties it. That costs little: the search seldom returns to the parts of earlier levels.
+    fn find_or_insert(&mut self, key: [u32; N], compute: impl FnOnce() -> V) -> V {
+        if key[0] == NONE {
+            return compute();
+        }
+        let home = home(hash(&key), self.slots.len());
+        let mut at = home;
+        while self.slots[at] != 0 && self.entries[self.slots[at] as usize].0 != key {
+            at = (at + 1) & (self.slots.len() - 1);
+        }
+        if self.slots[at] == 0 {
+            self.slots[at] = narrow(self.entries.len());
+            self.entries.push((key, compute()));
+        }
+        // This entry is the most likely to be needed again, so it goes first.
+        self.slots.swap(at, home);
+        self.entries[self.slots[home] as usize].1
+    }
+
+    /// Grows the table, or else drops its older half. The search seldom returns to the parts of earlier levels.
     fn make_room(&mut self) {
-        while (self.used + self.keys.len()) * 2 > self.slots.len() {
-            if self.used > 0 && 2 * size_of_val(self.slots.as_slice()) > FREE_BYTES + self.lookups {
-                self.slots.fill(([NONE; N], V::default()));
-                self.used = 0;
+        while (self.entries.len() + self.keys.len()) * SLOTS_PER_ENTRY > self.slots.len() {
+            if 2 * size_of_val(self.entries.as_slice()) > FREE_BYTES + self.lookups {
+                self.entries.drain(1..self.entries.len() / 2);
+                self.slots.fill(0);
             } else {
-                let mut larger = Self::empty(2 * self.slots.len());
-                for entry in self.slots.iter().filter(|(key, _)| key[0] != NONE) {
-                    let at = Self::find(&larger, &entry.0, hash(&entry.0));
-                    larger[at] = *entry;
+                self.slots = vec![0; 2 * self.slots.len()];
+                self.entries.reserve_exact(self.slots.len() / SLOTS_PER_ENTRY - self.entries.len());
+            }
+            for (position, (key, _)) in self.entries.iter().enumerate().skip(1).rev() {
+                let mut at = home(hash(key), self.slots.len());
+                while self.slots[at] != 0 {
+                    at = (at + 1) & (self.slots.len() - 1);
                 }
-                self.slots = larger;
+                self.slots[at] = narrow(position);
             }
         }
     }
@@ -95,8 +107,18 @@ mod tests {
 
     #[test]
     fn a_result_is_computed_once_unless_its_key_is_marked() {
-        let mut memo = Memo::new();
+        let mut memo = Memo::default();
         memo.keys.extend([[1, 2], [NONE, 2], [1, 2], [NONE, 2], [2, 1]]);
         assert_eq!(memo.resolve(&mut |position, _| position), [0, 1, 0, 3, 4]);
+    }
+
+    #[test]
+    fn a_full_cache_drops_old_entries_and_still_answers_correctly() {
+        let mut memo = Memo::default();
+        for number in 0..40_000 {
+            memo.keys.extend([[number], [number / 2]]);
+            assert_eq!(memo.resolve(&mut |_, [key]| [key; 32]), [[number; 32], [number / 2; 32]]);
+        }
+        assert!(memo.entries.len() < 40_000);
     }
 }

@@ -3,36 +3,44 @@
 use foldhash::HashMap;
 use smallvec::SmallVec;
 
+use super::actions::{Enabled, Lists};
+use super::event::Event;
 use super::reads::Reads;
-use super::{Events, NETWORK, NONE, Node, Tables};
+use super::sleep::Awake;
+use super::{Events, NETWORK, Parts, Tables};
 use crate::engine::survey::space::{Facts, LabelSets, narrow};
 use crate::engine::world::{Action, Network, WorldState};
 
-/// A list of up to this many timers is copied at a fixed length, which needs no branch.
-pub(super) const SHORT_LIST: usize = 8;
-
-type Timers<P> = SmallVec<[<P as crate::engine::protocol::Protocol>::Timer; SHORT_LIST]>;
+type Timers<P> = SmallVec<[<P as crate::engine::protocol::Protocol>::Timer; 8]>;
 
 /// The result of an event at an actor.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Step {
-    /// The event, if it delivers a message.
-    pub(super) delivered: u32,
     pub(super) local: u32,
     pub(super) output: u32,
+    pub(super) awake: Awake,
     pub(super) violated: u32,
     pub(super) labels: u32,
+}
+
+/// Hides the protocol's types, so that the caches are compiled only once.
+pub(super) trait Compute: Send {
+    fn enabled(&mut self, node: &Parts, part: usize, lists: &mut Lists) -> Enabled;
+    fn facts(&mut self, node: &Parts, open: Facts) -> Facts;
+    fn step(&mut self, node: &Parts, event: Event, labels: &mut LabelSets) -> Step;
+    /// The bits that flip in the network's number.
+    fn network(&self, inputs: [u32; 3]) -> u32;
+    fn unneeded(&self, inputs: [u32; 3]) -> u32;
+    fn pruned(&self, inputs: [u32; 2]) -> u32;
 }
 
 pub(super) struct Misses<'a, P: Reads> {
     tables: &'a Tables<P>,
     /// The whole state of `loaded`.
     state: WorldState<P>,
-    loaded: Node,
+    loaded: Parts,
     after: WorldState<P>,
-    after_loaded: Node,
-    /// Lists of timers, each followed by [`SHORT_LIST`] unused entries.
-    pub(super) timer_events: Vec<u32>,
+    after_loaded: Parts,
     /// Where each actor's lists start.
     timer_lists: HashMap<(u8, Timers<P>), u32>,
 }
@@ -46,78 +54,93 @@ impl<'a, P: Reads> Misses<'a, P> {
         Self {
             tables,
             state: tables.world.initial(),
-            loaded: Node::default(),
+            loaded: Parts::default(),
             after: tables.world.initial(),
-            after_loaded: Node::default(),
-            timer_events: Vec::new(),
+            after_loaded: Parts::default(),
             timer_lists: HashMap::default(),
         }
     }
 
-    fn load(&mut self, node: &Node) {
+    fn load(&mut self, node: &Parts) {
         self.tables.rebuild(&mut self.state, &self.loaded, node);
         self.loaded = *node;
     }
 
-    /// The start and length of an actor's list of timers, and its view.
-    pub(super) fn actor(&mut self, node: &Node, actor: u32) -> [u32; 3] {
+    /// Builds the whole states before and after a step.
+    fn load_step(&mut self, node: &Parts, event: Event, local: u32, sent: &[Event]) {
         self.load(node);
-        let (tables, id) = (self.tables, actor_id(actor));
-        let mut timers = SmallVec::new();
+        let (tables, after) = (self.tables, &mut self.after);
+        after.network = Network::from_slice(&self.state.network);
+        assert!(after.consume(tables.action(event)), "the delivered message is in flight");
+        for message in sent {
+            after.send(*tables.envelope(*message));
+        }
+        let mut next = *node;
+        next[event.actor()] = local;
+        // The network is already right.
+        next[NETWORK] = self.after_loaded[NETWORK];
+        tables.rebuild(after, &std::mem::replace(&mut self.after_loaded, next), &next);
+    }
+}
+
+impl<P: Reads> Compute for Misses<'_, P> {
+    fn enabled(&mut self, node: &Parts, part: usize, lists: &mut Lists) -> Enabled {
+        let tables = self.tables;
+        let listed = |event| (event, tables.footprint(event));
+        if part == NETWORK {
+            let (mut messages, view) = tables.networks.entry(node[NETWORK]).clone();
+            // Equal messages are one action.
+            messages.dedup();
+            return Enabled { count: narrow(messages.len()), start: lists.add(messages.into_iter().map(listed)), view };
+        }
+        self.load(node);
+        let (id, mut timers) = (actor_id(narrow(part)), SmallVec::new());
         tables.world.protocol.timers(&self.state.actors, id, &mut |timer| timers.push(timer));
         let count = narrow(timers.len());
         let start = *self.timer_lists.entry((id, timers)).or_insert_with_key(|(_, timers)| {
-            let start = narrow(self.timer_events.len());
-            self.timer_events.extend(timers.iter().map(|timer| tables.event(Action::Timeout(id, *timer))));
-            self.timer_events.extend([NONE; SHORT_LIST]);
-            start
+            lists.add(timers.iter().map(|timer| listed(tables.event(Action::Timeout(id, *timer)))))
         });
-        [start, count, *tables.locals[actor as usize].data(node[actor as usize])]
+        Enabled { start, count, view: *tables.locals[part].data(node[part]) }
     }
 
-    pub(super) fn facts(&mut self, node: &Node, open: Facts) -> Facts {
+    fn facts(&mut self, node: &Parts, open: Facts) -> Facts {
         self.load(node);
         open.of(&self.tables.world, &self.state)
     }
 
-    pub(super) fn step(&mut self, node: &Node, event: u32, labels: &mut LabelSets) -> Step {
-        self.load(node);
+    fn step(&mut self, node: &Parts, event: Event, labels: &mut LabelSets) -> Step {
         let tables = self.tables;
         let (protocol, action) = (&tables.world.protocol, tables.action(event));
-        let (actor, mut next) = (action.actor(), *node);
-        let (before, after) = (&self.state, &mut self.after);
-        after.network = Network::from_slice(&before.network);
-        assert!(after.consume(action), "the delivered message is in flight");
-        let mut output = Events::new();
-        let old = tables.local_state(node, actor);
-        let new = tables.world.react(old, action, |envelope| {
-            after.send(envelope);
-            output.push(tables.event(Action::Deliver(envelope)));
-        });
+        let (old, mut local) = (tables.local_state(node, action.actor()), node[event.actor()]);
+        let mut sent = Events::new();
+        let new = tables.world.react(old, action, |envelope| sent.push(tables.event(Action::Deliver(envelope))));
         if let std::borrow::Cow::Owned(new) = new
             && new != *old
         {
-            next[usize::from(actor)] = tables.local(actor, new);
+            local = tables.local(action.actor(), new);
         }
-        // The network of `after` is already right.
-        next[NETWORK] = self.after_loaded[NETWORK];
-        tables.rebuild(after, &std::mem::replace(&mut self.after_loaded, next), &next);
-        let violated = protocol.step_violations(before, action, after);
-        after.violated |= violated;
+        let (may_violate, mut violated) = (protocol.may_violate(old, action), 0);
+        if labels.wanted || may_violate {
+            self.load_step(node, event, local, &sent);
+        }
+        if may_violate {
+            violated = protocol.step_violations(&self.state, action, &self.after);
+            self.after.violated |= violated;
+        }
+        let footprint = tables.footprint(event).given(local != node[event.actor()]);
         Step {
-            delivered: if matches!(action, Action::Deliver(_)) { event } else { NONE },
-            local: next[usize::from(actor)],
-            output: if output.is_empty() { 0 } else { tables.outputs.intern(output) },
+            local,
+            awake: Awake::after(footprint, sent.iter().map(|event| tables.footprint(*event))),
+            output: if sent.is_empty() { 0 } else { tables.outputs.intern(sent) },
             violated,
-            labels: labels.number(|| protocol.labels(before, action, after)),
+            labels: labels.number(|| protocol.labels(&self.state, action, &self.after)),
         }
     }
 
-    /// The bits that flip in the network's number.
-    pub(super) fn network(&self, [network, delivered, output]: [u32; 3]) -> u32 {
+    fn network(&self, [network, delivered, output]: [u32; 3]) -> u32 {
         let tables = self.tables;
-        let mut messages = SmallVec::<[u32; 16]>::from_slice(tables.networks.value(network));
-        if let Some(at) = messages.iter().position(|event| *event == delivered) {
+        let mut messages = SmallVec::<[Event; 16]>::from_slice(tables.networks.value(network));
+        if let Some(at) = messages.iter().position(|event| event.0 == delivered) {
             messages.remove(at);
         }
         for event in tables.outputs.value(output) {
@@ -127,12 +150,12 @@ impl<'a, P: Reads> Misses<'a, P> {
         tables.network(&messages) ^ network
     }
 
-    pub(super) fn unneeded(&self, [actor, local, last]: [u32; 3]) -> u32 {
+    fn unneeded(&self, [actor, local, last]: [u32; 3]) -> u32 {
         let locals = &self.tables.locals;
         P::unneeded(actor_id(actor), locals[actor as usize].value(local), locals[locals.len() - 1].value(last))
     }
 
-    pub(super) fn pruned(&self, [local, entries]: [u32; 2]) -> u32 {
+    fn pruned(&self, [local, entries]: [u32; 2]) -> u32 {
         let last = self.tables.actors().end - 1;
         let mut state = self.tables.locals[usize::from(last)].value(local).clone();
         P::prune(&mut state, entries);

@@ -3,39 +3,40 @@
 //! Millions of states are combinations of a few thousand local states, so most steps repeat a handler call. The tables
 //! here number those parts by value and are shared by all threads. Each thread has its own caches, in `expander`.
 
+mod actions;
+mod event;
 mod expander;
 mod interner;
 mod memo;
 mod misses;
 pub(super) mod reads;
+mod sleep;
 
 use smallvec::SmallVec;
 
 use super::space::{Expand, Key, Space};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+use event::Event;
 use interner::{Interner, KeyBits};
 use reads::{Reads, Scope};
+use sleep::{Awake, Footprint};
 
 /// The numbers of up to six local states, then [`NETWORK`] and [`VIOLATED`].
-type Node = [u32; 8];
+type Parts = [u32; 8];
 const NETWORK: usize = 6;
 /// Holds [`WorldState::violated`] itself.
 const VIOLATED: usize = 7;
 const NONE: u32 = u32::MAX;
 
-/// Numbers of events. A message in flight is stored as the event that delivers it.
-type Events = SmallVec<[u32; 6]>;
+/// A message in flight is stored as the event that delivers it.
+type Events = SmallVec<[Event; 6]>;
 /// Equal for parts that the properties cannot tell apart. [`NONE`] if the properties cannot be cached.
 type ViewNumber = u32;
 
-/// In place of an actor: the event's result cannot be cached.
-const UNCACHED: u32 = 7;
-
-/// The inputs of an event in a state.
-#[inline]
-fn step_key(event: u32, node: &Node) -> [u32; 3] {
-    let (actor, other) = (event & 7, event >> 3 & 7);
-    [if other == UNCACHED { NONE } else { event }, node[actor as usize], node[other as usize]]
+#[derive(Clone, Copy)]
+pub(super) struct Node {
+    parts: Parts,
+    awake: Awake,
 }
 
 pub(super) struct Tables<P: Reads> {
@@ -44,7 +45,7 @@ pub(super) struct Tables<P: Reads> {
     locals: Vec<Interner<P::ActorState, ViewNumber>>,
     /// Each network is in the order of its envelopes.
     networks: Interner<Events, ViewNumber>,
-    events: Interner<ActionOf<P>>,
+    events: Interner<ActionOf<P>, Footprint>,
     /// What a handler sends. Number 0 is nothing.
     outputs: Interner<Events>,
     views: Interner<P::View>,
@@ -88,44 +89,52 @@ impl<P: Reads> Tables<P> {
     }
 
     #[inline]
-    fn local_state(&self, node: &Node, actor: u8) -> &P::ActorState {
+    fn local_state(&self, node: &Parts, actor: u8) -> &P::ActorState {
         self.locals[usize::from(actor)].value(node[usize::from(actor)])
     }
 
-    fn network(&self, messages: &[u32]) -> u32 {
-        self.networks.number::<[u32], _>(messages, |messages, _| {
+    fn network(&self, messages: &[Event]) -> u32 {
+        self.networks.number::<[Event], _>(messages, |messages, _| {
             let view = self.world.protocol.network_view(&self.envelopes(messages));
             let view = view.map_or(NONE, |view| self.views.intern(view));
             (Events::from_slice(messages), view)
         })
     }
 
-    /// The lowest byte of an event holds the two actors whose states decide its result, for [`step_key`].
-    fn event(&self, action: ActionOf<P>) -> u32 {
-        let number = self.events.intern(action).checked_mul(256).expect("there are fewer than 2^24 distinct events");
-        let other = match self.world.protocol.step_reads(&action) {
-            Scope::Own => action.actor().into(),
-            Scope::Actor(other) => other.into(),
-            Scope::Everything => UNCACHED,
+    fn event(&self, action: ActionOf<P>) -> Event {
+        let (protocol, actor) = (&self.world.protocol, action.actor());
+        let other = match protocol.step_reads(&action) {
+            Scope::Own => Some(actor),
+            Scope::Actor(other) => Some(other),
+            Scope::Everything => None,
         };
-        number | other << 3 | u32::from(action.actor())
+        let number = self.events.number::<ActionOf<P>, _>(action, |action, number| {
+            let shared = matches!(&action, Action::Timeout(_, timer) if !protocol.timer_is_local(timer));
+            let enabled_by = protocol.timers_read(actor).filter(|_| shared).unwrap_or(actor);
+            (action, other.map_or(Footprint::EVERYTHING, |other| Footprint::new(number, actor, [other, enabled_by])))
+        });
+        Event::new(number, actor, other, matches!(action, Action::Deliver(_)))
     }
 
-    fn action(&self, event: u32) -> &ActionOf<P> {
-        self.events.value(event / 256)
+    fn footprint(&self, event: Event) -> Footprint {
+        *self.events.data(event.number())
     }
 
-    fn envelope(&self, event: u32) -> &Envelope<P::Msg> {
+    fn action(&self, event: Event) -> &ActionOf<P> {
+        self.events.value(event.number())
+    }
+
+    fn envelope(&self, event: Event) -> &Envelope<P::Msg> {
         let Action::Deliver(envelope) = self.action(event) else { unreachable!("only messages are in flight") };
         envelope
     }
 
-    fn envelopes(&self, messages: &[u32]) -> Network<P::Msg> {
+    fn envelopes(&self, messages: &[Event]) -> Network<P::Msg> {
         messages.iter().map(|event| *self.envelope(*event)).collect()
     }
 
     /// Turns `state`, which is the state of the node `from`, into that of `to`.
-    fn rebuild(&self, state: &mut WorldState<P>, from: &Node, to: &Node) {
+    fn rebuild(&self, state: &mut WorldState<P>, from: &Parts, to: &Parts) {
         let mut changed = false;
         for actor in self.actors() {
             // Setting an earlier actor may have removed entries from the last one.
@@ -153,7 +162,7 @@ impl<P: Reads> Space for Tables<P> {
     }
 
     fn initial(&self) -> (Key, Node) {
-        (0, Node::default())
+        (0, Node { parts: Parts::default(), awake: Awake::ALL })
     }
 
     fn expander(&self) -> impl Expand<Node> {
@@ -162,7 +171,7 @@ impl<P: Reads> Space for Tables<P> {
 
     fn state(&self, node: &Node) -> WorldState<P> {
         let mut state = self.world.initial();
-        self.rebuild(&mut state, &Node::default(), node);
+        self.rebuild(&mut state, &Parts::default(), &node.parts);
         state
     }
 }

@@ -28,8 +28,20 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
     /// The other actor whose state [`Protocol::timers`] reads for the actor `id`.
     fn timers_read(&self, id: u8) -> Option<u8>;
 
+    /// True if this timer depends only on its own actor's state, even where [`Self::timers_read`] names another.
+    fn timer_is_local(&self, timer: &Self::Timer) -> bool {
+        let _ = timer;
+        false
+    }
+
     /// What [`Protocol::step_violations`] and [`Protocol::labels`] read for this action.
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope;
+
+    /// False if [`Protocol::step_violations`] is 0 whenever this action's actor has this state.
+    fn may_violate(&self, state: &Self::ActorState, action: &ActionOf<Self>) -> bool {
+        let _ = (state, action);
+        true
+    }
 
     /// What the properties read of an actor. `None` stands for its whole state.
     fn actor_view(&self, state: &Self::ActorState) -> Option<Self::View>;
@@ -38,6 +50,7 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
     fn network_view(&self, network: &[Envelope<Self::Msg>]) -> Option<Self::View>;
 
     /// True if [`Protocol::set_actor_state`] removes those entries of the last actor that no other actor needs.
+    /// Such an entry must never be needed again, and no handler or timer may depend on its removal.
     const PRUNES: bool = false;
 
     /// The last actor's entries that the actor `id` does not need, one bit each.

@@ -29,6 +29,12 @@ impl Reads for Compaction {
         }
     }
 
+    fn may_violate(&self, state: &ActorState, action: &ActionOf<Self>) -> bool {
+        // S3 is about a fetch that passes a deletion.
+        let (ActorState::Broker(broker), Action::Deliver(_)) = (state, action) else { return false };
+        (0..self.setting.bounds.keys).any(|key| broker.truth.deleted_at(&broker.log, key).is_some())
+    }
+
     fn actor_view(&self, state: &ActorState) -> Option<Self::View> {
         let ActorState::Reader(reader) = state else { return None };
         Some(reader.view.map(|read| (read.offset != 0).then_some(reader.at)))

@@ -8,7 +8,7 @@ use crate::protocols::replication::broker::Role;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::enabled::can_apply;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
-use crate::protocols::replication::message::Msg;
+use crate::protocols::replication::message::{Msg, Timer};
 use crate::protocols::replication::properties::may_truncate;
 
 /// What the properties read while a message is in flight.
@@ -40,6 +40,10 @@ impl Reads for Replication {
         // A broker applies records from the controller's log.
         let controller = self.setting.bounds.brokers;
         (id != controller).then_some(controller)
+    }
+
+    fn timer_is_local(&self, timer: &Timer) -> bool {
+        !matches!(timer, Timer::Apply(_))
     }
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
