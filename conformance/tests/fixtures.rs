@@ -21,11 +21,12 @@ use fencepost_fixtures::{Document, Protocol, corpus};
 use libtest_mimic::{Arguments, Failed, Trial};
 
 fn main() {
-    let mut tests = vec![Trial::test("every_embedded_fixture_can_be_read", || {
-        let broken: Vec<String> = corpus::read().filter_map(Result::err).map(|e| e.to_string()).collect();
+    let mut broken = Vec::new();
+    let read = corpus::read().filter_map(|read| read.map_err(|error| broken.push(error.to_string())).ok());
+    let documents: Vec<Document> = read.map(|fixture| fixture.document).collect();
+    let mut tests = vec![Trial::test("every_embedded_fixture_can_be_read", move || {
         if broken.is_empty() { Ok(()) } else { Err(broken.join("\n").into()) }
     })];
-    let documents: Vec<Document> = corpus::all().map(|fixture| fixture.document).collect();
     tests.extend(
         documents.into_iter().map(|document| {
             Trial::test(document.header().id.to_string(), move || holds_exactly_where_it_says(&document))

@@ -77,7 +77,10 @@ struct Row {
 }
 
 fn main() -> std::io::Result<ExitCode> {
-    let documents: Arc<Vec<Document>> = Arc::new(corpus::all().map(|fixture| fixture.document).collect());
+    let mut documents: Vec<_> = corpus::all().enumerate().collect();
+    // Neighbouring traces test the same rules, so a scattered order catches a mutant sooner.
+    documents.sort_by_key(|(position, _)| position.reverse_bits());
+    let documents: Arc<Vec<Document>> = Arc::new(documents.into_iter().map(|(_, fixture)| fixture.document).collect());
     let rows: Vec<Arc<Row>> =
         Slip::all().into_iter().map(|slip| Arc::new(Row { slip, caught: OnceLock::new() })).collect();
     let write_table = std::env::var_os("FENCEPOST_TABLES").is_some();

@@ -98,8 +98,9 @@ impl Matrix {
 
     /// The matrix that was compiled in. It is empty for a protocol that is defined outside this crate.
     pub(crate) fn embedded(protocol: &str) -> Self {
-        crate::registry::shipped::Shipped::named(protocol)
-            .map_or_else(Self::default, |files| yaml::from_str(files.matrix).expect("the shipped matrix is valid"))
+        crate::registry::shipped::Shipped::named(protocol).map_or_else(Self::default, |files| {
+            yaml::from_checked_str(files.matrix).expect("the shipped matrix is valid")
+        })
     }
 
     /// Completes a matrix from an earlier release with the built-in rows of the configurations that were added since.
