@@ -75,11 +75,14 @@ gate_audit() {
   "$FENCEPOST_MODEL" audit --states 10000
 }
 
-# The test gate compares workers and processes only on the smallest configurations. This covers all default ones.
-gate_spread() {
+# spread STATES: compares workers and processes on the default configurations of up to this size.
+spread() {
   build_release
-  cargo test --workspace --test distributed protocols::
+  FENCEPOST_SPREAD_STATES=$1 cargo test --workspace --test distributed protocols::
 }
+
+gate_spread-small() { spread 5000; }
+gate_spread() { spread 1000000000; }
 
 gate_fixtures() {
   build_release

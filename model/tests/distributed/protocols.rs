@@ -1,6 +1,6 @@
 //! The default configurations give the matrix's counts and the same paths on 1, 2 and 4 workers and on 2 processes.
 //!
-//! If `FENCEPOST_MODEL` names a release build of the program, the test runs it on all default configurations.
+//! CI also runs this test with a release build in `FENCEPOST_MODEL`, on up to `FENCEPOST_SPREAD_STATES` states.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -15,7 +15,7 @@ use serde_json::Value;
 use crate::children::{Running, hosts_file};
 
 /// The largest configuration that an unoptimised build runs, in states.
-const LARGEST: u64 = 5_000;
+const LARGEST: u64 = 1_000;
 /// How long one protocol may take.
 const LIMIT: Duration = Duration::from_secs(900);
 
@@ -46,9 +46,8 @@ fn assert_the_same_on(entry: &Entry) {
     let smoke = entry.subjects.iter().filter(|subject| subject.tier() == Tier::Smoke);
     let mut names: Vec<_> = smoke.map(|subject| subject.name()).collect();
     assert!(!names.is_empty(), "{protocol} has default configurations");
-    if cfg!(debug_assertions) && release_program().is_none() {
-        names.retain(|name| matrix.row(name).expect("a row").unique <= LARGEST);
-    }
+    let largest = std::env::var("FENCEPOST_SPREAD_STATES").map_or(LARGEST, |states| states.parse().expect("a number"));
+    names.retain(|name| matrix.row(name).expect("a row").unique <= largest);
     if names.is_empty() {
         return;
     }

@@ -92,10 +92,7 @@ impl Coordinator {
     /// Applies an entry of the coordinator's own making.
     pub(crate) fn replay(&mut self, log_offset: u64, entry: &Entry) {
         let applied = self.state.replay(&self.rules, log_offset, entry);
-        debug_assert!(
-            applied.is_ok() || self.rules.mutation.is_some(),
-            "an entry of its own does not fit: {applied:?}"
-        );
+        assert!(applied.is_ok() || self.rules.mutation.is_some(), "an entry of its own does not fit: {applied:?}");
     }
 
     /// Replicates up to the end of what this request wrote, or everything, and gives the answers that this releases, in order.
@@ -130,7 +127,7 @@ impl Coordinator {
         } else if let Some(replicated) = &mut self.replicated {
             for (offset, entry) in self.log.range(&(from..self.log.high_watermark())) {
                 let applied = replicated.replay(&self.rules, *offset, entry);
-                debug_assert!(applied.is_ok() || self.rules.mutation.is_some(), "what was replayed once does not fit");
+                assert!(applied.is_ok() || self.rules.mutation.is_some(), "what was replayed once does not fit");
             }
         }
     }

@@ -125,7 +125,7 @@ impl<F: Fingerprint> ContainerBytes for Records<F> {
             .and_then(|()| writer.write_all(&ZEROS[..filling]));
         // The writer is a piece of memory of the length that was asked for. Were it too short, what is missing would
         // show at the other side, which counts.
-        debug_assert!(written.is_ok(), "a container has the length that it says");
+        assert!(written.is_ok(), "a container has the length that it says");
     }
 }
 

@@ -108,7 +108,7 @@ impl Log {
 
     /// Appends a record.
     pub fn append(&mut self, record: Record) {
-        debug_assert!(self.end() < 8, "the log has room");
+        assert!(self.end() < 8, "the log has room");
         self.set(self.end(), record);
     }
 

@@ -23,7 +23,7 @@ impl Hash for Cluster {
         let [clean, unclean, told] = self.spent;
         let [followed, of_b, of_c] = self.followed;
         let [appended, by_b, by_c] = self.appended;
-        debug_assert!(followed | of_b < 8 && appended | by_b < 16, "the counters fit their bits");
+        assert!(followed | of_b < 8 && appended | by_b < 16, "the counters fit their bits");
         hasher.write(&[
             flags,
             self.alone,

@@ -34,7 +34,7 @@ impl Hash for Actors {
 
 impl Hash for Broker {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        debug_assert!(self.crashes | self.lags | self.round | self.future.outages < 16, "the counters fit four bits");
+        assert!(self.crashes | self.lags | self.round | self.future.outages < 16, "the counters fit four bits");
         let mut image = [0_u8; 128];
         let mut at = 0;
         let mut put = |bytes: &[u8]| {
