@@ -13,7 +13,7 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as Tra
 use fencepost_fixtures::{Document, KafkaError, Trace};
 use fencepost_model::engine::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
 use fencepost_model::engine::walks::Walks;
-use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_model::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 
@@ -235,14 +235,11 @@ impl<const DEAD: bool> Protocol for AnyToy<DEAD> {
         if DEAD { Self::CLAIMS } else { &Self::CLAIMS[..3] }
     }
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
-        let granted = self.labels(before, action, after).contains(&0);
-        if (granted || self.peeks.is_some() && matches!(action, Action::Deliver(_)))
-            && before.actors[0] != State::Desk(0)
-        {
-            2
-        } else {
-            0
+        if let (Some(_), Action::Deliver(Envelope { dst, msg, .. })) = (self.peeks, action) {
+            return if *msg == Msg::Granted && before.actors[0] != State::Desk(*dst) { 2 } else { 0 };
         }
+        let granted = self.labels(before, action, after).contains(&0);
+        if granted && before.actors[0] != State::Desk(0) { 2 } else { 0 }
     }
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
         state.network.is_empty()

@@ -115,10 +115,10 @@ mod tests {
     #[test]
     fn a_full_cache_drops_old_entries_and_still_answers_correctly() {
         let mut memo = Memo::default();
-        for number in 0..40_000 {
+        for number in 0..100_000 {
             memo.keys.extend([[number], [number / 2]]);
             assert_eq!(memo.resolve(&mut |_, [key]| [key; 32]), [[number; 32], [number / 2; 32]]);
         }
-        assert!(memo.entries.len() < 40_000);
+        assert!(memo.entries.len() < 100_000);
     }
 }
