@@ -103,6 +103,11 @@ impl Tunable for Compaction {
         require(!bounds.aborts || stepwise, "aborts requires grain=steps")?;
         require(!bounds.crashes || stepwise || bounds.replays, "crashes requires grain=steps or replays=true")?;
         require(!bounds.elects || bounds.replicas == 2, "elects requires replicas=2")?;
+        // The model has no producer snapshots, which decide whether a truncation brings an expired producer back.
+        require(
+            bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
+            "expiry cannot be combined with truncations or losses",
+        )?;
         // This model's follower has neither leader epochs nor its leader's timestamps.
         require(
             bounds.replicas == 1 || !bounds.asks_for_times() && bounds.truncations + bounds.losses == 0,
