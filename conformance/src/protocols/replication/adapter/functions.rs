@@ -159,7 +159,9 @@ fn of_the_leader(given: &Given, call: &Call) -> Result<Decision<Replication>, Fa
             let lags = |broker: &BrokerName| {
                 remote.get(broker).is_some_and(|known| Offset(known.end) != log_end(given) && !known.caught_up)
             };
-            Outcome::Brokers(isr.into_iter().filter(|broker| lags(broker)).collect())
+            // A leader has one proposal in flight at a time, so it looks for no lagging replica until that is answered.
+            let waits = remote.values().any(|known| known.pending);
+            Outcome::Brokers(isr.into_iter().filter(|broker| !waits && lags(broker)).collect())
         }
         Call::OnAlterPartitionReply { error, leader_epoch, partition_epoch } => {
             let reply = match error {
