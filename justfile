@@ -77,7 +77,7 @@ kafka-consumer VERSION="4.4.0":
     bash conformance/drivers/kafka/replay-consumer {{VERSION}}
 
 # The same as `kafka` on the four releases.
-kafka-all: (kafka "4.4.0") (kafka "4.3.1") (kafka "4.2.1") (kafka "4.1.2")
+kafka-all: (kafka "4.4.0") (kafka "4.3.2") (kafka "4.3.1") (kafka "4.2.1") (kafka "4.1.2")
 
 # Build the driver with a real broker behind it, and run its tests.
 broker:

@@ -150,6 +150,25 @@ fn a_partition_that_was_given_up_is_so_no_longer_when_an_epoch_comes_even_one_wi
     assert!(cluster.in_flight(B, A).is_empty(), "and there is nobody to fetch from");
 }
 
+/// `AbstractFetcherThread#maybeTruncateToEpochEndOffsets`: only fencing stops the fetcher.
+#[test]
+fn a_fenced_epoch_request_waits_for_metadata_and_other_errors_are_retried() {
+    for (error, fenced) in [(ErrorCode::FencedLeaderEpoch, true), (ErrorCode::UnknownLeaderEpoch, false)] {
+        let mut cluster = Cluster::new(2, 1, ReplicationRules::Kip320.rules());
+        cluster.lead(&[A], A, 0, &[A]);
+        cluster.write(A, &["r0"]);
+        cluster.lead(&[A], B, 1, &[B]);
+        let request = cluster.take(A, B);
+        assert!(matches!(request.content, Content::OffsetForLeaderEpoch(_)));
+        cluster.deliver_message(request.reply(Content::OffsetForLeaderEpochReply(Err(error))));
+        cluster.input(A, Input::Poll);
+        assert_eq!((cluster.state(A).failed, cluster.in_flight(A, B).is_empty()), (fenced, fenced), "{error}");
+        assert_eq!(cluster.end(A), 1, "an error truncates nothing");
+        cluster.lead(&[A], B, 2, &[B]);
+        assert_eq!((cluster.state(A).failed, cluster.in_flight(A, B).len()), (false, 1), "{error}");
+    }
+}
+
 fn one_follower() -> Cluster {
     let mut cluster = Cluster::new(2, 1, crate::cluster::oracle());
     cluster.lead(&[A, B], A, 0, &[A, B]);
