@@ -107,6 +107,9 @@ impl Log {
     }
 
     /// Appends a record.
+    ///
+    /// # Panics
+    /// If the log is full. Valid bounds prevent that.
     pub fn append(&mut self, record: Record) {
         assert!(self.end() < 8, "the log has room");
         self.set(self.end(), record);
