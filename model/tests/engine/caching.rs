@@ -59,7 +59,7 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
     for (hidden, expected) in [
         (Hidden::TimersReadTheDesk, "wrong timers"),
         (Hidden::AskingReadsTheDesk, "wrong reason to skip"),
-        (Hidden::StepsReadTheDesk, "wrong result of"),
+        (Hidden::StepsReadTheDesk, "`Granted of desk arrives`"),
         (Hidden::StepsCanViolate, "wrong result of"),
         (Hidden::QuiescenceReadsTheNetwork, "wrong property results"),
     ] {
