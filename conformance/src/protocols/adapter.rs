@@ -71,11 +71,14 @@ pub(super) fn mutant<M: Copy + Display>(all: &[M], name: Option<&str>) -> Result
         .transpose()
 }
 
-pub(super) fn hello(protocol: Protocol, first_epoch: i32) -> Hello {
+pub(super) fn hello(protocols: &[Protocol], first_epoch: i32) -> Hello {
+    let names = protocols.iter().copied().flat_map(variants::of).map(|variant| variant.name);
+    // Several protocols may have a variant of the same name.
+    let mut seen = BTreeSet::new();
     Hello {
         version: env!("CARGO_PKG_VERSION").to_owned(),
-        protocols: BTreeSet::from([protocol]),
-        variants: variants::of(protocol).map(|variant| variant.name.to_owned()).collect(),
+        protocols: protocols.iter().copied().collect(),
+        variants: names.filter(|name| seen.insert(*name)).map(str::to_owned).collect(),
         kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
         features: Feature::ALL.iter().copied().collect(),
         first_epoch,

@@ -3,8 +3,10 @@
 use fencepost_fixtures::replication as trace;
 use fencepost_reference::replica::message::OffsetSpec;
 use fencepost_reference::replica::names::LeaderEpoch;
-use fencepost_reference::storage::epoch_cache::{EpochEnd, EpochEntry};
-use fencepost_reference::storage::names::Millis;
+use fencepost_reference::storage::epoch_cache::{EpochCache, EpochEnd, EpochEntry};
+use fencepost_reference::storage::names::{Millis, Offset};
+
+use crate::targets::Fault;
 
 /// -1 is an epoch that a request does not have.
 pub(crate) fn known(epoch: i32) -> Option<LeaderEpoch> {
@@ -37,4 +39,17 @@ pub(crate) const fn told_spec(spec: OffsetSpec) -> trace::OffsetSpec {
 
 pub(crate) fn told_end(end: EpochEnd) -> trace::EpochEnd {
     trace::EpochEnd { epoch: end.epoch.0, end_offset: end.end_offset.0 }
+}
+
+pub(crate) fn epoch_entry(trace::EpochStart(epoch, start): &trace::EpochStart) -> EpochEntry {
+    EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) }
+}
+
+pub(crate) fn epoch_cache(starts: Option<&[trace::EpochStart]>) -> Result<EpochCache, Fault> {
+    let entries = starts.unwrap_or_default().iter().map(epoch_entry);
+    EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))
+}
+
+pub(crate) fn epoch_end(epoch: i32, end_offset: i64) -> EpochEnd {
+    EpochEnd { epoch: LeaderEpoch(epoch), end_offset: Offset(end_offset) }
 }

@@ -4,11 +4,29 @@ use std::fmt::Display;
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::replication::{EpochEnd, EpochStart, OffsetSpec};
+use fencepost_fixtures::replication::{EpochEnd, EpochStart, OffsetSpec, Role};
+use fencepost_fixtures::trace::Never;
+
+pub(super) fn joined<T: Display>(items: impl IntoIterator<Item = T>, separator: &str, empty: &str) -> String {
+    let items: Vec<_> = items.into_iter().map(|item| item.to_string()).collect();
+    if items.is_empty() { empty.to_owned() } else { items.join(separator) }
+}
 
 pub(super) fn list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    items.join(", ")
+    joined(items, ", ", "")
+}
+
+/// Stands in for the phrase of a part that a protocol does not have.
+pub(super) fn never(part: &Never) -> String {
+    match *part {}
+}
+
+pub(super) fn role(role: Role) -> &'static str {
+    match role {
+        Role::Leader => "leads",
+        Role::Follower => "follows",
+        Role::None => "has no role,",
+    }
 }
 
 pub(super) fn word<T: serde::Serialize>(value: &T) -> String {

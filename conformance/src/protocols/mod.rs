@@ -2,6 +2,7 @@
 //! run on the reference (`adapter`).
 
 pub(crate) mod adapter;
+mod brokers;
 pub mod compaction;
 pub mod consumer;
 mod epochs;

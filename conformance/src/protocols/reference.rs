@@ -1,7 +1,6 @@
 //! The reference as an implementation of all four protocols.
 
-use std::collections::BTreeSet;
-
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
@@ -32,7 +31,7 @@ macro_rules! reference_target {
 
         impl Target<$protocol> for $name {
             fn hello(&mut self) -> Result<Hello, Fault> {
-                Ok(adapter::hello($protocol::PROTOCOL, <$adapter>::FIRST_EPOCH))
+                Ok(adapter::hello(&[$protocol::PROTOCOL], <$adapter>::FIRST_EPOCH))
             }
 
             fn reset(&mut self, reset: &Reset<'_, $protocol>) -> Result<Ready, Fault> {
@@ -93,17 +92,7 @@ pub struct Reference {
 
 impl Implementation for Reference {
     fn hello(&mut self) -> Result<Hello, Fault> {
-        let mut hello = self.coordinator.hello()?;
-        for other in [self.log.hello()?, self.cluster.hello()?, self.client.hello()?] {
-            hello.protocols.extend(other.protocols);
-            hello.variants.extend(other.variants);
-            hello.kinds.extend(other.kinds);
-            hello.features.extend(other.features);
-        }
-        // A name that several protocols have is one name.
-        let mut seen = BTreeSet::new();
-        hello.variants.retain(|name| seen.insert(name.clone()));
-        Ok(hello)
+        Ok(adapter::hello(&Protocol::ALL, fencing::adapter::System::FIRST_EPOCH))
     }
 
     fn fencing(&mut self) -> Option<&mut dyn Target<Fencing>> {

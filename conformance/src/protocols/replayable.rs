@@ -64,33 +64,28 @@ pub trait Replayable: Vocabulary {
     }
 
     /// What of an answer a target with these features can show; none where nothing is left of it.
-    fn visible_answer(answer: &Self::Answer, has: &BTreeSet<Feature>) -> Option<Self::Answer> {
-        let _ = has;
+    fn visible_answer(answer: &Self::Answer, _has: &BTreeSet<Feature>) -> Option<Self::Answer> {
         Some(answer.clone())
     }
 
     /// The part of a state that is about places which are driven.
-    fn state_at(state: &Self::State, is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
-        let _ = is_driven;
+    fn state_at(state: &Self::State, _is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
         state.clone()
     }
 
     /// The feature that a target needs to have the place `at`, where not every target has it.
     #[must_use]
-    fn place_needs(at: &BrokerName) -> Option<Feature> {
-        let _ = at;
+    fn place_needs(_at: &BrokerName) -> Option<Feature> {
         None
     }
 
     /// How many brokers the system has; one where the protocol has no more.
-    fn brokers(configure: &Self::Configure) -> usize {
-        let _ = configure;
+    fn brokers(_configure: &Self::Configure) -> usize {
         1
     }
 
     /// What an operation does to a message.
-    fn message_use(operation: &Self::Operation) -> Option<MessageUse<'_>> {
-        let _ = operation;
+    fn message_use(_operation: &Self::Operation) -> Option<MessageUse<'_>> {
         None
     }
 
@@ -101,8 +96,7 @@ pub trait Replayable: Vocabulary {
     fn is_reply(message: &Self::Message) -> bool;
 
     /// The message that a request which was completed is answered by; none where a client asked.
-    fn completed_message(completion: &Self::Completion) -> Option<Self::Message> {
-        let _ = completion;
+    fn completed_message(_completion: &Self::Completion) -> Option<Self::Message> {
         None
     }
 
@@ -131,6 +125,29 @@ pub trait Replayable: Vocabulary {
     /// What a decision was.
     fn outcome_phrase(outcome: &Self::Outcome) -> String;
 }
+
+/// Implements the wording methods of [`Replayable`] with the functions of the `phrases` module in scope.
+macro_rules! worded_by_phrases {
+    () => {
+        worded_by_phrases! {
+            operation_phrase(Operation) -> String = operation;
+            setup_phrase(Setup) -> String = setup;
+            answer_phrase(Answer) -> String = answer;
+            completion_phrase(Completion) -> String = completion;
+            message_phrase(Message) -> String = message;
+            state_phrases(State) -> Vec<String> = state;
+            given_phrases(Given) -> Vec<String> = given;
+            call_phrase(Call) -> String = call;
+            outcome_phrase(Outcome) -> String = outcome;
+        }
+    };
+    ($($method:ident($part:ident) -> $text:ty = $function:ident;)+) => {
+        $(fn $method(part: &Self::$part) -> $text {
+            phrases::$function(part)
+        })+
+    };
+}
+pub(super) use worded_by_phrases;
 
 /// The first feature that is needed and is not in `has`.
 pub(super) fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {

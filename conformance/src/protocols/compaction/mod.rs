@@ -5,25 +5,21 @@ pub mod phrases;
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::compaction::{
-    Answer, Call, CleanupPolicy, Compaction, Configure, Given, Operation, Outcome, State,
-};
+use fencepost_fixtures::compaction::{Call, CleanupPolicy, Compaction, Configure, Operation, State};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::trace::{Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable, differ, first_lacking};
+use crate::protocols::replayable::{Difference, Replayable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Compaction {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let deletes = configure.cleanup_policy.as_ref().is_some_and(|policy| policy.contains(&CleanupPolicy::Delete));
-        first_lacking(
-            &[
-                (configure.replicas.as_ref().is_some_and(|replicas| replicas.len() > 1), Feature::Followers),
-                (deletes, Feature::SegmentDeletion),
-            ],
-            has,
-        )
+        let needs = [
+            (configure.replicas.as_ref().is_some_and(|replicas| replicas.len() > 1), Feature::Followers),
+            (deletes, Feature::SegmentDeletion),
+        ];
+        first_lacking(&needs, has)
     }
 
     fn setup_lacks(operation: &Operation, configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
@@ -120,41 +116,7 @@ impl Replayable for Compaction {
         }
     }
 
-    fn operation_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
-
-    fn setup_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
-
-    fn answer_phrase(answer: &Answer) -> String {
-        phrases::answer(answer)
-    }
-
-    fn completion_phrase(completion: &Never) -> String {
-        match *completion {}
-    }
-
-    fn message_phrase(message: &Never) -> String {
-        match *message {}
-    }
-
-    fn state_phrases(state: &State) -> Vec<String> {
-        phrases::state(state)
-    }
-
-    fn given_phrases(given: &Given) -> Vec<String> {
-        phrases::given(given)
-    }
-
-    fn call_phrase(call: &Call) -> String {
-        phrases::call(call)
-    }
-
-    fn outcome_phrase(outcome: &Outcome) -> String {
-        phrases::outcome(outcome)
-    }
+    worded_by_phrases!();
 }
 
 #[cfg(test)]

@@ -11,11 +11,13 @@ use fencepost_fixtures::compaction::{
 };
 use fencepost_fixtures::names::{ProducerName, RecordName};
 
-use crate::protocols::formatting::option;
+pub(super) use self::operation as setup;
+use crate::protocols::formatting::{self, option, word};
+pub(super) use crate::protocols::formatting::{never as completion, never as message};
 
 /// A list in words, or `nothing`.
-fn joined<T>(items: &[T], separator: &str, word: impl Fn(&T) -> String) -> String {
-    if items.is_empty() { "nothing".to_owned() } else { items.iter().map(word).collect::<Vec<_>>().join(separator) }
+fn joined<T>(items: impl IntoIterator<Item = T>, separator: &str, word: impl Fn(T) -> String) -> String {
+    formatting::joined(items.into_iter().map(word), separator, "nothing")
 }
 
 /// `k=v`, `k=(null)`, `(no key)=v`. A name has no parentheses, so that `null` the name and null the value differ.
@@ -39,10 +41,6 @@ fn result(result: TransactionResult) -> &'static str {
         TransactionResult::Commit => "COMMIT",
         TransactionResult::Abort => "ABORT",
     }
-}
-
-fn word<T: serde::Serialize>(value: &T) -> String {
-    serde_json::to_string(value).unwrap_or_default().replace('"', "")
 }
 
 fn append(append: &Append) -> String {
@@ -190,8 +188,7 @@ pub fn aborted(entries: &[AbortedTransaction]) -> String {
 /// What the log knows of producers.
 #[must_use]
 pub fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
-    let producers: Vec<_> = producers.iter().collect();
-    joined(&producers, ", ", |(name, ProducerState { epoch, last_data, last_sequence })| {
+    joined(producers, ", ", |(name, ProducerState { epoch, last_data, last_sequence })| {
         format!("{name}: epoch {epoch}, last data {last_data}, last sequence {last_sequence}")
     })
 }
@@ -199,54 +196,36 @@ pub fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
 /// The parts of a state, a line each.
 #[must_use]
 pub fn state(state: &State) -> Vec<String> {
-    let State {
-        log: batches,
-        bytes: written,
-        segments,
-        aborted: entries,
-        producers: known,
-        log_start,
-        log_end,
-        last_stable,
-        first_dirty,
-    } = state;
-    [
-        batches.as_deref().map(|batches| format!("log: {}", log(batches))),
-        written.as_deref().map(|written| format!("bytes: {}", bytes(written))),
-        segments.as_deref().map(|segments| format!("segments: {}", offsets(segments))),
-        entries.as_deref().map(|entries| format!("aborted transactions: {}", aborted(entries))),
-        known.as_ref().map(|known| format!("producers: {}", producers(known))),
-        log_start.map(|offset| format!("log start offset {offset}")),
-        log_end.map(|offset| format!("log end offset {offset}")),
-        last_stable.map(|offset| format!("last stable offset {offset}")),
-        first_dirty.map(|offset| format!("first dirty offset {offset}")),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    let parts = [
+        state.log.as_deref().map(|batches| format!("log: {}", log(batches))),
+        state.bytes.as_deref().map(|written| format!("bytes: {}", bytes(written))),
+        state.segments.as_deref().map(|segments| format!("segments: {}", offsets(segments))),
+        state.aborted.as_deref().map(|entries| format!("aborted transactions: {}", aborted(entries))),
+        state.producers.as_ref().map(|known| format!("producers: {}", producers(known))),
+        state.log_start.map(|offset| format!("log start offset {offset}")),
+        state.log_end.map(|offset| format!("log end offset {offset}")),
+        state.last_stable.map(|offset| format!("last stable offset {offset}")),
+        state.first_dirty.map(|offset| format!("first dirty offset {offset}")),
+    ];
+    parts.into_iter().flatten().collect()
 }
 
 /// What a call rests on, a line each.
 #[must_use]
 pub fn given(given: &Given) -> Vec<String> {
     let Given { now_ms, delete_retention_ms, map, mapped_to, log_start, log_end, last_stable, segments } = given;
-    let map = map.as_ref().map(|map| {
-        let entries: Vec<_> = map.iter().collect();
-        format!("offset map: {}", joined(&entries, ", ", |(key, offset)| format!("{key} at {offset}")))
-    });
-    [
+    let map = map.as_ref().map(|map| joined(map, ", ", |(key, offset)| format!("{key} at {offset}")));
+    let parts = [
         now_ms.map(|now| format!("now {now}")),
         delete_retention_ms.map(|retention| format!("delete.retention.ms {retention}")),
-        map,
+        map.map(|map| format!("offset map: {map}")),
         mapped_to.map(|offset| format!("mapped to {offset}")),
         log_start.map(|offset| format!("log start offset {offset}")),
         log_end.map(|offset| format!("log end offset {offset}")),
         last_stable.map(|offset| format!("last stable offset {offset}")),
         segments.as_deref().map(|segments| format!("segments: {}", offsets(segments))),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    ];
+    parts.into_iter().flatten().collect()
 }
 
 /// A function call.

@@ -7,25 +7,21 @@ pub mod phrases;
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::consumer::{
-    Answer, BrokerState, CONSUMER, Call, Configure, Consumer, ConsumerState, Given, Message, Operation, Outcome, Setup,
-    State,
+    BrokerState, CONSUMER, Configure, Consumer, ConsumerState, Message, Operation, Setup, State,
 };
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::Never;
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Consumer {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
-        first_lacking(
-            &[
-                (configure.old_message_format, Feature::OldMessageFormats),
-                (configure.old_brokers, Feature::MixedVersions),
-                (configure.read_committed, Feature::Transactions),
-            ],
-            has,
-        )
+        let needs = [
+            (configure.old_message_format, Feature::OldMessageFormats),
+            (configure.old_brokers, Feature::MixedVersions),
+            (configure.read_committed, Feature::Transactions),
+        ];
+        first_lacking(&needs, has)
     }
 
     fn setup_lacks(setup: &Setup, configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
@@ -120,41 +116,7 @@ impl Replayable for Consumer {
         }
     }
 
-    fn operation_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
-
-    fn setup_phrase(setup: &Setup) -> String {
-        phrases::setup(setup)
-    }
-
-    fn answer_phrase(answer: &Answer) -> String {
-        phrases::answer(answer)
-    }
-
-    fn completion_phrase(completion: &Never) -> String {
-        match *completion {}
-    }
-
-    fn message_phrase(message: &Message) -> String {
-        phrases::message(message)
-    }
-
-    fn state_phrases(state: &State) -> Vec<String> {
-        phrases::state(state)
-    }
-
-    fn given_phrases(given: &Given) -> Vec<String> {
-        phrases::given(given)
-    }
-
-    fn call_phrase(call: &Call) -> String {
-        phrases::call(call)
-    }
-
-    fn outcome_phrase(outcome: &Outcome) -> String {
-        phrases::outcome(outcome)
-    }
+    worded_by_phrases!();
 }
 
 #[cfg(test)]

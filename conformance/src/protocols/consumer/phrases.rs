@@ -7,20 +7,18 @@ use fencepost_fixtures::consumer::messages::{Aborted, OffsetReply, Records};
 use fencepost_fixtures::consumer::observed::{Exception, FetchState};
 use fencepost_fixtures::consumer::{
     Answer, BrokerState, Call, ConsumerState, Content, Edge, Given, LogRecord, Message, Operation, Outcome, Position,
-    Role, Setup, State,
+    Setup, State,
 };
 
-use crate::protocols::formatting::{end, epochs, error, list, nobody, option, spec, word};
+pub(super) use crate::protocols::formatting::never as completion;
+use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
 
 /// A log, as `0:r0/e1 1:r1/e1 of p`.
 fn log(records: &[LogRecord]) -> String {
-    if records.is_empty() {
-        return "none".to_owned();
-    }
     let records = records.iter().map(|LogRecord { offset, epoch, id, producer }| {
         format!("{offset}:{id}/e{epoch}{}", option(" of ", producer.as_ref()))
     });
-    list(records)
+    joined(records, ", ", "none")
 }
 
 fn position(Position { offset, epoch }: Position) -> String {
@@ -180,11 +178,7 @@ pub fn consumer(state: &ConsumerState) -> String {
 /// A replica.
 #[must_use]
 pub fn broker(state: &BrokerState) -> String {
-    let role = match state.role {
-        Role::Leader => "leads",
-        Role::Follower => "follows",
-        Role::None => "has no role,",
-    };
+    let role = role(state.role);
     let topic = if state.topic_id == 1 { String::new() } else { format!(", topic id {}", state.topic_id) };
     format!(
         "{role} epoch {}, log {}, high watermark {}{}{topic}",

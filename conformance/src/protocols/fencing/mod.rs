@@ -6,14 +6,13 @@ pub mod phrases;
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::fencing::{
-    Answer, Call, Completion, Configure, Fencing, Given, Heartbeat, MemberState, Operation, Outcome, Replication,
-    State, Timer,
+    Call, Configure, Fencing, Heartbeat, MemberState, Operation, Outcome, Replication, State, Timer,
 };
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable, first_lacking};
+use crate::protocols::replayable::{Difference, Replayable, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
 /// Partitions with their assignment epochs.
@@ -98,32 +97,19 @@ impl Replayable for Fencing {
 
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let mut found = Vec::new();
-        let mut compare = |equal: bool, part: String, expected: String, got: String| {
-            if !equal {
-                found.push(Difference { part, expected, got });
-            }
-        };
         if expected.group.is_some() && !unseen.contains(&Unseen::Group) {
-            let (expected, got) = (expected.group.as_ref(), got.group.as_ref());
-            compare(expected == got, "group".to_owned(), phrases::group_state(expected), phrases::group_state(got));
+            found.extend(differ("group", expected.group.as_ref(), got.group.as_ref(), phrases::group_state));
         }
         for (name, member) in &expected.members {
             let expected = member.as_ref().map(|member| visible(member, unseen));
             let got = seen(got, name).map(|member| visible(member, unseen));
-            compare(
-                expected == got,
-                format!("state of {name}"),
-                phrases::member_state(expected.as_ref()),
-                phrases::member_state(got.as_ref()),
-            );
+            found.extend(differ(&format!("state of {name}"), expected.as_ref(), got.as_ref(), phrases::member_state));
         }
         if expected.offsets.is_some() && !unseen.contains(&Unseen::Offsets) {
-            let (expected, got) = (expected.offsets.as_ref(), got.offsets.as_ref());
-            compare(expected == got, "committed".to_owned(), phrases::committed(expected), phrases::committed(got));
+            found.extend(differ("committed", expected.offsets.as_ref(), got.offsets.as_ref(), phrases::committed));
         }
         if expected.staged.is_some() && !unseen.contains(&Unseen::Staged) {
-            let (expected, got) = (expected.staged.as_ref(), got.staged.as_ref());
-            compare(expected == got, "staged".to_owned(), phrases::staged(expected), phrases::staged(got));
+            found.extend(differ("staged", expected.staged.as_ref(), got.staged.as_ref(), phrases::staged));
         }
         found
     }
@@ -177,41 +163,11 @@ impl Replayable for Fencing {
         }
     }
 
-    fn operation_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
+    worded_by_phrases!();
+}
 
-    fn setup_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
-
-    fn answer_phrase(answer: &Answer) -> String {
-        phrases::answer(answer)
-    }
-
-    fn completion_phrase(completion: &Completion) -> String {
-        phrases::completion(completion)
-    }
-
-    fn message_phrase(message: &Never) -> String {
-        match *message {}
-    }
-
-    fn state_phrases(state: &State) -> Vec<String> {
-        phrases::state(state)
-    }
-
-    fn given_phrases(given: &Given) -> Vec<String> {
-        phrases::given(given)
-    }
-
-    fn call_phrase(call: &Call) -> String {
-        phrases::call(call)
-    }
-
-    fn outcome_phrase(outcome: &Outcome) -> String {
-        phrases::outcome(outcome)
-    }
+fn differ<T: PartialEq>(part: &str, expected: T, got: T, phrase: fn(T) -> String) -> Option<Difference> {
+    (expected != got).then(|| Difference { part: part.to_owned(), expected: phrase(expected), got: phrase(got) })
 }
 
 /// Whether the request breaks a rule that needs no state (docs/fencing.md 2.1), so that the answer comes from in front

@@ -1,42 +1,34 @@
 //! The words in which reports and `show` tell a fencing trace: operations, answers and states as a reader would say them.
 //!
-//! Writing to a string does not fail, so that the results of `write!` are dropped here.
-//!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::{Display, Write as _};
 
 use fencepost_fixtures::fencing::{
     Answer, Call, ClassicRequest, Completion, Given, GivenMember, GroupPhase, GroupState, MemberPhase, MemberState,
     Offset, Operation, Outcome, State, Timer, TransactionResult,
 };
-use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, MessageName, ProducerName, TopicPartition};
+use fencepost_fixtures::names::{InstanceName, MemberName, MessageName, ProducerName, TopicPartition};
+
+pub(super) use self::operation as setup;
+use super::Partitions;
+pub(super) use crate::protocols::formatting::never as message;
+use crate::protocols::formatting::{joined, option};
 
 /// `t-0 t-1`, or `nothing`.
 fn partitions<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> String {
     joined(partitions, " ", "nothing")
 }
 
-fn joined<T: Display>(items: impl IntoIterator<Item = T>, separator: &str, empty: &str) -> String {
-    let items: Vec<_> = items.into_iter().map(|item| item.to_string()).collect();
-    if items.is_empty() { empty.to_owned() } else { items.join(separator) }
-}
-
 /// `t-0@2 t-1@4`, or `nothing`.
-fn with_epochs(partitions: &BTreeMap<TopicPartition, Epoch>) -> String {
+fn with_epochs(partitions: &Partitions) -> String {
     joined(partitions.iter().map(|(partition, epoch)| format!("{partition}@{epoch}")), " ", "nothing")
 }
 
-fn offset(offset: &Offset) -> String {
-    let mut text = offset.offset.to_string();
-    if offset.leader_epoch != -1 {
-        let _ = write!(text, " (leader epoch {})", offset.leader_epoch);
-    }
-    if offset.metadata_bytes != 0 {
-        let _ = write!(text, " ({} B of metadata)", offset.metadata_bytes);
-    }
-    text
+fn offset(&Offset { offset, leader_epoch, metadata_bytes }: &Offset) -> String {
+    let epoch = if leader_epoch == -1 { String::new() } else { format!(" (leader epoch {leader_epoch})") };
+    let metadata = if metadata_bytes == 0 { String::new() } else { format!(" ({metadata_bytes} B of metadata)") };
+    format!("{offset}{epoch}{metadata}")
 }
 
 fn offsets(offsets: &BTreeMap<TopicPartition, Offset>) -> String {
@@ -52,7 +44,7 @@ fn instance(instance: Option<&InstanceName>) -> String {
 }
 
 fn version(version: Option<i16>) -> String {
-    version.map(|version| format!(", version {version}")).unwrap_or_default()
+    option(", version ", version)
 }
 
 fn request(id: Option<&MessageName>) -> String {
@@ -60,10 +52,7 @@ fn request(id: Option<&MessageName>) -> String {
 }
 
 fn reported(owned: Option<&BTreeSet<TopicPartition>>) -> String {
-    match owned {
-        None => String::new(),
-        Some(owned) => format!(", owns {}", partitions(owned)),
-    }
+    option(", owns ", owned.map(partitions))
 }
 
 fn classic(what: &str, asked: &ClassicRequest) -> String {
@@ -92,15 +81,9 @@ pub fn operation(operation: &Operation) -> String {
             let mut text = format!("heartbeat from {}, epoch {}", member(&heartbeat.member), heartbeat.epoch);
             text += &reported(heartbeat.owned.as_ref());
             text += &instance(heartbeat.instance.as_ref());
-            if let Some(topics) = &heartbeat.topics {
-                let _ = write!(text, ", subscribes to {}", joined(topics, " ", "nothing"));
-            }
-            if let Some(timeout) = heartbeat.rebalance_timeout_ms {
-                let _ = write!(text, ", rebalance timeout {timeout} ms");
-            }
-            if let Some(assignor) = &heartbeat.assignor {
-                let _ = write!(text, ", assignor {assignor}");
-            }
+            text += &option(", subscribes to ", heartbeat.topics.as_ref().map(|topics| joined(topics, " ", "nothing")));
+            text += &option(", rebalance timeout ", heartbeat.rebalance_timeout_ms.map(|ms| format!("{ms} ms")));
+            text += &option(", assignor ", heartbeat.assignor.as_ref());
             text + &version(heartbeat.version) + &request(heartbeat.id.as_ref())
         }
         Operation::Leave(leave) => format!(
@@ -167,9 +150,7 @@ pub fn operation(operation: &Operation) -> String {
         Operation::JoinGroup(join) => {
             let mut text = format!("JoinGroup from {}{}", member(&join.member), reported(Some(&join.owned)));
             text += &instance(join.instance.as_ref());
-            if let Some(topics) = &join.topics {
-                let _ = write!(text, ", subscribes to {}", joined(topics, " ", "nothing"));
-            }
+            text += &option(", subscribes to ", join.topics.as_ref().map(|topics| joined(topics, " ", "nothing")));
             text + &request(join.id.as_ref())
         }
         Operation::SyncGroup(asked) => classic("SyncGroup", asked),
@@ -180,35 +161,22 @@ pub fn operation(operation: &Operation) -> String {
 /// An answer, as in `committed t-1`.
 #[must_use]
 pub fn answer(answer: &Answer) -> String {
-    let mut parts = Vec::new();
-    if let Some(epoch) = answer.epoch {
-        parts.push(format!("epoch {epoch}"));
-    }
-    if let Some(generation) = answer.generation {
-        parts.push(format!("generation {generation}"));
-    }
-    match &answer.assigned {
-        None => {}
-        Some(None) => parts.push("no assignment sent".to_owned()),
-        Some(Some(assigned)) => parts.push(format!("assigned {}", partitions(assigned))),
-    }
-    if let Some(committed) = &answer.committed {
-        parts.push(format!("committed {}", partitions(committed)));
-    }
-    if let Some(staged) = &answer.staged {
-        parts.push(format!("staged {}", partitions(staged)));
-    }
-    if let Some(offsets) = &answer.offsets {
-        let offsets = offsets
-            .iter()
-            .map(|(partition, at)| format!("{partition} = {}", at.as_ref().map_or("none".to_owned(), offset)));
-        parts.push(joined(offsets, ", ", "no offsets"));
-    }
-    if !answer.refused.is_empty() {
-        let refused = answer.refused.iter().map(|(partition, error)| format!("{partition}: {error}"));
-        parts.push(format!("refused {}", joined(refused, ", ", "")));
-    }
-    joined(parts, ", ", "ok")
+    let fetched =
+        |(partition, at): (_, &Option<_>)| format!("{partition} = {}", at.as_ref().map_or("none".into(), offset));
+    let refused = answer.refused.iter().map(|(partition, error)| format!("{partition}: {error}"));
+    let parts = [
+        answer.epoch.map(|epoch| format!("epoch {epoch}")),
+        answer.generation.map(|generation| format!("generation {generation}")),
+        answer.assigned.as_ref().map(|assigned| match assigned {
+            None => "no assignment sent".to_owned(),
+            Some(assigned) => format!("assigned {}", partitions(assigned)),
+        }),
+        answer.committed.as_ref().map(|committed| format!("committed {}", partitions(committed))),
+        answer.staged.as_ref().map(|staged| format!("staged {}", partitions(staged))),
+        answer.offsets.as_ref().map(|offsets| joined(offsets.iter().map(fetched), ", ", "no offsets")),
+        (!answer.refused.is_empty()).then(|| format!("refused {}", joined(refused, ", ", ""))),
+    ];
+    joined(parts.into_iter().flatten(), ", ", "ok")
 }
 
 /// How an earlier request ended.
@@ -221,13 +189,15 @@ pub fn completion(completion: &Completion) -> String {
     }
 }
 
-fn phase(phase: MemberPhase) -> &'static str {
-    match phase {
+fn assignment(phase: MemberPhase, assigned: &Partitions, pending_revocation: &Partitions) -> String {
+    let phase = match phase {
         MemberPhase::Stable => "stable",
         MemberPhase::Unrevoked => "unrevoked",
         MemberPhase::Unreleased => "unreleased",
         MemberPhase::Unknown => "of unknown state",
-    }
+    };
+    let revoking = option(", gives up ", (!pending_revocation.is_empty()).then(|| with_epochs(pending_revocation)));
+    format!("{phase}, owns {}{revoking}", with_epochs(assigned))
 }
 
 /// A member, as in `epoch 4, stable, owns t-1@4`.
@@ -236,11 +206,7 @@ pub fn member_state(state: Option<&MemberState>) -> String {
     let Some(state) = state else {
         return "not in the group".to_owned();
     };
-    let mut text = format!("epoch {}, {}, owns {}", state.epoch, phase(state.state), with_epochs(&state.assigned));
-    if !state.pending_revocation.is_empty() {
-        let _ = write!(text, ", gives up {}", with_epochs(&state.pending_revocation));
-    }
-    text
+    format!("epoch {}, {}", state.epoch, assignment(state.state, &state.assigned, &state.pending_revocation))
 }
 
 /// The group as a whole.
@@ -296,20 +262,9 @@ pub fn state(state: &State) -> Vec<String> {
 }
 
 fn given_member(state: &GivenMember) -> String {
-    let mut text = format!(
-        "epoch {} (before: {}), {}, owns {}",
-        state.epoch,
-        state.previous_epoch,
-        phase(state.state),
-        with_epochs(&state.assigned)
-    );
-    if !state.pending_revocation.is_empty() {
-        let _ = write!(text, ", gives up {}", with_epochs(&state.pending_revocation));
-    }
-    if state.classic {
-        text += ", classic protocol";
-    }
-    text
+    let assignment = assignment(state.state, &state.assigned, &state.pending_revocation);
+    let classic = if state.classic { ", classic protocol" } else { "" };
+    format!("epoch {} (before: {}), {assignment}{classic}", state.epoch, state.previous_epoch)
 }
 
 /// What a function call rests on, a line each.

@@ -8,22 +8,19 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::{
-    Answer, BrokerState, CONTROLLER, Call, Completion, Configure, Content, Given, Message, Operation, Outcome,
-    Replication, Setup, State,
+    Answer, BrokerState, CONTROLLER, Completion, Configure, Content, Message, Operation, Replication, Setup, State,
 };
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
 impl Replayable for Replication {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
-        first_lacking(
-            &[
-                (!configure.rules.is_empty(), Feature::MixedVersions),
-                (!configure.old_message_format.is_empty(), Feature::OldMessageFormats),
-            ],
-            has,
-        )
+        let needs = [
+            (!configure.rules.is_empty(), Feature::MixedVersions),
+            (!configure.old_message_format.is_empty(), Feature::OldMessageFormats),
+        ];
+        first_lacking(&needs, has)
     }
 
     fn setup_lacks(setup: &Setup, configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
@@ -141,41 +138,7 @@ impl Replayable for Replication {
         }
     }
 
-    fn operation_phrase(operation: &Operation) -> String {
-        phrases::operation(operation)
-    }
-
-    fn setup_phrase(setup: &Setup) -> String {
-        phrases::setup(setup)
-    }
-
-    fn answer_phrase(answer: &Answer) -> String {
-        phrases::answer(answer)
-    }
-
-    fn completion_phrase(completion: &Completion) -> String {
-        phrases::completion(completion)
-    }
-
-    fn message_phrase(message: &Message) -> String {
-        phrases::message(message)
-    }
-
-    fn state_phrases(state: &State) -> Vec<String> {
-        phrases::state(state)
-    }
-
-    fn given_phrases(given: &Given) -> Vec<String> {
-        phrases::given(given)
-    }
-
-    fn call_phrase(call: &Call) -> String {
-        phrases::call(call)
-    }
-
-    fn outcome_phrase(outcome: &Outcome) -> String {
-        phrases::outcome(outcome)
-    }
+    worded_by_phrases!();
 }
 
 /// How a replica differs: what is optional and not written is not compared, nor is what the target can't show.
@@ -187,7 +150,7 @@ fn replica(
     found: &mut Vec<Difference>,
 ) {
     let is_seen = |part: Unseen| !unseen.contains(&part);
-    let has = expected.clone();
+    let has = expected;
     let visible = |state: &BrokerState| BrokerState {
         role: state.role,
         leader_epoch: state.leader_epoch,

@@ -11,10 +11,10 @@ use fencepost_fixtures::replication::messages::PartitionState;
 use fencepost_fixtures::replication::observed::TruncatedBelow;
 use fencepost_fixtures::replication::{
     Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerState, Fetch, FetchReply, Given,
-    LogRecord, Message, Operation, Outcome, PartitionChange, Record, Role, Setup, State,
+    LogRecord, Message, Operation, Outcome, PartitionChange, Record, Setup, State,
 };
 
-use crate::protocols::formatting::{end, epochs, error, list, nobody, option, spec, word};
+use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
 
 fn set(brokers: &BTreeSet<BrokerName>) -> String {
     format!("{{{}}}", list(brokers))
@@ -26,11 +26,8 @@ fn map<T: Display>(brokers: &BTreeMap<BrokerName, T>) -> String {
 
 /// A log, as `0:r0/e1 1:r1/e1`.
 fn log(records: &[LogRecord]) -> String {
-    if records.is_empty() {
-        return "empty".to_owned();
-    }
     let records = records.iter().map(|LogRecord(offset, epoch, id)| format!("{offset}:{id}/e{epoch}"));
-    records.collect::<Vec<_>>().join(" ")
+    joined(records, " ", "empty")
 }
 
 fn record(record: &Record) -> String {
@@ -58,10 +55,7 @@ fn partition_change(change: &PartitionChange) -> String {
 }
 
 fn records(records: &[Record]) -> String {
-    if records.is_empty() {
-        return "nothing".to_owned();
-    }
-    records.iter().map(record).collect::<Vec<_>>().join("; then ")
+    joined(records.iter().map(record), "; then ", "nothing")
 }
 
 fn known(epoch: Option<i32>) -> String {
@@ -225,11 +219,7 @@ pub fn completion(completion: &Completion) -> String {
 /// A replica.
 #[must_use]
 pub fn replica(state: &BrokerState) -> String {
-    let role = match state.role {
-        Role::Leader => "leads",
-        Role::Follower => "follows",
-        Role::None => "has no role,",
-    };
+    let role = role(state.role);
     let parts = [
         Some(format!("{role} epoch {}", state.leader_epoch)),
         state.partition_epoch.map(|epoch| format!("partition epoch {epoch}")),

@@ -129,18 +129,10 @@ impl Replica {
 
     pub(super) fn alter(&mut self, alter: &Alter) -> Result<(), Refused> {
         let mut config = self.partition()?.log().config().clone();
-        if let Some(retention) = alter.delete_retention_ms {
-            config.delete_retention_ms = Some(Millis(retention));
-        }
-        if let Some(lag) = alter.min_compaction_lag_ms {
-            config.min_compaction_lag_ms = Millis(lag);
-        }
-        if let Some(lag) = alter.max_compaction_lag_ms {
-            config.max_compaction_lag_ms = Millis(lag);
-        }
-        if let Some(retention) = alter.retention_ms {
-            config.retention_ms = Some(Millis(retention));
-        }
+        config.delete_retention_ms = alter.delete_retention_ms.map(Millis).or(config.delete_retention_ms);
+        config.min_compaction_lag_ms = alter.min_compaction_lag_ms.map_or(config.min_compaction_lag_ms, Millis);
+        config.max_compaction_lag_ms = alter.max_compaction_lag_ms.map_or(config.max_compaction_lag_ms, Millis);
+        config.retention_ms = alter.retention_ms.map(Millis).or(config.retention_ms);
         if alter.cleanup_policy.is_some() {
             config = with_policy(config, alter.cleanup_policy.as_deref());
         }

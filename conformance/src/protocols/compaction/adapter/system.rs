@@ -64,6 +64,8 @@ impl System {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.clock(*now)).map(|()| None)
             }
             Operation::Fetch(NoFields {}) => self.fetch(place),
+            Operation::Append(append) => self.append(place, append),
+            Operation::EndTransaction(end) => self.end_transaction(place, end),
             _ => self.at(place, operation),
         };
         match done {
@@ -107,11 +109,6 @@ impl System {
     }
 
     fn at(&mut self, place: usize, operation: &Operation) -> Done {
-        match operation {
-            Operation::Append(append) => return self.append(place, append),
-            Operation::EndTransaction(end) => return self.end_transaction(place, end),
-            _ => {}
-        }
         let replica = self.replica(place)?;
         match operation {
             Operation::AppendBytes(AppendBytes { bytes, origin }) => {
@@ -192,15 +189,10 @@ impl System {
             header.base_sequence = append.sequence.map_or(next, Sequence);
         }
         let now = partition.now();
-        let records = append.records.iter().map(|record| {
-            let bytes = |name: &Option<fencepost_fixtures::names::RecordName>| {
-                name.as_ref().map(|name| name.as_str().as_bytes().to_vec())
-            };
-            let timestamp = record.timestamp_ms.map_or(now, Millis);
-            let (key, value) = (bytes(&record.key), bytes(&record.value));
-            Record::new(Offset(0), timestamp, key.as_deref(), value.as_deref())
+        let numbered = (0..).zip(&append.records).map(|(offset, record)| {
+            let [key, value] = [&record.key, &record.value].map(|name| Some(name.as_ref()?.as_str().as_bytes()));
+            Record::new(Offset(offset), record.timestamp_ms.map_or(now, Millis), key, value)
         });
-        let numbered = (0..).zip(records).map(|(offset, record)| Record { offset: Offset(offset), ..record });
         let batch = BatchBuilder::new(header).delete_horizon(append.horizon_ms.map(Millis)).records(numbered).build();
         let batch = batch.map_err(|error| Refused::Fault(format!("the batch of the trace: {error}")))?;
         Ok(Some(appended(partition.append_batches(&batch, AppendOrigin::Client)?)))

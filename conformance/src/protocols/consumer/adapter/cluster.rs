@@ -13,7 +13,6 @@ use fencepost_reference::client::reader::{Client, ClientSetup, Effects, Input, R
 use fencepost_reference::client::record::Entry;
 use fencepost_reference::client::reset::ResetStrategy;
 use fencepost_reference::client::rules::{Lookup, Rules};
-use fencepost_reference::storage::epoch_cache::EpochCache;
 
 use super::convert::{self, Brokers};
 use super::{functions, rules};
@@ -294,13 +293,11 @@ pub(crate) fn change_broker(broker: &mut Broker, operation: &Operation) -> Resul
     match operation {
         Operation::Lead(lead) => broker.lead(LeaderEpoch(lead.leader_epoch), lead.alone),
         Operation::Follow(follow) => {
-            let entries = follow.epochs.iter().map(convert::epoch_entry);
-            let epochs = EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))?;
             broker.follow(Followed {
                 leader_epoch: LeaderEpoch(follow.leader_epoch),
                 truncate_to: Offset(follow.truncate_to),
                 records: follow.records.iter().map(convert::record).collect(),
-                epochs,
+                epochs: convert::epoch_cache(Some(&follow.epochs))?,
                 high_watermark: Offset(follow.high_watermark),
             });
         }

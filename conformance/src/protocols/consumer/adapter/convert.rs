@@ -4,52 +4,28 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::consumer as trace;
 use fencepost_fixtures::consumer::messages::{self as sent, Content};
 use fencepost_fixtures::consumer::observed::{self, FetchState};
-use fencepost_fixtures::names::{BrokerName, ProducerName, RecordName};
+use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_reference::client::leader::{BrokerRole, BrokerView};
 use fencepost_reference::client::message::{
     Answer, EpochQuestion, Fetch, Fetched, FoundOffset, OffsetQuestion, Question, ReadError,
 };
-use fencepost_reference::client::names::{BrokerId, LeaderEpoch, Offset, TopicId};
+use fencepost_reference::client::names::{LeaderEpoch, Offset, TopicId};
 use fencepost_reference::client::reader::{Client, Exception, Place};
 use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::state;
 use fencepost_reference::replica::error::ErrorCode;
-use fencepost_reference::storage::epoch_cache::{EpochEnd, EpochEntry};
 
-pub(crate) use crate::protocols::epochs::{known, number, spec, told_end, told_epoch, told_spec};
+pub(crate) use crate::protocols::brokers::Brokers;
+pub(crate) use crate::protocols::epochs::{
+    epoch_cache, epoch_end, epoch_entry, known, number, spec, told_end, told_epoch, told_spec,
+};
 use crate::targets::Fault;
 
 /// The ids of markers.
 const COMMIT: &str = "commit";
 const ABORT: &str = "abort";
 
-/// The brokers by number: their places in the list of the configuration. A name that is not there has a number behind
-/// them, for a decision may name any.
-#[derive(Clone, Debug)]
-pub(crate) struct Brokers {
-    names: Vec<BrokerName>,
-}
-
 impl Brokers {
-    pub(crate) const fn new(names: Vec<BrokerName>) -> Self {
-        Self { names }
-    }
-
-    pub(crate) fn ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
-        (0..).map(BrokerId).take(self.names.len())
-    }
-
-    pub(crate) fn id(&self, name: &BrokerName) -> Result<BrokerId, Fault> {
-        let place = self.names.iter().position(|known| known == name);
-        let id = place.and_then(|place| i32::try_from(place).ok());
-        id.map(BrokerId).ok_or_else(|| Fault::broken(format!("there is no broker {name}")))
-    }
-
-    pub(super) fn name(&self, id: BrokerId) -> Result<BrokerName, Fault> {
-        let name = usize::try_from(id.0).ok().and_then(|place| self.names.get(place)).cloned();
-        name.ok_or_else(|| Fault::broken(format!("the reference names a broker {id}")))
-    }
-
     pub(super) fn told_answer(&self, answer: Answer) -> Result<Content, Fault> {
         Ok(match answer {
             Answer::Fetched(fetched) => Content::FetchReply(match fetched {
@@ -88,16 +64,12 @@ impl Brokers {
                 Err(error) => Err(code(*error)),
             }),
             Content::OffsetForLeaderEpochReply(reply) => {
-                let end = |told: &sent::EpochReply| EpochEnd {
-                    epoch: LeaderEpoch(told.epoch),
-                    end_offset: Offset(told.end_offset),
-                };
-                Answer::EpochEnd(reply.as_ref().map(end).map_err(|error| code(*error)))
+                Answer::EpochEnd(reply.map(|told| epoch_end(told.epoch, told.end_offset)).map_err(code))
             }
             Content::ListOffsetsReply(reply) => {
                 let found =
-                    |told: &sent::OffsetReply| FoundOffset { offset: Offset(told.offset), epoch: known(told.epoch) };
-                Answer::Offset(reply.as_ref().map(found).map_err(|error| code(*error)))
+                    |told: sent::OffsetReply| FoundOffset { offset: Offset(told.offset), epoch: known(told.epoch) };
+                Answer::Offset(reply.map(found).map_err(code))
             }
             request => return Err(Fault::broken(format!("{} is no answer", request.name()))),
         })
@@ -217,10 +189,6 @@ pub(crate) fn place(position: trace::Position) -> Place {
 
 pub(super) fn told_place(place: Place) -> trace::Position {
     trace::Position { offset: place.offset.0, epoch: place.epoch.map(|epoch| epoch.0) }
-}
-
-pub(super) fn epoch_entry(trace::EpochStart(epoch, start): &trace::EpochStart) -> EpochEntry {
-    EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) }
 }
 
 fn told_aborted((producer, first): &(String, Offset)) -> Result<sent::Aborted, Fault> {

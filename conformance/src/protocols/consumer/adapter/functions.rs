@@ -17,7 +17,6 @@ use fencepost_reference::client::state::{FetchState, LeaderAndEpoch, Position};
 use fencepost_reference::client::validation::{
     OnLeader, OnValidationReply, Validating, on_leader, on_validation_reply,
 };
-use fencepost_reference::storage::epoch_cache::{EpochCache, EpochEnd};
 
 use super::convert::{self, Brokers};
 use crate::targets::{Decision, Fault};
@@ -35,6 +34,7 @@ struct Known {
 /// Decides. What a call looks at stands in `given`; that was checked when the trace was read.
 pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Consumer>, Fault> {
     let known = known(rules, given, call)?;
+    let epochs = || convert::epoch_cache(given.epochs.as_deref());
     let outcome = match call {
         Call::OnValidationReply { error, epoch, end_offset } => {
             let sent = known.sent.ok_or_else(|| Fault::broken("given: there is no `sent`"))?;
@@ -47,8 +47,7 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
                 nearest: false,
                 walking: false,
             };
-            let end =
-                EpochEnd { epoch: LeaderEpoch(epoch.unwrap_or(-1)), end_offset: Offset(end_offset.unwrap_or(-1)) };
+            let end = convert::epoch_end(epoch.unwrap_or(-1), end_offset.unwrap_or(-1));
             let reply = error.map_or(Ok(end), |error| Err(convert::code(error)));
             Outcome::Reaction(of_validation(on_validation_reply(rules, asked, reply)))
         }
@@ -82,12 +81,12 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
         }
         Call::Transition { to } => Outcome::Allowed(known.state.may_become(convert::fetch_state(*to))),
         Call::Divergence { offset, epoch, end_offset } => {
-            let end = EpochEnd { epoch: LeaderEpoch(*epoch), end_offset: Offset(*end_offset) };
+            let end = convert::epoch_end(*epoch, *end_offset);
             let part = divergence(&known.history, Offset(*offset), end);
             Outcome::Divergence(Divergence { offset: part.offset.0, finished: part.finished })
         }
         Call::DetectTruncation { fetch_offset, last_epoch } => {
-            match detect_truncation(&epochs(given)?, Offset(*fetch_offset), convert::known(*last_epoch)) {
+            match detect_truncation(&epochs()?, Offset(*fetch_offset), convert::known(*last_epoch)) {
                 Ok(()) => Outcome::Allowed(true),
                 Err(error) => return Ok(Decision::Error(convert::error_name(error)?.name().to_owned())),
             }
@@ -100,7 +99,7 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
                 ResetChoice::Earliest => reset::ResetChoice::Earliest,
                 ResetChoice::Latest => reset::ResetChoice::Latest,
             };
-            Outcome::Offset(reset_target(&epochs(given)?, &log, choice, Offset(*offset), LeaderEpoch(*epoch)).0)
+            Outcome::Offset(reset_target(&epochs()?, &log, choice, Offset(*offset), LeaderEpoch(*epoch)).0)
         }
     };
     Ok(Decision::Outcome(outcome))
@@ -136,11 +135,6 @@ fn known(rules: Rules, given: &Given, call: &Call) -> Result<Known, Fault> {
         history: History::from_entries(given.history.iter().flatten().map(convert::epoch_entry)),
         names,
     })
-}
-
-fn epochs(given: &Given) -> Result<EpochCache, Fault> {
-    let entries = given.epochs.iter().flatten().map(convert::epoch_entry);
-    EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))
 }
 
 fn of_validation(reaction: OnValidationReply) -> Reaction {

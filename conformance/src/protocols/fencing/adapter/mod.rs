@@ -76,11 +76,8 @@ impl Adapter<Fencing> for System {
         let first_epoch = Some(rules.first_group_epoch.next().0);
         let mut system = Self {
             slip: settings.slip.map(ToOwned::to_owned),
-            coordinator: Coordinator::new(rules, config),
             configured: configure.topics.keys().cloned().collect(),
-            topics: BTreeMap::new(),
-            producers: Vec::new(),
-            waiting: BTreeMap::new(),
+            ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         system.set_topics(&configure.topics);
         // The assignor answers what `target` says from the beginning, and so far nobody gets anything.

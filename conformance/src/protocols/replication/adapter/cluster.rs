@@ -52,8 +52,8 @@ pub(crate) struct Cluster {
 
 impl Adapter<Replication> for Cluster {
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
-        let names = Brokers::new(configure.brokers.clone())?;
-        let replicas = names.ids();
+        let names = Brokers::new(configure.brokers.clone());
+        let replicas: Vec<_> = names.ids().collect();
         let mut brokers = BTreeMap::new();
         let mut controller_slip = None;
         for name in &configure.brokers {
@@ -206,15 +206,8 @@ impl Cluster {
             return self.control(operation, delivery);
         }
         let id = self.names.id(at)?;
-        let lifecycle = match operation {
-            Operation::Stop(_) => Some(self.broker(id)?.stop()),
-            Operation::Crash(_) => Some(self.broker(id)?.crash()),
-            Operation::Start(start) => Some(self.started(id, start)?),
-            _ => None,
-        };
-        if let Some(result) = lifecycle {
-            return result.map(|()| Reply::new(Answered::Nothing)).map_err(|error| broken(&error));
-        }
+        let done =
+            |result: Result<(), BrokerError>| result.map(|()| Reply::new(Answered::Nothing)).map_err(|e| broken(&e));
         let input = match operation {
             Operation::Metadata(records) => Input::Metadata(self.applied(records)?),
             Operation::Produce(produce) => {
@@ -262,10 +255,10 @@ impl Cluster {
             Operation::Copy(_) => Input::Copy,
             Operation::DiskOffline(_) => Input::DiskOffline,
             Operation::DiskOnline(_) => Input::DiskOnline,
-            Operation::Stop(_)
-            | Operation::Crash(_)
-            | Operation::Start(_)
-            | Operation::Elect(_)
+            Operation::Stop(_) => return done(self.broker(id)?.stop()),
+            Operation::Crash(_) => return done(self.broker(id)?.crash()),
+            Operation::Start(start) => return done(self.started(id, start)?),
+            Operation::Elect(_)
             | Operation::Fence(_)
             | Operation::Unfence(_)
             | Operation::ShutDown(_)

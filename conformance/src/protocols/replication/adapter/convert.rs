@@ -16,47 +16,22 @@ use fencepost_reference::replica::metadata::{BrokerRecord, MetadataRecord, Parti
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, Offset, PartitionEpoch};
 use fencepost_reference::replica::observe::{BrokerState, ReplicaRole};
 use fencepost_reference::replica::records::{self, LogRecord};
-use fencepost_reference::storage::epoch_cache::EpochEnd;
 
-pub(crate) use crate::protocols::epochs::{known, number, spec, told_end, told_epoch, told_spec};
+pub(crate) use crate::protocols::brokers::Brokers;
+pub(crate) use crate::protocols::epochs::{
+    epoch_cache, epoch_end, known, number, spec, told_end, told_epoch, told_spec,
+};
 use crate::targets::Fault;
 
-/// The brokers by number: their places in the list of the configuration.
-#[derive(Clone, Debug)]
-pub(super) struct Brokers {
-    names: Vec<BrokerName>,
-    controller: BrokerName,
-}
-
 impl Brokers {
-    pub(super) fn new(names: Vec<BrokerName>) -> Result<Self, Fault> {
-        let controller = trace::CONTROLLER.parse().map_err(Fault::broken)?;
-        Ok(Self { names, controller })
-    }
-
-    pub(super) fn ids(&self) -> Vec<BrokerId> {
-        (0..).map(BrokerId).take(self.names.len()).collect()
-    }
-
-    pub(super) fn id(&self, name: &BrokerName) -> Result<BrokerId, Fault> {
-        let place = self.names.iter().position(|known| known == name);
-        let id = place.and_then(|place| i32::try_from(place).ok());
-        id.map(BrokerId).ok_or_else(|| Fault::broken(format!("there is no broker {name}")))
-    }
-
     pub(super) fn node(&self, name: &BrokerName) -> Result<Node, Fault> {
-        if *name == self.controller { Ok(Node::Controller) } else { self.id(name).map(Node::Broker) }
-    }
-
-    pub(super) fn name(&self, id: BrokerId) -> Result<BrokerName, Fault> {
-        let name = usize::try_from(id.0).ok().and_then(|place| self.names.get(place)).cloned();
-        name.ok_or_else(|| Fault::broken(format!("the reference names a broker {id}")))
+        if name.as_str() == trace::CONTROLLER { Ok(Node::Controller) } else { self.id(name).map(Node::Broker) }
     }
 
     pub(super) fn place(&self, node: Node) -> Result<BrokerName, Fault> {
         match node {
             Node::Broker(id) => self.name(id),
-            Node::Controller => Ok(self.controller.clone()),
+            Node::Controller => trace::CONTROLLER.parse().map_err(Fault::broken),
         }
     }
 
@@ -127,10 +102,7 @@ impl Brokers {
                     log_start: Offset(*log_start),
                 }),
                 trace::FetchReply::Diverging { diverging, high_watermark } => Ok(FetchReply {
-                    found: Fetched::Diverging(EpochEnd {
-                        epoch: LeaderEpoch(diverging.epoch),
-                        end_offset: Offset(diverging.end_offset),
-                    }),
+                    found: Fetched::Diverging(epoch_end(diverging.epoch, diverging.end_offset)),
                     high_watermark: Offset(*high_watermark),
                     log_start: Offset(0),
                 }),
@@ -142,10 +114,7 @@ impl Brokers {
                 version,
             }),
             trace::Content::OffsetForLeaderEpochReply(reply) => Content::OffsetForLeaderEpochReply(match reply {
-                Ok(sent::EpochReply { epoch, end_offset }) => Ok(EpochEnd {
-                    epoch: epoch.map_or(LeaderEpoch::NONE, LeaderEpoch),
-                    end_offset: Offset(*end_offset),
-                }),
+                Ok(sent::EpochReply { epoch, end_offset }) => Ok(epoch_end(epoch.unwrap_or(-1), *end_offset)),
                 Err(error) => Err(code(*error)?),
             }),
             trace::Content::ListOffsets(asked) => Content::ListOffsets(ListOffsetsRequest {

@@ -1,11 +1,9 @@
 //! The decisions of the reference's brokers and controller, one call each.
 
-use std::collections::BTreeMap;
-
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::functions::{Reaction, Truncation};
 use fencepost_fixtures::replication::messages::PartitionState as ToldPartition;
-use fencepost_fixtures::replication::{self as trace, Call, EpochStart, Given, Outcome, Replication, Role};
+use fencepost_fixtures::replication::{self as trace, Call, Given, Outcome, Replication, Role};
 use fencepost_reference::replica::alter_partition::validate_alter_partition;
 use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
 use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};
@@ -23,7 +21,7 @@ use fencepost_reference::replica::names::{BrokerEpoch, Correlation, LeaderEpoch,
 use fencepost_reference::replica::rules::{self as reference, EpochMark, Rules, offset_for_leader_epoch_version};
 use fencepost_reference::replica::slip::Slip;
 use fencepost_reference::replica::truncation::{OwnLog, truncation_target};
-use fencepost_reference::storage::epoch_cache::{EpochCache, EpochEnd, EpochEntry};
+use fencepost_reference::storage::epoch_cache::{EpochCache, EpochEnd};
 
 use super::cluster;
 use super::convert::{self, Brokers};
@@ -36,19 +34,13 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
     }
     match call {
         Call::AlterPartition { .. } | Call::Elect { .. } => by_the_controller(rules.slip, given, call),
-        Call::EndOffsetForEpoch { .. }
-        | Call::AssignEpoch { .. }
-        | Call::TruncateEpochsFromEnd { .. }
-        | Call::TruncateEpochsFromStart { .. }
-        | Call::TruncationTarget { .. }
-        | Call::CheckDivergence { .. } => of_the_log(rules, given, call),
+        _ if reads_epochs(call) => of_the_log(rules, given, call),
         _ => of_the_leader(given, call),
     }
 }
 
-/// Why these rules have no such decision, if they have none.
-fn unknown(rules: Rules, call: &Call) -> Option<&'static str> {
-    let is_of_epochs = matches!(
+fn reads_epochs(call: &Call) -> bool {
+    matches!(
         call,
         Call::EndOffsetForEpoch { .. }
             | Call::AssignEpoch { .. }
@@ -56,8 +48,12 @@ fn unknown(rules: Rules, call: &Call) -> Option<&'static str> {
             | Call::TruncateEpochsFromStart { .. }
             | Call::TruncationTarget { .. }
             | Call::CheckDivergence { .. }
-            | Call::OffsetForLeaderEpochVersion { .. }
-    );
+    )
+}
+
+/// Why these rules have no such decision, if they have none.
+fn unknown(rules: Rules, call: &Call) -> Option<&'static str> {
+    let is_of_epochs = reads_epochs(call) || matches!(call, Call::OffsetForLeaderEpochVersion { .. });
     let is_fenced = matches!(call, Call::CheckLeaderEpoch { current_leader_epoch: 0.., .. });
     match call {
         _ if is_of_epochs && rules.truncation == reference::Truncation::HighWatermark => {
@@ -113,8 +109,7 @@ fn of_the_log(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Repli
         Call::TruncationTarget { fetch_offset, epoch, end_offset } => {
             let epochs = cache(given)?;
             let own = OwnLog { epochs: &epochs, log_end: log_end(given), entry_offset: Offset(*fetch_offset) };
-            let reply =
-                EpochEnd { epoch: epoch.map_or(LeaderEpoch::NONE, LeaderEpoch), end_offset: Offset(*end_offset) };
+            let reply = convert::epoch_end(epoch.unwrap_or(-1), *end_offset);
             let target = truncation_target(own, reply, rules.truncation, rules.slip);
             Outcome::Truncation(Truncation { offset: target.offset.0, finished: target.finished })
         }
@@ -207,12 +202,7 @@ fn release(protocol: &str) -> Option<(u16, u16, u16)> {
 }
 
 fn cache(given: &Given) -> Result<EpochCache, Fault> {
-    let entries = given
-        .epochs
-        .iter()
-        .flatten()
-        .map(|EpochStart(epoch, start)| EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) });
-    EpochCache::from_entries(entries).map_err(|error| Fault::broken(error.to_string()))
+    convert::epoch_cache(given.epochs.as_deref())
 }
 
 fn told(epochs: &EpochCache) -> Outcome {
@@ -232,7 +222,7 @@ fn end_offset(rules: Rules, given: &Given, epoch: LeaderEpoch) -> Result<EpochEn
 }
 
 fn epoch_end(end: EpochEnd) -> Outcome {
-    Outcome::EpochEnd(trace::EpochEnd { epoch: end.epoch.0, end_offset: end.end_offset.0 })
+    Outcome::EpochEnd(convert::told_end(end))
 }
 
 fn leader_high_watermark(given: &Given) -> i64 {
@@ -272,7 +262,7 @@ fn by_the_controller(slip: Option<Slip>, given: &Given, call: &Call) -> Result<D
     if let Call::AlterPartition { from, isr, .. } = call {
         known.extend(isr.keys().chain([from]).filter(|name| !replicas.contains(name)).cloned());
     }
-    let names = Brokers::new(known)?;
+    let names = Brokers::new(known);
     let replicas = replicas.iter().map(|name| names.id(name)).collect::<Result<Vec<_>, Fault>>()?;
     let partition = given.partition.as_ref().ok_or_else(|| Fault::broken("given: there is no partition"))?;
     let registered = given.brokers.clone().unwrap_or_default();
@@ -292,35 +282,29 @@ fn by_the_controller(slip: Option<Slip>, given: &Given, call: &Call) -> Result<D
             shutting_down: known.shutting_down,
         });
     }
-    let refused = match call {
+    match call {
         Call::Elect { kind } => {
             controller.handle(ControllerInput::Elect(cluster::kind(*kind)));
-            None
         }
         Call::AlterPartition { from, broker_epoch, leader_epoch, partition_epoch, isr, recovering } => {
-            let isr: BTreeMap<_, _> = names.incarnations(isr)?;
             let request = AlterPartitionRequest {
                 leader_epoch: LeaderEpoch(*leader_epoch),
                 partition_epoch: PartitionEpoch(*partition_epoch),
-                isr,
+                isr: names.incarnations(isr)?,
                 broker_epoch: BrokerEpoch(*broker_epoch),
                 recovered: !*recovering,
             };
             let from = names.id(from)?;
-            let refused =
-                validate_alter_partition(controller.state(), controller.brokers(), from, &request, slip).err();
+            if let Err(error) = validate_alter_partition(controller.state(), controller.brokers(), from, &request, slip)
+            {
+                return Ok(refused(error));
+            }
             let content = Content::AlterPartition(request);
             let message =
                 Message { from: Node::Broker(from), to: Node::Controller, correlation: Correlation(0), content };
-            if refused.is_none() {
-                controller.handle(ControllerInput::Deliver(message));
-            }
-            refused
+            controller.handle(ControllerInput::Deliver(message));
         }
         other => return Err(Fault::broken(format!("{} is not the controller's", other.name()))),
-    };
-    if let Some(error) = refused {
-        return Ok(Decision::Error(error.name().to_owned()));
     }
     let trace::ControllerState { leader, leader_epoch, partition_epoch, isr, .. } =
         names.told_controller(controller.state())?;
