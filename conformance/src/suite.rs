@@ -68,8 +68,7 @@ fn run(
     test: impl Fn(&Document) -> Result<Completion, Failed> + Send + Sync + 'static,
 ) -> Conclusion {
     let test = Arc::new(test);
-    let traces =
-        corpus::ids().filter(|id| id.starts_with(protocol.name())).filter_map(|id| corpus::find(&id.parse().ok()?));
+    let traces = corpus::read_where(|id| id.starts_with(protocol.name())).flatten();
     let traces = traces.map(|fixture| fixture.document).filter(|document| {
         document.header().holds_for.iter().any(|variant| Some(variant.as_str()) == oracle(protocol))
     });

@@ -22,7 +22,6 @@ const ERROR_LIMIT: usize = 100;
 #[derive(Default)]
 pub(super) struct Input {
     only: Option<BrokerName>,
-    /// Empty selects all protocols.
     protocols: Vec<Protocol>,
     stream: Option<Receiver<Result<Fixture, ReadError>>>,
     /// Reads on its own thread, so that a stalled producer cannot block Ctrl-C.
@@ -44,8 +43,10 @@ impl Input {
     ) -> Result<(Self, Vec<Document>), Vec<ReadError>> {
         let stored: Vec<String> = arguments.iter().filter(|argument| *argument != STANDARD_INPUT).cloned().collect();
         let streams = stored.len() < arguments.len();
+        let protocols = if protocols.is_empty() { &Protocol::ALL } else { protocols };
         let mut reader = Reader::new();
-        let fixtures = if streams && stored.is_empty() { Vec::new() } else { select_with(&mut reader, &stored)? };
+        let fixtures =
+            if streams && stored.is_empty() { Vec::new() } else { select_with(&mut reader, &stored, protocols)? };
         let mut input = Self {
             only: only.cloned(),
             protocols: protocols.to_vec(),
@@ -94,7 +95,7 @@ impl Input {
     }
 
     fn accept(&mut self, fixture: Fixture) -> Option<Document> {
-        if !self.protocols.is_empty() && !self.protocols.contains(&fixture.document.header().protocol) {
+        if !self.protocols.contains(&fixture.document.header().protocol) {
             return None;
         }
         if self.only.as_ref().is_some_and(|broker| !has_a_step_at(&fixture.document, broker)) {

@@ -20,7 +20,7 @@ use crate::replay::document::replay_annotated;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::{self, Options, Run};
 use crate::report::{Assessment, some_ids};
-use crate::targets::implementation::Implementation;
+use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{FaultKind, Hello, Settings};
 
 /// A trace on a broker spends most of its time waiting.
@@ -105,6 +105,7 @@ pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
 
 fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     check_arguments(arguments).map_err(|error| [error])?;
+    let driver = launcher(&arguments.target, &interruption_flag()).map_err(|error| [error])?;
     let (mut input, mut traces) = Input::open(&arguments.traces, arguments.at.as_ref(), &arguments.protocol)
         .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
     let mut notes = Vec::new();
@@ -118,7 +119,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         .then(|| arguments.broker.connect(&arguments.target))
         .transpose()
         .map_err(|error| [error])?;
-    let (run, annotations) = run_target(arguments, cluster.as_ref(), &traces, &mut input).map_err(|error| [error])?;
+    let (run, annotations) =
+        run_target(arguments, &*driver, cluster.as_ref(), &traces, &mut input).map_err(|error| [error])?;
     notes.extend(cluster.and_then(Cluster::close));
 
     let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();
@@ -154,13 +156,13 @@ fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
 
 fn run_target(
     arguments: &ReplayArgs,
+    driver: &dyn Launcher,
     cluster: Option<&Cluster>,
     traces: &[Document],
     input: &mut Input,
 ) -> Result<(Run, Annotations), String> {
     let cancelled = interruption_flag();
-    let driver = launcher(&arguments.target, &cancelled)?;
-    let launcher = cluster.map_or(driver.as_ref(), |cluster| cluster);
+    let launcher = cluster.map_or(driver, |cluster| cluster);
     let options = Options {
         variant: arguments.variant.as_deref(),
         only: arguments.at.as_ref(),

@@ -124,12 +124,12 @@ impl Fuzzer<'_> {
         Ok((trace, replay))
     }
 
-    /// The first wrong step.
-    fn failure(&mut self, header: &Header, rolls: &[Roll]) -> Option<usize> {
+    /// The first wrong step, if it is among the first `max_steps`.
+    fn failure(&mut self, header: &Header, rolls: &[Roll], max_steps: usize) -> Option<usize> {
         if self.cancelled.load(Ordering::Relaxed) {
             return None;
         }
-        match self.attempt(header, rolls, 1, usize::MAX).ok()?.1.verdict {
+        match self.attempt(header, rolls, 1, max_steps).ok()?.1.verdict {
             Verdict::Failed(failure) => Some(failure.at.step),
             _ => None,
         }
@@ -138,13 +138,13 @@ impl Fuzzer<'_> {
     /// Returns `None` if the difference does not repeat.
     fn shrink(&mut self, header: &Header, tree: &mut dyn ValueTree<Value = Vec<Roll>>) -> Option<(Document, Verdict)> {
         let mut rolls = tree.current();
-        let mut steps = self.failure(header, &rolls)?;
+        let mut steps = self.failure(header, &rolls, usize::MAX)?;
         let mut still_fails = true;
         for _ in 0..SHRINK_ATTEMPTS {
             if !(if still_fails { tree.simplify() } else { tree.complicate() }) {
                 break;
             }
-            let failure = self.failure(header, &tree.current()).filter(|step| *step <= steps);
+            let failure = self.failure(header, &tree.current(), steps);
             still_fails = failure.is_some();
             if let Some(step) = failure {
                 (rolls, steps) = (tree.current(), step);
@@ -153,7 +153,7 @@ impl Fuzzer<'_> {
         // proptest tries to remove each roll only once, before it simplifies the others.
         while let Some(smaller) = (1..rolls.len()).rev().find_map(|index| {
             let fewer = [&rolls[..index], &rolls[index + 1..]].concat();
-            self.failure(header, &fewer).map(|step| (fewer, step))
+            self.failure(header, &fewer, usize::MAX).map(|step| (fewer, step))
         }) {
             (rolls, steps) = smaller;
         }

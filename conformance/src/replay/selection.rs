@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use fencepost_fixtures::corpus;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::{Fixture, Reader};
+use fencepost_fixtures::{Protocol, corpus};
 
 use crate::replay::pattern;
 
@@ -15,10 +15,15 @@ pub(crate) const STANDARD_INPUT: &str = "-";
 ///
 /// An argument is `-`, a path, a path pattern, or an id or id pattern of built-in traces. Returns every error.
 pub fn select(arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
-    select_with(&mut Reader::new(), arguments)
+    select_with(&mut Reader::new(), arguments, &Protocol::ALL)
 }
 
-pub(crate) fn select_with(reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
+/// As [`select`]. Without arguments, only the built-in traces of `protocols` are parsed.
+pub(crate) fn select_with(
+    reader: &mut Reader,
+    arguments: &[String],
+    protocols: &[Protocol],
+) -> Result<Vec<Fixture>, Vec<ReadError>> {
     let mut fixtures = Vec::new();
     let mut errors = Vec::new();
     let mut take = |item| match item {
@@ -26,16 +31,13 @@ pub(crate) fn select_with(reader: &mut Reader, arguments: &[String]) -> Result<V
         Err(error) => errors.push(error),
     };
     if arguments.is_empty() {
-        corpus::read().for_each(&mut take);
+        corpus::read_where(|id| protocols.iter().any(|protocol| id.starts_with(protocol.name()))).for_each(&mut take);
     }
     for argument in arguments {
         if argument == STANDARD_INPUT {
             reader.stream("standard input", std::io::stdin().lock()).for_each(&mut take);
         } else if names_built_in_traces(argument) {
-            for (_, (path, text)) in corpus::ids().zip(corpus::FILES).filter(|(id, _)| pattern::matches(argument, id)) {
-                // A separate reader, because patterns may overlap.
-                Reader::new().stream(path, text.as_bytes()).for_each(&mut take);
-            }
+            corpus::read_where(|id| pattern::matches(argument, id)).for_each(&mut take);
         } else {
             reader.argument(argument).for_each(&mut take);
         }

@@ -10,6 +10,7 @@ use fencepost_fixtures::fencing::{
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::{Protocol, TraceId};
 
+use crate::protocols::fencing::phrases;
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{
     Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, Place, Prepared, Question, Ready, Reply, Reset,
@@ -40,7 +41,21 @@ pub enum Checked {
     NotReached,
 }
 
-type CheckFunction = fn(&mut Conversation) -> Result<Checked, Fault>;
+/// Why a check did not pass.
+enum Stop {
+    Wrong(String),
+    LeftOut(String),
+    /// The driver is unusable, so no further check runs.
+    Broken(Fault),
+}
+
+impl From<Fault> for Stop {
+    fn from(fault: Fault) -> Self {
+        Self::Broken(fault)
+    }
+}
+
+type CheckFunction = fn(&mut Conversation) -> Result<(), Stop>;
 
 /// The checks after hello: what must be so, what to do, and the conversation.
 const CHECKS: [(&str, &str, CheckFunction); 10] = [
@@ -105,41 +120,30 @@ const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"c
 /// Makes the twelve checks, on one driver.
 #[must_use]
 pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
-    let mut checks: Vec<Check> = std::iter::once(START)
-        .chain(CHECKS.iter().map(|(claim, to_do, _)| (*claim, *to_do)))
-        .chain(std::iter::once(END))
-        .map(|(claim, to_do)| Check { claim, to_do, result: Checked::NotReached })
-        .collect();
-    let mut results: Vec<Checked> = Vec::new();
-    let started = launcher.launch().and_then(|mut implementation| {
-        let hello = implementation.hello()?;
-        Ok(Conversation { implementation, hello })
-    });
-    match started {
-        Err(fault) => results.push(Checked::Wrong(fault.with_standard_error())),
-        Ok(mut conversation) => {
-            results.push(Checked::Right);
-            let mut alive = true;
-            for (_, _, check) in &CHECKS {
-                match check(&mut conversation) {
-                    Ok(result) => results.push(result),
-                    Err(fault) => {
-                        results.push(Checked::Wrong(fault.with_standard_error()));
-                        alive = false;
-                        break;
-                    }
-                }
-            }
-            if alive {
-                let end = conversation.implementation.bye();
-                results.push(end.map_or_else(|fault| Checked::Wrong(fault.with_standard_error()), |()| Checked::Right));
-            }
-        }
+    let mut results = Vec::new();
+    if let Err(fault) = run_checks(launcher, &mut results) {
+        results.push(Checked::Wrong(fault.with_standard_error()));
     }
-    for (check, result) in checks.iter_mut().zip(results) {
-        check.result = result;
+    let claims = std::iter::once(START).chain(CHECKS.map(|(claim, to_do, _)| (claim, to_do))).chain([END]);
+    let results = results.into_iter().chain(std::iter::repeat(Checked::NotReached));
+    claims.zip(results).map(|((claim, to_do), result)| Check { claim, to_do, result }).collect()
+}
+
+fn run_checks(launcher: &dyn Launcher, results: &mut Vec<Checked>) -> Result<(), Fault> {
+    let mut implementation = launcher.launch()?;
+    let mut conversation = Conversation { hello: implementation.hello()?, implementation };
+    results.push(Checked::Right);
+    for (_, _, check) in CHECKS {
+        results.push(match check(&mut conversation) {
+            Ok(()) => Checked::Right,
+            Err(Stop::Wrong(reason)) => Checked::Wrong(reason),
+            Err(Stop::LeftOut(reason)) => Checked::LeftOut(reason),
+            Err(Stop::Broken(fault)) => return Err(fault),
+        });
     }
-    checks
+    conversation.implementation.bye()?;
+    results.push(Checked::Right);
+    Ok(())
 }
 
 struct Conversation {
@@ -157,9 +161,9 @@ fn trace() -> Result<TraceId, Fault> {
 }
 
 impl Conversation {
-    fn lacks(&self, kind: Kind) -> Option<Checked> {
-        let missing = !self.hello.kinds.contains(&kind);
-        missing.then(|| Checked::LeftOut(format!("hello does not name the kind `{kind}`")))
+    fn needs(&self, kind: Kind) -> Result<(), Stop> {
+        let has_kind = self.hello.kinds.contains(&kind);
+        if has_kind { Ok(()) } else { Err(Stop::LeftOut(format!("hello does not name the kind `{kind}`"))) }
     }
 
     fn target(&mut self) -> Result<&mut dyn Target<Fencing>, Fault> {
@@ -203,14 +207,14 @@ impl Conversation {
     }
 
     /// Resets, and lets `a` join: its epoch.
-    fn joined(&mut self) -> Result<Epoch, Checked> {
-        let broken = |fault: Fault| Checked::Wrong(fault.with_standard_error());
+    fn joined(&mut self) -> Result<Epoch, Stop> {
+        let broken = |fault: Fault| Stop::Wrong(fault.with_standard_error());
         self.reset().map_err(broken)?;
         match self.heartbeat(1, Epoch(0)).map_err(broken)? {
             Answered::Answer(answer) => {
-                answer.epoch.ok_or_else(|| Checked::Wrong("the answer to a join has no `epoch`".to_owned()))
+                answer.epoch.ok_or_else(|| Stop::Wrong("the answer to a join has no `epoch`".to_owned()))
             }
-            other => Err(Checked::Wrong(format!("a join returned {}", named(&other)))),
+            other => Err(Stop::Wrong(format!("a join returned {}", named(&other)))),
         }
     }
 
@@ -234,185 +238,145 @@ impl Conversation {
 fn named(answered: &Answered<Fencing>) -> String {
     match answered {
         Answered::Nothing => "no response".to_owned(),
-        Answered::Answer(answer) => crate::protocols::fencing::phrases::answer(answer),
+        Answered::Answer(answer) => phrases::answer(answer),
         Answered::Error(error) => format!("error {error}"),
         Answered::Skipped(reason) => format!("`skipped`: {reason}"),
     }
 }
 
-fn expects_error(answered: &Answered<Fencing>, error: &str) -> Checked {
+fn expects_error(answered: &Answered<Fencing>, error: &str) -> Result<(), Stop> {
     match answered {
-        Answered::Error(got) if got == error => Checked::Right,
-        other => Checked::Wrong(format!("expected the error {error}, got {}", named(other))),
+        Answered::Error(got) if got == error => Ok(()),
+        other => Err(Stop::Wrong(format!("expected the error {error}, got {}", named(other)))),
     }
 }
 
-fn names_something(conversation: &mut Conversation) -> Result<Checked, Fault> {
+fn names_something(conversation: &mut Conversation) -> Result<(), Stop> {
     conversation.target()?;
     let hello = &conversation.hello;
-    Ok(if !hello.protocols.contains(&Protocol::Fencing) {
-        Checked::Wrong("hello does not name the protocol `fencing`".to_owned())
+    if !hello.protocols.contains(&Protocol::Fencing) {
+        Err(Stop::Wrong("hello does not name the protocol `fencing`".to_owned()))
     } else if hello.kinds.is_empty() {
-        Checked::Wrong("hello names no kind, so nothing can be compared".to_owned())
+        Err(Stop::Wrong("hello names no kind, so nothing can be compared".to_owned()))
     } else {
-        Checked::Right
-    })
+        Ok(())
+    }
 }
 
-fn decides(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Function) {
-        return Ok(left_out);
+fn decides(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Function)?;
+    match conversation.decide(5)? {
+        Decision::Outcome(fencepost_fixtures::fencing::Outcome::Accepted(_)) => Ok(()),
+        other => Err(Stop::Wrong(format!("a heartbeat with the member's epoch was not accepted: {other:?}"))),
     }
-    Ok(match conversation.decide(5)? {
-        Decision::Outcome(fencepost_fixtures::fencing::Outcome::Accepted(_)) => Checked::Right,
-        other => Checked::Wrong(format!("a heartbeat with the member's epoch was not accepted: {other:?}")),
-    })
 }
 
-fn decides_against(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Function) {
-        return Ok(left_out);
+fn decides_against(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Function)?;
+    match conversation.decide(6)? {
+        Decision::Error(error) if error == "FENCED_MEMBER_EPOCH" => Ok(()),
+        other => Err(Stop::Wrong(format!("a heartbeat with a newer epoch was not refused: {other:?}"))),
     }
-    Ok(match conversation.decide(6)? {
-        Decision::Error(error) if error == "FENCED_MEMBER_EPOCH" => Checked::Right,
-        other => Checked::Wrong(format!("a heartbeat with a newer epoch was not refused: {other:?}")),
-    })
 }
 
-fn resets(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
-    }
+fn resets(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
     conversation.reset()?;
-    Ok(Checked::Right)
+    Ok(())
 }
 
-fn joins(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
-    }
+fn joins(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
     let first = conversation.reset()?.unwrap_or(conversation.hello.first_epoch);
-    Ok(match conversation.joined() {
-        Err(wrong) => wrong,
-        Ok(epoch) if epoch == Epoch(first) => Checked::Right,
-        Ok(epoch) => Checked::Wrong(format!("the first member got epoch {epoch}, but `first_epoch` is {first}")),
-    })
-}
-
-fn refuses(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
-    }
-    match conversation.joined() {
-        Err(wrong) => Ok(wrong),
-        Ok(epoch) => {
-            let answered = conversation.heartbeat(2, Epoch(epoch.0.saturating_add(1)))?;
-            Ok(expects_error(&answered, "FENCED_MEMBER_EPOCH"))
-        }
+    match conversation.joined()? {
+        epoch if epoch == Epoch(first) => Ok(()),
+        epoch => Err(Stop::Wrong(format!("the first member got epoch {epoch}, but `first_epoch` is {first}"))),
     }
 }
 
-fn observes(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::State) {
-        return Ok(left_out);
-    }
-    let epoch = match conversation.joined() {
-        Err(wrong) => return Ok(wrong),
-        Ok(epoch) => epoch,
-    };
+fn refuses(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
+    let epoch = conversation.joined()?;
+    let answered = conversation.heartbeat(2, Epoch(epoch.0.saturating_add(1)))?;
+    expects_error(&answered, "FENCED_MEMBER_EPOCH")
+}
+
+fn observes(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::State)?;
+    let epoch = conversation.joined()?;
     let Some(state) = conversation.step(2, None, true)?.state else {
-        return Ok(Checked::Wrong("the response has no `state` although `observe` was true".to_owned()));
+        return Err(Stop::Wrong("the response has no `state` although `observe` was true".to_owned()));
     };
     let member = state.members.get(&parsed::<MemberName>("a")?).and_then(Option::as_ref);
-    Ok(match member {
-        None => Checked::Wrong("the member `a` joined but is missing from the state".to_owned()),
+    match member {
+        None => Err(Stop::Wrong("the member `a` joined but is missing from the state".to_owned())),
         Some(member) if member.epoch != epoch => {
-            Checked::Wrong(format!("`a` joined with epoch {epoch}, but the state has epoch {}", member.epoch))
+            Err(Stop::Wrong(format!("`a` joined with epoch {epoch}, but the state has epoch {}", member.epoch)))
         }
         Some(_) if state.offsets.is_none() => {
-            Checked::Wrong("`offsets` is missing; return {} if there are none".to_owned())
+            Err(Stop::Wrong("`offsets` is missing; return {} if there are none".to_owned()))
         }
-        Some(_) => Checked::Right,
-    })
-}
-
-fn forgets(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
-    }
-    match conversation.joined() {
-        Err(wrong) => Ok(wrong),
-        Ok(epoch) => {
-            conversation.reset()?;
-            Ok(match conversation.heartbeat(1, epoch)? {
-                Answered::Error(_) => Checked::Right,
-                other => Checked::Wrong(format!(
-                    "a heartbeat of a member from before the reset returned {} instead of an error",
-                    named(&other)
-                )),
-            })
-        }
+        Some(_) => Ok(()),
     }
 }
 
-fn targets(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
+fn forgets(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
+    let epoch = conversation.joined()?;
+    conversation.reset()?;
+    match conversation.heartbeat(1, epoch)? {
+        Answered::Error(_) => Ok(()),
+        other => Err(Stop::Wrong(format!(
+            "a heartbeat of a member from before the reset returned {} instead of an error",
+            named(&other)
+        ))),
     }
+}
+
+fn targets(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
     if !conversation.hello.features.contains(&Feature::Targets) {
-        return Ok(Checked::LeftOut("hello does not name the feature `targets`".to_owned()));
+        return Err(Stop::LeftOut("hello does not name the feature `targets`".to_owned()));
     }
-    let epoch = match conversation.joined() {
-        Err(wrong) => return Ok(wrong),
-        Ok(epoch) => epoch,
-    };
+    let epoch = conversation.joined()?;
     let partition: TopicPartition = parsed("t-1")?;
     let target = BTreeMap::from([(parsed("a")?, std::iter::once(partition.clone()).collect())]);
     conversation.step(2, Some(&Operation::Target(target)), false)?;
-    Ok(match conversation.heartbeat(3, epoch)? {
+    match conversation.heartbeat(3, epoch)? {
         Answered::Answer(answer) => {
             let assigned = answer.assigned.clone().flatten().unwrap_or_default();
-            let risen = answer.epoch == Some(Epoch(epoch.0.saturating_add(1)));
-            if assigned.into_iter().eq([partition]) && risen {
-                Checked::Right
+            let next = Epoch(epoch.0.saturating_add(1));
+            if assigned.into_iter().eq([partition]) && answer.epoch == Some(next) {
+                Ok(())
             } else {
-                Checked::Wrong(format!(
-                    "expected epoch {}, assigned t-1, got {}",
-                    epoch.0.saturating_add(1),
-                    crate::protocols::fencing::phrases::answer(&answer)
-                ))
+                Err(Stop::Wrong(format!("expected epoch {next}, assigned t-1, got {}", phrases::answer(&answer))))
             }
         }
-        other => Checked::Wrong(format!("the heartbeat after `target` returned {}", named(&other))),
-    })
+        other => Err(Stop::Wrong(format!("the heartbeat after `target` returned {}", named(&other)))),
+    }
 }
 
-fn commits(conversation: &mut Conversation) -> Result<Checked, Fault> {
-    if let Some(left_out) = conversation.lacks(Kind::Wire) {
-        return Ok(left_out);
-    }
-    let epoch = match conversation.joined() {
-        Err(wrong) => return Ok(wrong),
-        Ok(epoch) => epoch,
-    };
+fn commits(conversation: &mut Conversation) -> Result<(), Stop> {
+    conversation.needs(Kind::Wire)?;
+    let epoch = conversation.joined()?;
     let partition: TopicPartition = parsed("t-0")?;
     let member: MemberName = parsed("a")?;
-    let commit = |epoch: Epoch| -> Result<Operation, Fault> {
-        Ok(Operation::Commit(Commit {
+    let commit = |epoch: Epoch| {
+        Operation::Commit(Commit {
             id: None,
             member: member.clone(),
             epoch,
             offsets: BTreeMap::from([(partition.clone(), Offset::plain(7))]),
             instance: None,
             version: None,
-        }))
+        })
     };
     // Ownership is not asked for where the epoch is the member's, except by the right rules; both answers will do.
-    let first = conversation.step(2, Some(&commit(epoch)?), false)?.answered;
+    let first = conversation.step(2, Some(&commit(epoch)), false)?.answered;
     let stored = matches!(first, Answered::Answer(_));
     let refused = matches!(&first, Answered::Error(error) if error == "STALE_MEMBER_EPOCH");
     if !stored && !refused {
-        return Ok(Checked::Wrong(format!("a commit with the member's epoch returned {}", named(&first))));
+        return Err(Stop::Wrong(format!("a commit with the member's epoch returned {}", named(&first))));
     }
     let fetch = Operation::Fetch(Fetch {
         id: None,
@@ -426,8 +390,8 @@ fn commits(conversation: &mut Conversation) -> Result<Checked, Fault> {
     match &fetched {
         Answered::Answer(answer)
             if answer.offsets.as_ref().and_then(|offsets| offsets.get(&partition)) == Some(&expected) => {}
-        other => return Ok(Checked::Wrong(format!("the fetch after the commit returned {}", named(other)))),
+        other => return Err(Stop::Wrong(format!("the fetch after the commit returned {}", named(other)))),
     }
-    let newer = conversation.step(4, Some(&commit(Epoch(epoch.0.saturating_add(1)))?), false)?.answered;
-    Ok(expects_error(&newer, "STALE_MEMBER_EPOCH"))
+    let newer = conversation.step(4, Some(&commit(Epoch(epoch.0.saturating_add(1)))), false)?.answered;
+    expects_error(&newer, "STALE_MEMBER_EPOCH")
 }

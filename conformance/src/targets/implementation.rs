@@ -51,8 +51,8 @@ impl<F: Fn() -> Result<Box<dyn Implementation>, Fault> + Sync> Launcher for F {
 }
 
 macro_rules! only {
-    ($(#[$doc:meta])* $name:ident, $protocol:ident, $method:ident) => {
-        $(#[$doc])*
+    ($name:ident, $protocol:ident, $method:ident) => {
+        #[doc = concat!("An implementation that has only the `", stringify!($method), "` protocol.")]
         #[derive(Debug)]
         pub struct $name<T>(pub T);
 
@@ -72,28 +72,7 @@ macro_rules! only {
     };
 }
 
-only!(
-    /// The implementation that has fencing alone.
-    FencingOnly,
-    Fencing,
-    fencing
-);
-only!(
-    /// The implementation that has compaction alone.
-    CompactionOnly,
-    Compaction,
-    compaction
-);
-only!(
-    /// The implementation that has replication alone.
-    ReplicationOnly,
-    Replication,
-    replication
-);
-
-only!(
-    /// The implementation that has consumers alone.
-    ConsumerOnly,
-    Consumer,
-    consumer
-);
+only!(FencingOnly, Fencing, fencing);
+only!(CompactionOnly, Compaction, compaction);
+only!(ReplicationOnly, Replication, replication);
+only!(ConsumerOnly, Consumer, consumer);

@@ -83,8 +83,8 @@ impl Evidence {
 fn bug_has_output<V: Replayable>(trace: &Trace<V>, number: usize, hello: &Hello) -> bool {
     let Origin::Twin { of, .. } = &trace.header.origin else { return false };
     let file = corpus::ids().zip(corpus::FILES).find(|(id, _)| *id == of.as_str());
-    let Some(Ok(counterexample)) = file.map(|(_, (_, text))| yaml::from_str::<Trace<V>>(text)) else { return false };
-    step(trace, number).zip(step(&counterexample, number)).is_some_and(|(fixed, buggy)| {
+    let Some(Ok(counterexample)) = file.map(|(_, (_, text))| yaml::from_checked_str(text)) else { return false };
+    step(trace, number).zip(step::<V>(&counterexample, number)).is_some_and(|(fixed, buggy)| {
         let answer = buggy.answer.as_ref().and_then(|answer| V::visible_answer(answer, &hello.features));
         hello.kinds.contains(&Kind::Wire)
             && (&fixed.at, &fixed.operation) == (&buggy.at, &buggy.operation)

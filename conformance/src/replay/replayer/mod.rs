@@ -73,7 +73,6 @@ pub(crate) fn replay_without<V: Replayable>(
         unseen: unseen(hello),
         compared: Counts::default(),
         operations: 0,
-        before: Vec::new(),
     };
     let end = if hello.protocols.contains(&V::PROTOCOL) {
         match &trace.body {
@@ -143,6 +142,29 @@ enum End {
 }
 
 impl End {
+    /// The end of a trace at its first wrong step. The first `agreed` steps gave the responses that the trace has.
+    fn wrong<V: Replayable>(
+        behaviour: &Behaviour<V>,
+        at: Place,
+        agreed: usize,
+        doing: String,
+        differences: Vec<Difference>,
+        state: Option<(usize, &V::State)>,
+    ) -> Self {
+        let before = (behaviour.steps.iter().zip(1..))
+            .take(agreed)
+            .map(|(step, number)| PastStep {
+                step: number,
+                doing: V::operation_phrase(&step.operation),
+                answered: expected_phrase(step),
+            })
+            .collect();
+        let (state_at, state_before) =
+            state.map_or((None, Vec::new()), |(step, state)| (Some(step), V::state_phrases(state)));
+        let steps = behaviour.steps.len();
+        Self::Wrong(Box::new(Failure { at, steps, doing, differences, before, state_before, state_at }))
+    }
+
     fn broken(at: Place, fault: Fault) -> Self {
         Self::Broken(Box::new(Breakdown { at: Some(at), fault }))
     }
@@ -158,7 +180,6 @@ struct Run<'a, V: Replayable> {
     unseen: BTreeSet<Unseen>,
     compared: Counts,
     operations: usize,
-    before: Vec<PastStep>,
 }
 
 impl<V: Replayable> Run<'_, V> {
@@ -264,17 +285,9 @@ impl<V: Replayable> Run<'_, V> {
                     return Err(End::Inconclusive(format!("the target skipped {at}: {reason}")));
                 }
                 Answered::Error(error) => {
-                    return Err(self.wrong(
-                        behaviour,
-                        at,
-                        V::setup_phrase(operation),
-                        vec![Difference {
-                            part: "answer".to_owned(),
-                            expected: "no error in its setup".to_owned(),
-                            got: format!("error {error}"),
-                        }],
-                        None,
-                    ));
+                    let (expected, got) = ("no error in its setup".to_owned(), format!("error {error}"));
+                    let differences = vec![Difference { part: "answer".to_owned(), expected, got }];
+                    return Err(End::wrong(behaviour, at, 0, V::setup_phrase(operation), differences, None));
                 }
             }
         }
@@ -287,9 +300,7 @@ impl<V: Replayable> Run<'_, V> {
             return Ok(None);
         }
         let reply = self.ask(Place::START, None, Action::Observe, true)?;
-        let Some(state) = reply.state else {
-            return Err(no_state(Place::START));
-        };
+        let state = reply.state.ok_or_else(|| no_state(Place::START))?;
         self.compared.states += 1;
         let expected = V::state_at(&behaviour.start, &|place| self.drives(place));
         let differences = V::differences(&expected, &state, &self.unseen);
@@ -297,7 +308,7 @@ impl<V: Replayable> Run<'_, V> {
             Ok(Some(state))
         } else {
             let doing = "the state after the setup".to_owned();
-            Err(self.wrong(behaviour, Place::START, doing, differences, None))
+            Err(End::wrong(behaviour, Place::START, 0, doing, differences, None))
         }
     }
 
@@ -341,9 +352,7 @@ impl<V: Replayable> Run<'_, V> {
             compare_wire(step, &reply, &self.hello.features, &mut differences);
         }
         if observe {
-            let Some(got) = &reply.state else {
-                return Err(no_state(at));
-            };
+            let got = reply.state.as_ref().ok_or_else(|| no_state(at))?;
             if let Some(expected) = &step.state {
                 self.compared.states += 1;
                 let expected = V::state_at(expected, &|place| self.drives(place));
@@ -356,10 +365,14 @@ impl<V: Replayable> Run<'_, V> {
         }
         if !differences.is_empty() {
             let before = state.as_ref().map(|(step, state)| (*step, state));
-            return Err(self.wrong(behaviour, at, V::operation_phrase(&step.operation), differences, before));
-        }
-        if let Some(read) = &reply.state {
-            *state = Some((number, read.clone()));
+            return Err(End::wrong(
+                behaviour,
+                at,
+                number - 1,
+                V::operation_phrase(&step.operation),
+                differences,
+                before,
+            ));
         }
         if let Some(place) = &step.at {
             self.relay.note(place, step, Some(&reply));
@@ -368,6 +381,9 @@ impl<V: Replayable> Run<'_, V> {
             let asked = self.refusals(behaviour, step, number, reply.state.as_ref())?;
             // A step whose refusals were all left out was not compared in what it is for.
             observation = if asked { Observation::Output } else { Observation::NotCompared };
+        }
+        if let Some(read) = reply.state {
+            *state = Some((number, read));
         }
         Ok(Stepped::Matched(observation))
     }
@@ -383,38 +399,6 @@ impl<V: Replayable> Run<'_, V> {
         let reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
         self.operations += usize::from(!matches!(input.action, Action::Observe));
         Ok(reply)
-    }
-
-    fn past(&mut self, number: usize, step: &Step<V>) {
-        self.before.push(PastStep {
-            step: number,
-            doing: V::operation_phrase(&step.operation),
-            answered: expected_phrase(step),
-        });
-    }
-
-    /// The end of a trace at its first wrong step. The steps before agreed, so what they answered is what the trace has.
-    fn wrong(
-        &mut self,
-        behaviour: &Behaviour<V>,
-        at: Place,
-        doing: String,
-        differences: Vec<Difference>,
-        state: Option<(usize, &V::State)>,
-    ) -> End {
-        let mut before: Vec<PastStep> = (behaviour.steps.iter().zip(1..))
-            .take(at.step.saturating_sub(1))
-            .map(|(step, number)| PastStep {
-                step: number,
-                doing: V::operation_phrase(&step.operation),
-                answered: expected_phrase(step),
-            })
-            .collect();
-        before.append(&mut self.before);
-        let (state_at, state_before) =
-            state.map_or((None, Vec::new()), |(step, state)| (Some(step), V::state_phrases(state)));
-        let steps = behaviour.steps.len();
-        End::Wrong(Box::new(Failure { at, steps, doing, differences, before, state_before, state_at }))
     }
 }
 

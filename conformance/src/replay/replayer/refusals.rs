@@ -9,7 +9,7 @@ use super::comparing::{answered_phrase, compare_named, error_phrase};
 use super::{End, Run, no_state};
 use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::relay::compare_sends;
-use crate::targets::{Action, Answered, Input, Place};
+use crate::targets::{Action, Answered, Place};
 
 impl<V: Replayable> Run<'_, V> {
     /// Asks what must be refused, looks whether the state stayed as it was, and says whether anything was asked.
@@ -29,16 +29,7 @@ impl<V: Replayable> Run<'_, V> {
             }
             let at = Place::within(number, index);
             let Refusal { at: broker, operation, error } = refusal;
-            let input = Input {
-                trace: self.id,
-                at,
-                broker: broker.as_ref(),
-                action: Action::Operation(operation),
-                message: None,
-                observe: false,
-            };
-            let reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
-            self.operations += 1;
+            let reply = self.ask(at, broker.as_ref(), Action::Operation(operation), false)?;
             if matches!(reply.answered, Answered::Skipped(_)) {
                 continue;
             }
@@ -55,9 +46,8 @@ impl<V: Replayable> Run<'_, V> {
             compare_named("completes", &BTreeMap::new(), &reply.completes, V::completion_phrase, &mut differences);
             compare_sends::<V>(&BTreeMap::new(), &reply.sends, &mut differences);
             if !differences.is_empty() {
-                self.past(number, step);
                 let before = state.map(|state| (number, state));
-                return Err(self.wrong(behaviour, at, V::operation_phrase(operation), differences, before));
+                return Err(End::wrong(behaviour, at, number, V::operation_phrase(operation), differences, before));
             }
         }
         let (Some(before), true) = (state, asked) else {
@@ -65,9 +55,7 @@ impl<V: Replayable> Run<'_, V> {
         };
         let at = Place::step(number);
         let reply = self.ask(at, step.at.as_ref(), Action::Observe, true)?;
-        let Some(after) = reply.state else {
-            return Err(no_state(at));
-        };
+        let after = reply.state.ok_or_else(|| no_state(at))?;
         self.compared.states += 1;
         if *before == after {
             return Ok(true);
@@ -84,8 +72,7 @@ impl<V: Replayable> Run<'_, V> {
         for difference in &mut differences {
             difference.part += " after the refusals";
         }
-        self.past(number, step);
         let doing = "check that the refused requests did not change the state".to_owned();
-        Err(self.wrong(behaviour, at, doing, differences, state.map(|state| (number, state))))
+        Err(End::wrong(behaviour, at, number, doing, differences, state.map(|state| (number, state))))
     }
 }
