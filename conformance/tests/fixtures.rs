@@ -7,12 +7,13 @@
 //! wrong is found out whichever way it is wrong.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use fencepost_conformance::fingerprint::oracle;
 use fencepost_conformance::implementation::{Implementation as _, Reference, replay_document};
-use fencepost_conformance::replayer::{Replay, Verdict};
+use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::report::terminal;
-use fencepost_conformance::target::Settings;
+use fencepost_conformance::target::{Hello, Settings};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::CONTROLLER;
 use fencepost_fixtures::trace::{Body, Trace};
@@ -35,10 +36,9 @@ fn main() {
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }
 
-fn replay(document: &Document, settings: Settings<'_>) -> Result<Replay, Failed> {
-    let mut reference = Reference::default();
-    let hello = reference.hello()?;
-    Ok(replay_document(document, &hello, &mut reference, settings))
+fn replay(document: &Document, settings: Settings<'_>) -> Verdict {
+    static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().hello().expect("the reference starts"));
+    replay_document(document, &HELLO, &mut Reference::default(), settings).verdict
 }
 
 /// The places at which a trace of several has steps: of replication the brokers, of consumers the consumer too.
@@ -70,7 +70,7 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let alone = driven(document);
     for only in std::iter::once(None).chain(alone.iter().map(Some)) {
         let settings = Settings { variant: Some(&header.variant), slip: own, only };
-        let verdict = replay(document, settings)?.verdict;
+        let verdict = replay(document, settings);
         if verdict != Verdict::Passed {
             let slip = own.map(|slip| format!(" with the slip {slip}")).unwrap_or_default();
             let at = only.map(|broker| format!(" at {broker} alone")).unwrap_or_default();
@@ -79,7 +79,7 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         }
     }
     for variant in variants::of(header.protocol) {
-        let verdict = replay(document, Settings { variant: Some(variant.name), ..Settings::default() })?.verdict;
+        let verdict = replay(document, Settings { variant: Some(variant.name), ..Settings::default() });
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}

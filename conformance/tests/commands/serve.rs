@@ -56,6 +56,14 @@ fn a_program_that_cannot_start_or_crashes_is_an_error() {
 }
 
 #[test]
+fn a_crash_is_attributed_to_the_client() {
+    let report = serve(&format!("{CONTROL} -- false"), 2);
+    assert_contains(&report, &format!("{CONTROL}   CLIENT BROKEN"));
+    assert_contains(&report, "1 failed (1 with a client error)");
+    assert!(!report.to_lowercase().contains("driver"), "{report}");
+}
+
+#[test]
 fn the_children_of_the_program_are_killed() {
     // The child holds the pipe of the report open as descriptor 3, so its line would arrive if it survived.
     let report = serve(&format!("{CONTROL} -- sh -c '(sleep 60; echo survived >&3) & echo error' 3>&1"), 1);
@@ -65,7 +73,7 @@ fn the_children_of_the_program_are_killed() {
 #[test]
 fn an_unplayable_trace_is_inconclusive_with_its_reason() {
     assert_contains(&serve("consumer/commit/after-a-seek -- true", 2), "the application must seek");
-    assert_contains(&serve(&format!("consumer/transactions/aborted -- {CONSUMER}"), 2), "$ISOLATION");
+    assert_contains(&serve(&format!("consumer/transactions/aborted --step-timeout 2 -- {CONSUMER}"), 2), "$ISOLATION");
 }
 
 #[test]

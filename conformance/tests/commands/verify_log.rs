@@ -11,6 +11,8 @@ use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 use proptest::prelude::*;
 
+use crate::sandbox::Sandbox;
+
 const PRODUCER: i64 = 7;
 
 /// A batch of one record.
@@ -250,40 +252,24 @@ proptest! {
     }
 }
 
-/// A copy of the directory that Kafka 4.4.0 wrote (tests/data/kafka-4.4.0).
-fn written_by_kafka() -> tempfile::TempDir {
-    let copy = tempfile::tempdir().expect("a directory");
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/kafka-4.4.0");
-    std::fs::create_dir(copy.path().join("t-0")).expect("a directory");
-    for directory in ["", "t-0"] {
-        for entry in std::fs::read_dir(source.join(directory)).expect("the data") {
-            let entry = entry.expect("a file");
-            if entry.file_type().is_ok_and(|kind| kind.is_file()) {
-                let to = copy.path().join(directory).join(entry.file_name());
-                std::fs::copy(entry.path(), to).expect("a copy");
-            }
-        }
-    }
-    copy
-}
-
-fn rules_broken(root: &tempfile::TempDir) -> Vec<Rule> {
-    let directory = Directory::open(&root.path().join("t-0")).expect("a directory with segments");
+/// Verifies the sandbox's copy of the directory that Kafka 4.4.0 wrote.
+fn rules_broken(root: &Sandbox) -> Vec<Rule> {
+    let directory = Directory::open(&root.path("kafka-logs/t-0")).expect("a directory with segments");
     let report = pass::verify(&directory, &AtomicBool::new(false), &mut |_| {}).expect("files that can be read");
     report.findings.into_iter().map(|finding| finding.rule).collect()
 }
 
 #[test]
 fn a_directory_that_kafka_wrote_is_in_order_and_warns_of_the_entry_that_the_next_round_will_misread() {
-    assert_eq!(rules_broken(&written_by_kafka()), [Rule::N2]);
+    assert_eq!(rules_broken(&Sandbox::new()), [Rule::N2]);
 }
 
 #[test]
 fn one_fault_in_a_directory_that_kafka_wrote_is_found() {
     let segment = "t-0/00000000000000000000.log";
     let plant = |file: &str, change: &dyn Fn(&mut Vec<u8>)| {
-        let root = written_by_kafka();
-        let path = root.path().join(file);
+        let root = Sandbox::new();
+        let path = root.path("kafka-logs").join(file);
         let mut bytes = std::fs::read(&path).expect("the file");
         change(&mut bytes);
         std::fs::write(&path, bytes).expect("the file");

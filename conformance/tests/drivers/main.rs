@@ -42,8 +42,8 @@ fn main() {
         Trial::test(name, move || costs_its_own_trace_alone(mode, kind, says))
     };
     let tests = vec![
-        Trial::test("a_driver_that_behaves_well_passes", well_behaved),
-        Trial::test("a_driver_that_floods_standard_error_and_answers_passes", floods_and_answers),
+        Trial::test("a_driver_that_behaves_well_passes", || passes("none")),
+        Trial::test("a_driver_that_floods_standard_error_and_answers_passes", || passes("flood-and-answer")),
         Trial::test("several_drivers_side_by_side_give_the_same_results", side_by_side),
         Trial::test("a_driver_that_can_not_be_started_is_an_error", can_not_be_started),
         Trial::test("a_driver_that_never_starts_again_ends_the_run_early", never_starts_again),
@@ -76,18 +76,19 @@ fn command(mode: &str) -> Result<DriverCommand, Failed> {
     Ok(DriverCommand::parse(&line, Duration::from_secs(30), STEP_LIMIT, Arc::new(AtomicBool::new(false)))?)
 }
 
+fn example(id: &str) -> String {
+    EXAMPLE.replace("id: fencing/late-commit-after-second-revocation\n", &format!("id: {id}\n"))
+}
+
 fn trace(id: &str) -> Result<Document, Failed> {
-    let text = EXAMPLE.replace("id: fencing/late-commit-after-second-revocation\n", &format!("id: {id}\n"));
-    reader::document(&text).map_err(|error| error.to_string().into())
+    Ok(reader::document(&example(id))?)
 }
 
 /// The bad trace with a step whose line does not fit into a pipe.
 fn trace_with_a_long_line() -> Result<Document, Failed> {
     let many: Vec<String> = (0..20_000).map(|partition| format!("t-{partition}")).collect();
-    let text = EXAMPLE
-        .replace("id: fencing/late-commit-after-second-revocation\n", "id: fencing/bad\n")
-        .replace("      a: []\n", &format!("      a: [{}]\n", many.join(", ")));
-    reader::document(&text).map_err(|error| error.to_string().into())
+    let text = example("fencing/bad").replace("      a: []\n", &format!("      a: [{}]\n", many.join(", ")));
+    Ok(reader::document(&text)?)
 }
 
 fn run(mode: &str, ids: &[&str], jobs: usize) -> Result<Run, Failed> {
@@ -123,13 +124,8 @@ fn costs_its_own_trace_alone(mode: &str, kind: FaultKind, says: &str) -> Result<
     }
 }
 
-fn well_behaved() -> Result<(), Failed> {
-    let run = run("none", &["fencing/good", "fencing/bad"], 1)?;
-    check(run.results.iter().all(|result| result.verdict == Some(Verdict::Passed)), &run)
-}
-
-fn floods_and_answers() -> Result<(), Failed> {
-    let run = run("flood-and-answer", &["fencing/good", "fencing/bad"], 1)?;
+fn passes(mode: &str) -> Result<(), Failed> {
+    let run = run(mode, &["fencing/good", "fencing/bad"], 1)?;
     check(run.results.iter().all(|result| result.verdict == Some(Verdict::Passed)), &run)
 }
 
@@ -201,7 +197,7 @@ fn ctrl_c() -> Result<(), Failed> {
     let directory = tempfile::tempdir()?;
     let (own_id, grandchild_id) = (directory.path().join("driver"), directory.path().join("grandchild"));
     let bad = directory.path().join("bad.yaml");
-    std::fs::write(&bad, EXAMPLE.replace("id: fencing/late-commit-after-second-revocation\n", "id: fencing/bad\n"))?;
+    std::fs::write(&bad, example("fencing/bad"))?;
     let own = std::env::current_exe()?;
     let target = format!("'{}' drive waits:{}", own.display(), directory.path().display());
     let mut child = Command::new(env!("CARGO_BIN_EXE_fencepost-conformance"))
@@ -274,7 +270,10 @@ fn driver(mode: &str) {
 fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
     let (trace, at) = (&command["trace"], &command["at"]);
     eprintln!("this is the end");
-    let mut say = |line: Value| writeln!(out, "{line}").expect("the replayer reads");
+    let mut instead = |line: &dyn std::fmt::Display| {
+        writeln!(out, "{line}").expect("the replayer reads");
+        false
+    };
     match mode {
         "hang" => wait_for_ever(),
         "flood" => loop {
@@ -288,10 +287,7 @@ fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
         "die" => std::process::exit(3),
         _ if mode.starts_with("once:") => std::process::exit(3),
         "end" => std::process::exit(0),
-        "garbage" => {
-            writeln!(out, "Exception in thread \"main\"").expect("the replayer reads");
-            return false;
-        }
+        "garbage" => return instead(&"Exception in thread \"main\""),
         "bytes" => {
             out.write_all(b"\xff\xfe\n").expect("the replayer reads");
             return false;
@@ -302,22 +298,10 @@ fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
                 wait_for_ever();
             }
         },
-        "both" => {
-            say(json!({ "trace": trace, "at": at, "ok": {}, "error": "STALE_MEMBER_EPOCH" }));
-            return false;
-        }
-        "wrong-step" => {
-            say(json!({ "trace": trace, "at": [99], "ok": {} }));
-            return false;
-        }
-        "wrong-trace" => {
-            say(json!({ "trace": "fencing/other", "at": at, "ok": {} }));
-            return false;
-        }
-        "broken" => {
-            say(json!({ "trace": trace, "at": at, "broken": "out of cheese" }));
-            return false;
-        }
+        "both" => return instead(&json!({ "trace": trace, "at": at, "ok": {}, "error": "STALE_MEMBER_EPOCH" })),
+        "wrong-step" => return instead(&json!({ "trace": trace, "at": [99], "ok": {} })),
+        "wrong-trace" => return instead(&json!({ "trace": "fencing/other", "at": at, "ok": {} })),
+        "broken" => return instead(&json!({ "trace": trace, "at": at, "broken": "out of cheese" })),
         _ => {
             if let Some(id_file) = mode.strip_prefix("parent:") {
                 start_grandchild(std::path::Path::new(id_file));
