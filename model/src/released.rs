@@ -19,7 +19,6 @@ pub mod fencing {
 /// [`crate::protocols::compaction`] under its released paths.
 pub mod compaction {
     pub use crate::protocols::compaction::configurations as catalogue;
-    pub use crate::protocols::compaction::configurations::mutants as slips;
     pub use crate::protocols::compaction::configurations::scenarios as rows;
     pub use crate::protocols::compaction::display::text as words;
     pub use crate::protocols::compaction::export as traces;
@@ -30,6 +29,7 @@ pub mod compaction {
     pub use crate::protocols::compaction::export::steps as rendering;
     pub use crate::protocols::compaction::history as truth;
     pub use crate::protocols::compaction::log_selection as choice;
+    pub use crate::protocols::compaction::mutant as slips;
     pub use crate::protocols::compaction::transactions as tracker;
     pub use crate::protocols::compaction::*;
 

@@ -4,10 +4,14 @@
 
 use fencepost_fixtures::TraceId;
 
+use super::scenario::Violation;
 use crate::engine::protocol::{Aim, Goal};
 
 /// A configuration without its protocol, and the labels to reach in it.
 pub(crate) type Coverage<Label> = [(&'static str, &'static [Label])];
+
+/// A configuration, what happens there, the violated properties, and the sources to cite.
+pub(super) type Broken = (&'static str, &'static str, &'static [&'static str], &'static [&'static str]);
 
 /// The goals of one protocol. Ids and configurations are given without the protocol's name.
 pub(crate) struct GoalList {
@@ -44,6 +48,28 @@ impl GoalList {
         });
     }
 
+    /// Adds the goals `BOUNDS/VARIANT/violates-PROPERTY`, with twins unless `unrepaired`. `harm` completes the titles.
+    pub(super) fn scenario_violations<M>(
+        &mut self,
+        repaired: &[Broken],
+        unrepaired: &[Broken],
+        mutants: &[Violation<M>],
+        harm: fn(&str) -> &'static str,
+    ) {
+        let mutants: Vec<_> =
+            mutants.iter().map(|one| (&*one.configuration, one.title, one.properties, one.sources)).collect();
+        for (table, twin) in [(&mutants[..], Some("-twin")), (repaired, Some("-twin")), (unrepaired, None)] {
+            for (configuration, what, properties, sources) in table {
+                for property in *properties {
+                    let name = property.to_lowercase().replace('\'', "-exactly");
+                    let id = format!("{}/violates-{name}", folder(configuration));
+                    let title = format!("{what}: {}", harm(property));
+                    self.add(&id, &title, configuration, Aim::Violation(property), sources, twin);
+                }
+            }
+        }
+    }
+
     /// Adds the goal `row/LABEL` for each label.
     pub(crate) fn cover_rows<L: Copy + Into<&'static str>>(
         &mut self,
@@ -71,7 +97,7 @@ impl GoalList {
 }
 
 /// Turns `VARIANT/BOUNDS` into `BOUNDS/VARIANT`, and `VARIANT+MUTANT/BOUNDS` into `BOUNDS/MUTANT`.
-pub(crate) fn folder(configuration: &str) -> String {
+fn folder(configuration: &str) -> String {
     let (rules, bounds) = configuration.split_once('/').expect("VARIANT/BOUNDS");
     format!("{bounds}/{}", rules.split_once('+').map_or(rules, |(_, mutant)| mutant))
 }

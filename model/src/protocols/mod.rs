@@ -13,14 +13,13 @@
 //! [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
 pub mod compaction;
-pub(crate) mod configuration_list;
 pub mod consumer;
 mod exporter;
 pub mod fencing;
 mod goal_list;
 pub(crate) mod keys;
-mod mutant_case;
 mod rendering;
 pub mod replication;
+mod scenario;
 pub mod tla;
 pub(crate) mod tunable;

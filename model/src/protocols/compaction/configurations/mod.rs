@@ -1,7 +1,6 @@
 //! The named configurations of the compaction protocol, in the order of the report.
 
 mod keys;
-pub mod mutants;
 pub mod scenarios;
 
 use fencepost_fixtures::trace::Protocol as ProtocolName;
@@ -9,9 +8,9 @@ use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
 use super::Compaction;
 use super::bounds::{Bounds, Setting};
-use super::mutant::Mutant;
+use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::configuration_list::{Configurable, ConfigurationList};
+use crate::protocols::scenario::{Scenario, Scenarios};
 
 /// The name of the oracle: KIP-534 with every repair.
 pub const ORACLE: &str = "delete-horizon-repaired";
@@ -25,29 +24,25 @@ pub fn rules(variant: &str) -> Option<CompactionRules> {
     }
 }
 
-type List = ConfigurationList<Compaction>;
+type List = Scenarios<Mutant, Bounds>;
 
-impl Configurable for Compaction {
-    type Mutant = Mutant;
-    type Bounds = Bounds;
-
-    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
-        Some(Self::new(Setting { rules: rules(variant)?, mutant, bounds }))
-    }
+fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Compaction> {
+    Some(Compaction::new(Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds }))
 }
 
 impl Catalogue for Compaction {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = ConfigurationList(Vec::new());
-        scenarios::findings(&mut list);
-        scenarios::cuts(&mut list);
-        scenarios::questions(&mut list);
-        scenarios::behaviours(&mut list);
-        scenarios::choices(&mut list);
-        scenarios::designs(&mut list);
-        scenarios::larger(&mut list);
-        mutants::slips(&mut list);
-        list.0
+        let groups = [
+            scenarios::findings,
+            scenarios::cuts,
+            scenarios::questions,
+            scenarios::behaviours,
+            scenarios::choices,
+            scenarios::designs,
+            scenarios::larger,
+            mutant::scenarios,
+        ];
+        List::of(ORACLE, &groups).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

@@ -8,7 +8,8 @@
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::{Bounds, Grain, Isolation};
-use crate::protocols::mutant_case::{MutantCase, case};
+use crate::engine::protocol::Tier::Smoke;
+use crate::protocols::scenario::{EXPOSES, Scenarios};
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
@@ -120,7 +121,7 @@ impl Mutant {
 
 /// Every mutant with its bounds, in the order of the report.
 #[allow(clippy::too_many_lines, reason = "it is a table")]
-pub(in crate::protocols) fn cases() -> Vec<MutantCase<Mutant, Bounds>> {
+pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     let base = Bounds { keys: 2, offsets: 3, clock: 3, ..Bounds::BASE };
     let watched = Bounds { watch: true, retention: 1, rolls: 3, ..base };
     let transaction = Bounds { offsets: 4, clock: 3, ..Bounds::TRANSACTION };
@@ -144,125 +145,122 @@ pub(in crate::protocols) fn cases() -> Vec<MutantCase<Mutant, Bounds>> {
         client_horizons: true,
         ..base
     };
-    vec![
-        case(Mutant::HighWatermarkIgnored, ("lagging", Bounds { lagging: true, ..base }))
-            .violates(
-                "S1",
-                "A round maps what is above the high watermark, and drops a value whose successor may yet be lost",
-            )
-            .violates("S12", "A round's bound is the first open transaction alone, above the high watermark"),
-        case(Mutant::IndexOfMapped, small)
-            .violates(
-                "L3",
-                "An aborted transaction above the mapped part is not known to the recopy, and its data stay",
-            )
-            .violates(
-                "S1",
-                "An aborted transaction above the mapped part is not known, and its data supersede a committed value",
-            )
-            .violates(
-                "S10",
-                "Aborted data lose their entry above the mapped part, and a read_committed reader gets them",
-            )
-            .violates(
-                "S8",
-                "A marker goes, since its aborted transaction above the mapped part was not known, and its data stay",
-            )
-            .violates("S9", "Aborted data above the mapped part lose their entry in the transaction index"),
-        case(Mutant::TrackerPerGroup, ("many-passes-two-keys", Bounds { keys: 2, offsets: 4, ..passes })),
-        case(Mutant::LastNotKept, ("unkeyed", unkeyed)).violates(
-            "S17",
-            "A round drops the last batch below the high watermark, and who copies the log never learns its end",
-        ),
-        case(Mutant::ProducerNotKept, ("idempotent", Bounds { idempotent: true, ..transaction }))
-            .violates("S16", "A producer's last batch goes, and a replay does not know its last sequence")
-            .violates("S16'", "A producer's last batch goes, and a replay does not know its epoch"),
-        case(Mutant::ProducerBySequence, ("idempotent", Bounds { idempotent: true, ..transaction }))
-            .violates("L1", "Every batch looks like its producer's last, and what should go stays as a header"),
-        case(Mutant::EmptiedMarkerFails, many)
-            .violates("L5", "The first record of an emptied marker is read, and the cleaner gives up"),
-        case(Mutant::EmptyOutputFails, ("transaction-protocol-1", Bounds { protocol: 1, ..transaction }))
-            .violates("L5", "A segment of headers alone can't be written, and the cleaner gives up"),
-        case(Mutant::SegmentMustFit, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base }))
-            .violates("L5", "A segment whose keys do not fit into the map stops the cleaner"),
-        case(Mutant::FilteredTwice, markers).violates(
-            "S1",
-            "A segment is filtered a second time with the tracker of the first, and a committed value goes",
-        ),
-        case(Mutant::GapNotSkipped, ("unkeyed-abort", Bounds { grain: Grain::Steps, aborts: true, ..unkeyed }))
-            .violates("L5", "The mapped part ends before a gap at a segment's end, and the round gets nowhere"),
-        case(Mutant::AbortedStamped, markers)
-            .violates("L1", "Aborted data get a horizon in place of going, and a superseded record stays")
-            .violates("L3", "Aborted data get a horizon in place of going"),
-        case(Mutant::MarkersByKey, markers),
-        case(Mutant::MarkersMapped, markers)
-            .violates(
-                "S11",
-                "A later ABORT supersedes an earlier one, and an entry of the transaction index has no marker",
-            )
-            .violates("S7", "A later marker supersedes an earlier one of its kind"),
-        case(Mutant::MarkersAtOnce, markers)
-            .violates("S1", "A marker goes with the first round that reads it, and a committed value is lost")
-            .violates("S11", "An ABORT goes with the first round that reads it, and its entry stays")
-            .violates(
-                "S16",
-                "A marker goes with the first round that reads it, and a replay does not know the last sequence",
-            )
-            .violates("S16'", "A marker goes with the first round that reads it, and a replay does not know the epoch")
-            .violates(
-                "S17",
-                "The last batch below the high watermark is a marker, and goes with the first round that reads it",
-            )
-            .violates("S7", "A marker goes with the first round that reads it")
-            .violates("S8", "A marker goes with the first round that reads it, before its data"),
-        case(Mutant::ExpiresByData, ("expiry", Bounds { expiry: Some(1), ..transaction })),
-        case(Mutant::AbortedUnknown, markers)
-            .violates("L3", "A round does not know what was aborted, and aborted data stay")
-            .violates("S1", "A round does not know what was aborted, and aborted data supersede a committed value")
-            .violates("S10", "A round does not know what was aborted, and a read_committed reader gets aborted data")
-            .violates(
-                "S9",
-                "A round does not know what was aborted, and aborted data lose their entry in the transaction index",
-            ),
-        case(Mutant::StaysAtHorizon, ("watched", watched))
-            .violates("L2", "What expires now is kept, and a tombstone stays a round too long")
-            .violates("L6", "What expires now is kept, and stays for ever in an idle log"),
-        case(Mutant::HorizonRenewed, ("retention-of-two", Bounds { retention: 2, rolls: 2, clock: 2, ..base }))
-            .under("kafka-4.4")
-            .violates("S5", "Each rebuild sets the horizon anew"),
-        case(Mutant::EmptyDataUnseen, many_protocol_1)
-            .violates("S8", "An emptied data batch does not count as data, and the marker goes before it"),
-        case(Mutant::TombstonesAtOnce, ("reader", Bounds { reader: Some(Isolation::ReadCommitted), ..base }))
-            .violates(
-                "S3",
-                "A tombstone goes with the round that maps it, and a reader who has just met the value misses it",
-            )
-            .violates("S3'", "A tombstone goes with the round that maps it, and a reader never hears of the deletion")
-            .violates("S7", "A tombstone goes with the round that maps it"),
-        case(Mutant::TombstoneNotMapped, plain)
-            .violates("S13", "A tombstone does not count for the map, and the value below it stays"),
-        case(Mutant::AbortedMapped, markers)
-            .violates("S1", "Aborted data count for the map, and a committed value goes"),
-        case(Mutant::DirtyFromBound, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base })).violates(
-            "S13",
-            "A partial round moves the first dirty offset to its bound, and what it did not map counts as clean",
-        ),
-        case(Mutant::CheckpointFirst, ("abort", Bounds { grain: Grain::Steps, aborts: true, ..base })).violates(
-            "S13",
-            "The checkpoint is written before the groups are swapped, and an aborted round leaves what counts as clean",
-        ),
-        case(Mutant::GroupsDescend, ("crash", old_files))
-            .under("kafka-4.4")
-            .violates(
-                "S15",
-                "Old files are renamed last first, and after a crash an older segment comes back between newer ones",
-            )
-            .violates("S2", "Old files are renamed last first, and after a crash a deleted key comes back")
-            .violates("S7", "Old files are renamed last first, and a client's horizon lets the tombstone go at once"),
-        case(Mutant::CheckpointNotReset, ("deleted-segments", Bounds { deletes: true, clock: 1, rolls: 3, ..base })),
-        case(Mutant::StartInsideActive, ("deleted-records", deleted)),
-        case(Mutant::EmptyRangeCleaned, ("deleted-records", deleted)),
-        case(Mutant::IndexNotCopied, many_protocol_1)
-            .violates("S8", "A cleaned segment gets no transaction index, and a marker goes before its data"),
-    ]
+    list.case(Mutant::HighWatermarkIgnored, ("lagging", Bounds { lagging: true, ..base }))
+        .violates(
+            &["S1"],
+            "A round maps what is above the high watermark, and drops a value whose successor may yet be lost",
+        )
+        .violates(&["S12"], "A round's bound is the first open transaction alone, above the high watermark");
+    list.case(Mutant::IndexOfMapped, small)
+        .violates(&["L3"], "An aborted transaction above the mapped part is not known to the recopy, and its data stay")
+        .violates(
+            &["S1"],
+            "An aborted transaction above the mapped part is not known, and its data supersede a committed value",
+        )
+        .violates(
+            &["S10"],
+            "Aborted data lose their entry above the mapped part, and a read_committed reader gets them",
+        )
+        .violates(
+            &["S8"],
+            "A marker goes, since its aborted transaction above the mapped part was not known, and its data stay",
+        )
+        .violates(&["S9"], "Aborted data above the mapped part lose their entry in the transaction index");
+    list.case(Mutant::TrackerPerGroup, ("many-passes-two-keys", Bounds { keys: 2, offsets: 4, ..passes }));
+    list.case(Mutant::LastNotKept, ("unkeyed", unkeyed)).violates(
+        &["S17"],
+        "A round drops the last batch below the high watermark, and who copies the log never learns its end",
+    );
+    list.case(Mutant::ProducerNotKept, ("idempotent", Bounds { idempotent: true, ..transaction }))
+        .violates(&["S16"], "A producer's last batch goes, and a replay does not know its last sequence")
+        .violates(&["S16'"], "A producer's last batch goes, and a replay does not know its epoch");
+    list.case(Mutant::ProducerBySequence, ("idempotent", Bounds { idempotent: true, ..transaction }))
+        .violates(&["L1"], "Every batch looks like its producer's last, and what should go stays as a header");
+    list.case(Mutant::EmptiedMarkerFails, many)
+        .violates(&["L5"], "The first record of an emptied marker is read, and the cleaner gives up");
+    list.case(Mutant::EmptyOutputFails, ("transaction-protocol-1", Bounds { protocol: 1, ..transaction }))
+        .violates(&["L5"], "A segment of headers alone can't be written, and the cleaner gives up");
+    list.case(Mutant::SegmentMustFit, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base }))
+        .violates(&["L5"], "A segment whose keys do not fit into the map stops the cleaner");
+    list.case(Mutant::FilteredTwice, markers).violates(
+        &["S1"],
+        "A segment is filtered a second time with the tracker of the first, and a committed value goes",
+    );
+    list.case(Mutant::GapNotSkipped, ("unkeyed-abort", Bounds { grain: Grain::Steps, aborts: true, ..unkeyed }))
+        .violates(&["L5"], "The mapped part ends before a gap at a segment's end, and the round gets nowhere");
+    list.case(Mutant::AbortedStamped, markers)
+        .violates(&["L1"], "Aborted data get a horizon in place of going, and a superseded record stays")
+        .violates(&["L3"], "Aborted data get a horizon in place of going");
+    list.case(Mutant::MarkersByKey, markers);
+    list.case(Mutant::MarkersMapped, markers)
+        .violates(
+            &["S11"],
+            "A later ABORT supersedes an earlier one, and an entry of the transaction index has no marker",
+        )
+        .violates(&["S7"], "A later marker supersedes an earlier one of its kind");
+    list.case(Mutant::MarkersAtOnce, markers)
+        .violates(&["S1"], "A marker goes with the first round that reads it, and a committed value is lost")
+        .violates(&["S11"], "An ABORT goes with the first round that reads it, and its entry stays")
+        .violates(
+            &["S16"],
+            "A marker goes with the first round that reads it, and a replay does not know the last sequence",
+        )
+        .violates(&["S16'"], "A marker goes with the first round that reads it, and a replay does not know the epoch")
+        .violates(
+            &["S17"],
+            "The last batch below the high watermark is a marker, and goes with the first round that reads it",
+        )
+        .violates(&["S7"], "A marker goes with the first round that reads it")
+        .violates(&["S8"], "A marker goes with the first round that reads it, before its data");
+    list.case(Mutant::ExpiresByData, ("expiry", Bounds { expiry: Some(1), ..transaction }));
+    list.case(Mutant::AbortedUnknown, markers)
+        .violates(&["L3"], "A round does not know what was aborted, and aborted data stay")
+        .violates(&["S1"], "A round does not know what was aborted, and aborted data supersede a committed value")
+        .violates(&["S10"], "A round does not know what was aborted, and a read_committed reader gets aborted data")
+        .violates(
+            &["S9"],
+            "A round does not know what was aborted, and aborted data lose their entry in the transaction index",
+        );
+    list.case(Mutant::StaysAtHorizon, ("watched", watched))
+        .violates(&["L2"], "What expires now is kept, and a tombstone stays a round too long")
+        .violates(&["L6"], "What expires now is kept, and stays for ever in an idle log");
+    list.add(Smoke, "retention-of-two", Bounds { retention: 2, rolls: 2, clock: 2, ..base })
+        .about(EXPOSES)
+        .mutant("kafka-4.4", Mutant::HorizonRenewed)
+        .violates(&["S5"], "Each rebuild sets the horizon anew");
+    list.case(Mutant::EmptyDataUnseen, many_protocol_1)
+        .violates(&["S8"], "An emptied data batch does not count as data, and the marker goes before it");
+    list.case(Mutant::TombstonesAtOnce, ("reader", Bounds { reader: Some(Isolation::ReadCommitted), ..base }))
+        .violates(
+            &["S3"],
+            "A tombstone goes with the round that maps it, and a reader who has just met the value misses it",
+        )
+        .violates(&["S3'"], "A tombstone goes with the round that maps it, and a reader never hears of the deletion")
+        .violates(&["S7"], "A tombstone goes with the round that maps it");
+    list.case(Mutant::TombstoneNotMapped, plain)
+        .violates(&["S13"], "A tombstone does not count for the map, and the value below it stays");
+    list.case(Mutant::AbortedMapped, markers)
+        .violates(&["S1"], "Aborted data count for the map, and a committed value goes");
+    list.case(Mutant::DirtyFromBound, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base })).violates(
+        &["S13"],
+        "A partial round moves the first dirty offset to its bound, and what it did not map counts as clean",
+    );
+    list.case(Mutant::CheckpointFirst, ("abort", Bounds { grain: Grain::Steps, aborts: true, ..base })).violates(
+        &["S13"],
+        "The checkpoint is written before the groups are swapped, and an aborted round leaves what counts as clean",
+    );
+    list.add(Smoke, "crash", old_files)
+        .about(EXPOSES)
+        .mutant("kafka-4.4", Mutant::GroupsDescend)
+        .violates(
+            &["S15"],
+            "Old files are renamed last first, and after a crash an older segment comes back between newer ones",
+        )
+        .violates(&["S2"], "Old files are renamed last first, and after a crash a deleted key comes back")
+        .violates(&["S7"], "Old files are renamed last first, and a client's horizon lets the tombstone go at once");
+    list.case(Mutant::CheckpointNotReset, ("deleted-segments", Bounds { deletes: true, clock: 1, rolls: 3, ..base }));
+    list.case(Mutant::StartInsideActive, ("deleted-records", deleted));
+    list.case(Mutant::EmptyRangeCleaned, ("deleted-records", deleted));
+    list.case(Mutant::IndexNotCopied, many_protocol_1)
+        .violates(&["S8"], "A cleaned segment gets no transaction index, and a marker goes before its data");
 }

@@ -5,33 +5,24 @@ pub mod scenarios;
 
 use super::Consumer;
 use super::bounds::{Bounds, Setting};
-use super::mutant::Mutant;
+use super::mutant::{self, Mutant};
 use super::rules::rules;
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::configuration_list::{Configurable, ConfigurationList};
+use crate::protocols::scenario::{Scenario, Scenarios};
 
 pub use super::rules::ORACLE;
 
-type List = ConfigurationList<Consumer>;
+type List = Scenarios<Mutant, Bounds>;
 
-impl Configurable for Consumer {
-    type Mutant = Mutant;
-    type Bounds = Bounds;
-
-    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
-        Some(Self::new(Setting { variant, rules: rules(variant)?, mutant, bounds }))
-    }
+fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Consumer> {
+    Some(Consumer::new(Setting { variant, rules: rules(variant)?, mutant, bounds: scenario.bounds }))
 }
 
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = ConfigurationList(Vec::new());
-        scenarios::clients(&mut list);
-        scenarios::positions(&mut list);
-        scenarios::divergence(&mut list);
-        scenarios::others(&mut list);
-        scenarios::slips(&mut list);
-        list.0
+        let groups =
+            [scenarios::clients, scenarios::positions, scenarios::divergence, scenarios::others, mutant::scenarios];
+        List::of(ORACLE, &groups).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

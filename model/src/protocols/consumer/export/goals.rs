@@ -1,12 +1,12 @@
 //! What traces are exported for: each expected violation with its twin, where there are rules that do better, and rows of
 //! the tables of `docs/consumers.md`.
 
-use crate::engine::protocol::{Aim, Goal};
+use crate::engine::protocol::Goal;
 use crate::protocols::consumer::labels::Label;
-use crate::protocols::goal_list::{Coverage, GoalList, folder};
-
-/// The violations: configuration, what happens there, its properties, what they rest on, and whether there is a twin.
-type Broken = (&'static str, &'static str, &'static [&'static str], &'static [&'static str], bool);
+use crate::protocols::consumer::mutant;
+use crate::protocols::consumer::rules::ORACLE;
+use crate::protocols::goal_list::{Broken, Coverage, GoalList};
+use crate::protocols::scenario::Scenarios;
 
 const BROKEN: &[Broken] = &[
     (
@@ -14,255 +14,182 @@ const BROKEN: &[Broken] = &[
         "Requests carry no epoch, and a leader is elected that lacks what was read",
         &["P5-told", "P5-zombie", "P5-ALO"],
         &["KIP-320"],
-        true,
     ),
-    ("no-epoch/committed-with-epoch", "A committed epoch is looked at by nobody", &["P5-told"], &["KIP-320"], true),
-    ("no-epoch/clean-elections", "Requests carry no epoch, and metadata goes back", &["P5-zombie"], &["KIP-320"], true),
+    ("no-epoch/committed-with-epoch", "A committed epoch is looked at by nobody", &["P5-told"], &["KIP-320"]),
+    ("no-epoch/clean-elections", "Requests carry no epoch, and metadata goes back", &["P5-zombie"], &["KIP-320"]),
     (
         "kip-320/lost-suffix",
         "Records of the old leader come when the consumer has gone over to the new one",
         &["P5-told"],
         &["KIP-320", "FetchCollector#handleInitializeSuccess"],
-        true,
     ),
     (
         "kip-320/replaced-record",
         "The leader has as many records as were read, and another one in the place of the last",
         &["P5-told", "P5-ALO"],
         &["KIP-320", "SubscriptionState#maybeCompleteValidation"],
-        true,
     ),
     (
         "librdkafka/replaced-record",
         "The leader has as many records as were read, and another one in the place of the last",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "franz-go/replaced-record",
         "The leader has as many records as were read, and another one in the place of the last",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "leader-detects/replaced-record",
         "A leader looks for a larger epoch below the offset, and there is none",
         &["P5-told", "P5-ALO"],
         &["KIP-320"],
-        true,
     ),
     (
         "epoch-cache/replaced-record",
         "A leader looks for a larger epoch below the offset, and there is none, so nobody walks the epochs that were read",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "kip-320/late-fetch",
         "Records of the old leader come after the position was validated at the new one",
         &["P5-told", "P5-zombie", "P5-ALO"],
         &["KIP-320", "FetchCollector#handleInitializeSuccess"],
-        true,
     ),
     (
         "kip-320/lost-suffix-no-policy",
         "Records of the old leader come after the application was told",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "kip-320/replaced-record-no-policy",
         "An application without a policy is not told of the record that was replaced",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "kip-320/clean-elections",
         "A late answer is taken for one of the leader that is now",
         &["P5-zombie"],
         &["KIP-320"],
-        true,
-    ),
-    (
-        "kip-320/committed-without-epoch",
-        "A committed offset without its epoch is not validated",
-        &["P5-told"],
-        &["KAFKA-19902"],
-        false,
-    ),
-    (
-        "kip-320/old-message-format",
-        "Records without epochs leave nothing to validate",
-        &["P5-told"],
-        &["KIP-320"],
-        false,
-    ),
-    (
-        "strict/old-brokers",
-        "Brokers that can't be asked where an epoch ends leave a position as it is",
-        &["P5-told"],
-        &["KAFKA-9724"],
-        false,
-    ),
-    (
-        "kip-320/stored-without-epoch",
-        "An offset that was stored without its epoch is not validated",
-        &["P5-told"],
-        &["KIP-320"],
-        false,
-    ),
-    (
-        "kip-320/restart-without-epoch",
-        "The application commits the offset alone, and starts anew",
-        &["P5-told"],
-        &["KAFKA-19902"],
-        false,
     ),
     (
         "seek-to-nearest/stored-no-policy",
         "The nearest place is gone to without a word",
         &["P5-exception"],
         &["KIP-320"],
-        true,
     ),
     (
         "list-offsets-epoch/log-end",
         "The epoch of the log's end is taken for that of a record which was read",
         &["P5-calm"],
         &["KIP-320"],
-        true,
-    ),
-    ("strict/log-end", "The log's end, where nothing was read, is truncated", &["P5-range"], &["KIP-320"], false),
-    (
-        "strict/log-end-no-policy",
-        "The log's end, where nothing was read, is truncated, and there is no policy",
-        &["P5-range"],
-        &["KIP-320"],
-        false,
-    ),
-    (
-        "list-offsets-epoch+lists-current-epoch/log-start",
-        "The first offset comes with the leader's epoch",
-        &["P5-calm"],
-        &["KIP-320"],
-        true,
     ),
     (
         "leader-detects-not-after-seek/seek-to-offset",
         "A fetch after a seek carries no epoch",
         &["P5-told"],
         &["KIP-320"],
-        true,
-    ),
-    (
-        "strict/seek-to-offset",
-        "A position that was sought without an epoch is not validated",
-        &["P5-told"],
-        &["KIP-320"],
-        false,
     ),
     (
         "kip-320/restart-on-old-metadata",
         "A new process asks an older leader for the epoch that it committed",
         &["P5-calm"],
         &["KIP-320", "Metadata#updateLastSeenEpochIfNewer"],
-        true,
     ),
     (
         "find-offsets/look-up-then-seek",
         "The log is truncated again between the look-up and the first fetch",
         &["P5-told"],
         &["KIP-320"],
-        true,
     ),
     (
         "leader-epoch-alone/topic-created-anew",
         "The topic is created anew, and its leader epochs start again",
         &["P5-zombie", "P5-ALO"],
         &["KIP-232"],
-        true,
     ),
     (
         "kip-320/topic-created-anew",
         "The topic is created anew, and the position outlives it",
         &["P5-told", "P5-calm", "P5-ALO"],
         &["KIP-516"],
-        true,
     ),
     (
         "franz-go/topic-created-anew",
         "The topic is created anew, and the answer can't tell",
         &["P5-java", "P5-told"],
         &["KIP-516"],
-        true,
+    ),
+];
+
+/// Violations that no variant fixes, so they have no twin.
+const UNREPAIRED: &[Broken] = &[
+    (
+        "kip-320/committed-without-epoch",
+        "A committed offset without its epoch is not validated",
+        &["P5-told"],
+        &["KAFKA-19902"],
+    ),
+    ("kip-320/old-message-format", "Records without epochs leave nothing to validate", &["P5-told"], &["KIP-320"]),
+    (
+        "strict/old-brokers",
+        "Brokers that can't be asked where an epoch ends leave a position as it is",
+        &["P5-told"],
+        &["KAFKA-9724"],
     ),
     (
-        "kip-320+undefined-ignored/epoch-of-the-deleted-topic",
-        "An undefined answer leaves the position as it is",
-        &["P5-java", "P5-told"],
-        &["KAFKA-9840"],
-        true,
-    ),
-    (
-        "kip-320+future-epoch-ends-at-log-end/epoch-of-the-deleted-topic",
-        "An epoch in the future is answered with the log's end",
-        &["P5-told", "P5-ALO"],
+        "kip-320/stored-without-epoch",
+        "An offset that was stored without its epoch is not validated",
+        &["P5-told"],
         &["KIP-320"],
-        true,
+    ),
+    (
+        "kip-320/restart-without-epoch",
+        "The application commits the offset alone, and starts anew",
+        &["P5-told"],
+        &["KAFKA-19902"],
+    ),
+    ("strict/log-end", "The log's end, where nothing was read, is truncated", &["P5-range"], &["KIP-320"]),
+    (
+        "strict/log-end-no-policy",
+        "The log's end, where nothing was read, is truncated, and there is no policy",
+        &["P5-range"],
+        &["KIP-320"],
+    ),
+    (
+        "strict/seek-to-offset",
+        "A position that was sought without an epoch is not validated",
+        &["P5-told"],
+        &["KIP-320"],
     ),
     (
         "strict/lost-marker",
         "A transaction's marker is lost with a suffix of the log",
         &["P5-once", "P5-blocked"],
         &["KAFKA-20716"],
-        false,
-    ),
-    (
-        "strict+reply-after-seek/answer-after-a-seek",
-        "An answer is used for a position that was sought after the question",
-        &["P5-calm"],
-        &["KAFKA-8429"],
-        true,
-    ),
-    (
-        "strict+divergent-as-position/where-the-logs-part",
-        "The exception names the place where the logs part as the position",
-        &["P5-exception"],
-        &["KAFKA-10113"],
-        true,
-    ),
-    (
-        "strict+current-epoch-answered/epochs-at-odds",
-        "The answer about an older epoch names the current one",
-        &["P5-calm"],
-        &["KIP-320"],
-        true,
     ),
     (
         "pair-first-larger-epoch/several-truncations",
         "One pair does not tell where the logs part, and the first larger epoch starts behind the position",
         &["P5-told", "P5-ALO"],
         &["KIP-320"],
-        false,
     ),
     (
         "pair-timestamp/several-truncations",
         "One pair does not tell where the logs part, and a timestamp leads past records",
         &["P5-ALO"],
         &["KIP-320"],
-        false,
     ),
     (
         "pair-latest/several-truncations",
         "One pair does not tell where the logs part, and the end is gone to",
         &["P5-ALO"],
         &["KIP-320"],
-        false,
     ),
 ];
 
@@ -323,13 +250,7 @@ fn harm(property: &str) -> &'static str {
 
 pub(crate) fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("consumer");
-    for (configuration, what, properties, rests_on, twin) in BROKEN {
-        for property in *properties {
-            let id = format!("{}/violates-{}", folder(configuration), property.to_lowercase());
-            let title = format!("{what}: {}", harm(property));
-            list.add(&id, &title, configuration, Aim::Violation(property), rests_on, twin.then_some("-twin"));
-        }
-    }
+    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutant::scenarios]).violations(), harm);
     list.cover_scenarios(ROWS, "docs/consumers.md");
     list.goals
 }

@@ -173,3 +173,25 @@ impl Setting {
         self.mutant == mutant
     }
 }
+
+/// A has `a` records, B has `b`, and the consumer has read `read`.
+pub(crate) const fn read(a: u8, b: u8, read: u8) -> Start {
+    Start { epoch: 0, ends: [a, b, 0], alone: true, high: a, read, committed: None, stored: None }
+}
+
+/// Where the logs part, with or without the epoch; the beginning where that is not known.
+pub(crate) const REACTS: &[Target] = &[Target::Beginning, Target::Divergence, Target::DivergenceOffset];
+
+/// S20: the new leader lacks a record that the consumer has read.
+pub(crate) const LOST: Bounds =
+    Bounds { start: read(2, 1, 2), appends: [1, 2, 0], metadata: 2, stale: 1, ..Bounds::BASE };
+/// The topic is deleted and recreated.
+pub(crate) const RECREATED: Bounds = Bounds {
+    start: read(2, 2, 2),
+    unclean: 1,
+    recreations: 1,
+    appends: [2, 2, 0],
+    metadata: 2,
+    stale: 1,
+    ..Bounds::BASE
+};

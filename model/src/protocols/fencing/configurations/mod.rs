@@ -8,9 +8,10 @@ use fencepost_fixtures::variants::{FencingRules, Rules, find};
 
 use super::Fencing;
 use super::bounds::{Bounds, Setting};
-use super::mutant::Mutant;
-use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
-use crate::protocols::configuration_list::{Configurable, ConfigurationList};
+use super::export::ORACLE;
+use super::mutant::{self, Mutant};
+use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::scenario::{Scenario, Scenarios};
 
 /// The rules of a variant by name.
 #[must_use]
@@ -21,41 +22,16 @@ pub fn rules(variant: &str) -> Option<FencingRules> {
     }
 }
 
-type List = ConfigurationList<Fencing>;
+type List = Scenarios<Mutant, Bounds>;
 
-impl Configurable for Fencing {
-    type Mutant = Mutant;
-    type Bounds = Bounds;
-
-    fn configured(variant: &'static str, mutant: Mutant, bounds: Bounds) -> Option<Self> {
-        Some(Self::new(Setting { rules: rules(variant)?, mutant, bounds }))
-    }
+fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Fencing> {
+    Some(Fencing::new(Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds }))
 }
-
-const EIGHT: [&str; 8] = [
-    "no-fencing",
-    "kafka-4.0",
-    "kafka-4.2",
-    "revocation-epoch-bumped",
-    "revocation-epoch-kept",
-    "assignment-epoch-bumped",
-    "kafka-4.3",
-    "assignment-epoch-owned",
-];
 
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
-        let mut list = ConfigurationList(Vec::new());
-        list.add_variants(
-            Tier::Smoke,
-            &EIGHT,
-            "two-members-two-targets",
-            "compares the commit checks with two members, two partitions, two target changes and one commit per member",
-            Bounds::BASE,
-        );
-        scenarios::larger(&mut list);
-        scenarios::mutants(&mut list);
-        list.0
+        let groups = [scenarios::base, scenarios::larger, mutant::scenarios];
+        List::of(ORACLE, &groups).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {
@@ -66,10 +42,23 @@ impl Catalogue for Fencing {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::engine::protocol::Tier::Smoke;
+
+    fn list(variants: &[&'static str]) {
+        let mut list = List::of(ORACLE, &[]);
+        list.add(Smoke, "base", Bounds::BASE).about("a test").under(variants);
+        list.configurations(model);
+    }
 
     #[test]
     #[should_panic(expected = "unknown variant kafka-44")]
     fn a_misspelled_variant_panics() {
-        ConfigurationList::<Fencing>(Vec::new()).add(Tier::Smoke, "kafka-44", Mutant::None, "base", "", Bounds::BASE);
+        list(&["kafka-44"]);
+    }
+
+    #[test]
+    #[should_panic(expected = "scenario base has no variant")]
+    fn a_scenario_without_a_variant_panics() {
+        list(&[]);
     }
 }

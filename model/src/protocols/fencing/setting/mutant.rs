@@ -6,8 +6,9 @@ use fencepost_fixtures::variants::Release;
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
+use crate::engine::protocol::Tier::Smoke;
 use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::mutant_case::{MutantCase, case};
+use crate::protocols::scenario::{EXPOSES, Scenarios};
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
@@ -175,7 +176,7 @@ impl Mutant {
 
 /// Every mutant that a property detects, in the order of the report.
 #[allow(clippy::too_many_lines, reason = "it is a table")]
-pub(in crate::protocols) fn cases() -> Vec<MutantCase<Mutant, Bounds>> {
+pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     let narrow = Bounds { topics: ONE_PARTITION, ..ONE_TARGET };
     let still = Bounds { targets: 0, commits: 0, ..narrow };
     let fetch = ("fetch", Bounds { fetches: 1, ..narrow });
@@ -195,152 +196,149 @@ pub(in crate::protocols) fn cases() -> Vec<MutantCase<Mutant, Bounds>> {
     let session = ("session-timer", Bounds { sessions: 1, ..ONE_TARGET });
     let restart = ("static-restart", Bounds { statics: 1, restarts: 1, leaves: 1, ..ONE_TARGET });
     let wide = ("wide-commits", Bounds { wide_commits: true, answers: true, ..ONE_TARGET });
-    vec![
-        case(Mutant::RetryAnywhere, ("no-answer-lost", Bounds { answers: true, ..narrow }))
-            .under("client-listener")
-            .because("H3: a commit is retried with a new epoch for a partition that another member owns")
-            .violates(
-                "S3",
-                "A client stamps a refused commit anew and sends it again, though the partition is another's",
-            )
-            .violates(
-                "S4",
-                "A client stamps a refused commit anew, and it is accepted for a partition that it does not own",
-            ),
-        case(Mutant::RegrantForgetsOwner, ("three-targets-one-partition", Bounds { targets: 3, commits: 0, ..narrow }))
-            .violates(
-                "S1",
-                "A partition that its owner was granted back in a revocation is granted to another: it has two owners",
-            )
-            .violates(
-                "S2",
-                "A partition that its owner was granted back in a revocation is granted to another without being given up",
-            ),
-        case(Mutant::UnreleasedEarly, ("two-members-one-target", ONE_TARGET))
-            .under("kafka-4.4")
-            .violates(
-                "S3",
-                "The member epoch rises with the request to give up, and a commit with it is accepted after the hand-over",
-            ),
-        case(Mutant::RemovalSilent, ("crash", Bounds { crashes: 1, sessions: 1, ..still }))
-            .violates("L6", "A member is removed and the group epoch stays, so that nobody is given what it had"),
-        case(Mutant::StaticLeaveKeepsPending, ("static-leave", Bounds { statics: 1, leaves: 1, commits: 0, ..narrow }))
-            .violates(
-                "L2",
-                "A static member leaves for a while in a revocation, and nobody is ever given what it was giving up",
-            ),
-        case(Mutant::TimersNotArmed, lost_session)
-            .violates(
-                "L6",
-                "A member crashes, another broker takes over without a timer for it, and it is a member for ever",
-            ),
-        case(Mutant::FetchRelaxed, ("fetch-two-targets", Bounds { fetches: 1, commits: 0, ..Bounds::BASE }))
-            .violates("S9", "A fetch with an older epoch is answered as if it were the owner's"),
-        case(Mutant::LoadsZero, ("rollback", Bounds { fail_overs: 2, other: Some(Release::V4_2), commits: 0, ..narrow }))
-            .violates(
-                "S10",
-                "Assignment epochs that are missing from the records are loaded as 0, and more is accepted than before",
-            ),
-        case(Mutant::CommitsUnowned, ("no-target", Bounds { commits: 1, ..still }))
-            .under("kafka-4.4")
-            .violates("S3", "A client commits a partition that is another's, and its epoch is the member epoch"),
-        case(Mutant::AckMissed, stuck)
-            .violates("L2", "A newer target breaks into a revocation, and the member is left in it for ever")
-            .violates(
-                "S13",
-                "A newer target breaks into a revocation, and a heartbeat that reports nothing releases a partition",
-            )
-            .violates("S2", "A newer target breaks into a revocation, and a partition is released that nobody gave up")
-            .violates(
-                "S6",
-                "A newer target breaks into a revocation, and a partition is the member's again at the same assignment epoch",
-            ),
-        case(Mutant::KeepUnsubscribed, shrink)
-            .violates("L1", "A member comes to rest with partitions of a topic that it does not subscribe to any more"),
-        case(Mutant::RejoinFenced, lost_session)
-            .violates("L5", "A member that the coordinator still knows joins again, and is fenced for ever"),
-        case(Mutant::EmptyGroupLags, restart)
-            .violates("L1", "The last member leaves, and the target stays behind the group's epoch"),
-        case(Mutant::MarkerWins, transaction)
-            .violates("S12", "A transaction's marker puts its offset over a plain commit that is later in the log"),
-        case(Mutant::AnswersEarly, fail_over)
-            .violates(
-                "S10",
-                "A write is answered before it is replicated, and a fail-over loses what was acknowledged",
-            ),
-        case(Mutant::GrantsAtOnce, fetch)
-            .violates("S1", "A partition is granted while its owner still has it: it has two owners")
-            .violates("S2", "A partition is granted before its owner has given it up")
-            .violates("S3", "One of two owners commits, and nothing tells its commit from the other's")
-            .violates(
-                "S9",
-                "The new owner reads the committed offset, and the previous owner's commit is still accepted",
-            ),
-        case(Mutant::AbsentIsEmpty, fetch)
-            .violates("S13", "A heartbeat that does not report what is owned releases a partition")
-            .violates("S2", "A partition is another's to have, though its owner never reported that it gave it up"),
-        case(Mutant::RevokesAtOnce, fetch)
-            .violates("S13", "A partition that is asked back is released at once, though nothing was reported")
-            .violates("S2", "A partition that is asked back is another's to have, though its owner still uses it"),
-        case(Mutant::PendingIsFree, fetch)
-            .violates(
-                "S1",
-                "A partition that its owner has been asked to give up is granted to another: it has two owners",
-            )
-            .violates("S2", "A partition is granted while its owner has only been asked to give it up")
-            .violates(
-                "S3",
-                "A commit of who has only been asked to give a partition up is accepted, though it has another owner",
-            )
-            .violates(
-                "S9",
-                "The new owner reads the committed offset while the previous one is still giving the partition up",
-            ),
-        case(Mutant::KeepRenews, crash)
-            .violates("S6", "A partition that is kept gets a new assignment epoch"),
-        case(Mutant::GrantKeepsOld, base)
-            .violates("S6", "A partition is given up and granted again, and its assignment epoch does not tell"),
-        case(Mutant::PendingRenews, fetch)
-            .violates("S5", "A partition that is asked back gets an assignment epoch above its member's epoch")
-            .violates("S6", "A partition that is asked back gets a new assignment epoch"),
-        case(Mutant::UnknownAccepted, session)
-            .violates("S11", "A commit of a member that was removed is accepted")
-            .violates(
-                "S3",
-                "A commit of a member that was removed is accepted, though the partition is another's by now",
-            ),
-        case(Mutant::NewerAccepted, restart)
-            .violates("S3", "A commit with an epoch above its member's is accepted, though the partition is another's"),
-        case(Mutant::EpochIgnored, session)
-            .violates("S7", "A commit from before a partition was granted anew is accepted, since its member owns it"),
-        case(Mutant::OwnershipIgnored, fetch)
-            .violates("S3", "A late commit for a partition that is another's by now is accepted")
-            .violates("S3'", "A late commit with an older epoch for a partition that is another's by now is accepted")
-            .violates(
-                "S9",
-                "The new owner reads the committed offset, and a late commit of the previous one is still accepted",
-            ),
-        case(Mutant::PendingRefused, session)
-            .violates("S4", "The owner's commit is refused for a partition that it is still giving up"),
-        case(Mutant::OffByOne, session)
-            .violates("S4", "The owner's commit is refused at the very epoch at which it was granted the partition"),
-        case(Mutant::PartialCommit, wide)
-            .violates("S8", "A commit is refused for one partition, and the one before it is stored all the same"),
-        case(Mutant::ReplacedAccepted, restart)
-            .violates("S11", "A commit under the old id of a static member is accepted after it started again")
-            .violates(
-                "S3",
-                "A commit under the old id of a static member is accepted, though the partition is its successor's",
-            ),
-        case(Mutant::RebalanceRestarts, stuck),
-        case(Mutant::FetchIgnoresStaged, transaction)
-            .violates(
-                "S9",
-                "A new owner's fetch is answered while a transaction of the previous one is open on the offset",
-            ),
-        case(Mutant::LoadForgets, fail_over)
-            .violates("S10", "A fail-over starts from below the high watermark, and loses what was acknowledged"),
-        case(Mutant::RefusalBumps, lost_session)
-            .violates("S8", "A heartbeat is refused, and the group epoch rises"),
-    ]
+    list.add(Smoke, "no-answer-lost", Bounds { answers: true, ..narrow })
+        .about("H3: a commit is retried with a new epoch for a partition that another member owns")
+        .mutant("client-listener", Mutant::RetryAnywhere)
+        .violates(
+            &["S3"],
+            "A client stamps a refused commit anew and sends it again, though the partition is another's",
+        )
+        .violates(
+            &["S4"],
+            "A client stamps a refused commit anew, and it is accepted for a partition that it does not own",
+        );
+    list.case(
+        Mutant::RegrantForgetsOwner,
+        ("three-targets-one-partition", Bounds { targets: 3, commits: 0, ..narrow }),
+    )
+    .violates(
+        &["S1"],
+        "A partition that its owner was granted back in a revocation is granted to another: it has two owners",
+    )
+    .violates(
+        &["S2"],
+        "A partition that its owner was granted back in a revocation is granted to another without being given up",
+    );
+    list.add(Smoke, "two-members-one-target", ONE_TARGET)
+        .about(EXPOSES)
+        .mutant("kafka-4.4", Mutant::UnreleasedEarly)
+        .violates(
+            &["S3"],
+            "The member epoch rises with the request to give up, and a commit with it is accepted after the hand-over",
+        );
+    list.case(Mutant::RemovalSilent, ("crash", Bounds { crashes: 1, sessions: 1, ..still }))
+        .violates(&["L6"], "A member is removed and the group epoch stays, so that nobody is given what it had");
+    list.case(
+        Mutant::StaticLeaveKeepsPending,
+        ("static-leave", Bounds { statics: 1, leaves: 1, commits: 0, ..narrow }),
+    )
+    .violates(
+        &["L2"],
+        "A static member leaves for a while in a revocation, and nobody is ever given what it was giving up",
+    );
+    list.case(Mutant::TimersNotArmed, lost_session).violates(
+        &["L6"],
+        "A member crashes, another broker takes over without a timer for it, and it is a member for ever",
+    );
+    list.case(Mutant::FetchRelaxed, ("fetch-two-targets", Bounds { fetches: 1, commits: 0, ..Bounds::BASE }))
+        .violates(&["S9"], "A fetch with an older epoch is answered as if it were the owner's");
+    list.case(
+        Mutant::LoadsZero,
+        ("rollback", Bounds { fail_overs: 2, other: Some(Release::V4_2), commits: 0, ..narrow }),
+    )
+    .violates(
+        &["S10"],
+        "Assignment epochs that are missing from the records are loaded as 0, and more is accepted than before",
+    );
+    list.add(Smoke, "no-target", Bounds { commits: 1, ..still })
+        .about(EXPOSES)
+        .mutant("kafka-4.4", Mutant::CommitsUnowned)
+        .violates(&["S3"], "A client commits a partition that is another's, and its epoch is the member epoch");
+    list.case(Mutant::AckMissed, stuck)
+        .violates(&["L2"], "A newer target breaks into a revocation, and the member is left in it for ever")
+        .violates(&["S13"], "A newer target breaks into a revocation, and a heartbeat that reports nothing releases a partition")
+        .violates(&["S2"], "A newer target breaks into a revocation, and a partition is released that nobody gave up")
+        .violates(&["S6"], "A newer target breaks into a revocation, and a partition is the member's again at the same assignment epoch");
+    list.case(Mutant::KeepUnsubscribed, shrink)
+        .violates(&["L1"], "A member comes to rest with partitions of a topic that it does not subscribe to any more");
+    list.case(Mutant::RejoinFenced, lost_session)
+        .violates(&["L5"], "A member that the coordinator still knows joins again, and is fenced for ever");
+    list.case(Mutant::EmptyGroupLags, restart)
+        .violates(&["L1"], "The last member leaves, and the target stays behind the group's epoch");
+    list.case(Mutant::MarkerWins, transaction)
+        .violates(&["S12"], "A transaction's marker puts its offset over a plain commit that is later in the log");
+    list.case(Mutant::AnswersEarly, fail_over)
+        .violates(&["S10"], "A write is answered before it is replicated, and a fail-over loses what was acknowledged");
+    list.case(Mutant::GrantsAtOnce, fetch)
+        .violates(&["S1"], "A partition is granted while its owner still has it: it has two owners")
+        .violates(&["S2"], "A partition is granted before its owner has given it up")
+        .violates(&["S3"], "One of two owners commits, and nothing tells its commit from the other's")
+        .violates(
+            &["S9"],
+            "The new owner reads the committed offset, and the previous owner's commit is still accepted",
+        );
+    list.case(Mutant::AbsentIsEmpty, fetch)
+        .violates(&["S13"], "A heartbeat that does not report what is owned releases a partition")
+        .violates(&["S2"], "A partition is another's to have, though its owner never reported that it gave it up");
+    list.case(Mutant::RevokesAtOnce, fetch)
+        .violates(&["S13"], "A partition that is asked back is released at once, though nothing was reported")
+        .violates(&["S2"], "A partition that is asked back is another's to have, though its owner still uses it");
+    list.case(Mutant::PendingIsFree, fetch)
+        .violates(
+            &["S1"],
+            "A partition that its owner has been asked to give up is granted to another: it has two owners",
+        )
+        .violates(&["S2"], "A partition is granted while its owner has only been asked to give it up")
+        .violates(
+            &["S3"],
+            "A commit of who has only been asked to give a partition up is accepted, though it has another owner",
+        )
+        .violates(
+            &["S9"],
+            "The new owner reads the committed offset while the previous one is still giving the partition up",
+        );
+    list.case(Mutant::KeepRenews, crash).violates(&["S6"], "A partition that is kept gets a new assignment epoch");
+    list.case(Mutant::GrantKeepsOld, base)
+        .violates(&["S6"], "A partition is given up and granted again, and its assignment epoch does not tell");
+    list.case(Mutant::PendingRenews, fetch)
+        .violates(&["S5"], "A partition that is asked back gets an assignment epoch above its member's epoch")
+        .violates(&["S6"], "A partition that is asked back gets a new assignment epoch");
+    list.case(Mutant::UnknownAccepted, session)
+        .violates(&["S11"], "A commit of a member that was removed is accepted")
+        .violates(
+            &["S3"],
+            "A commit of a member that was removed is accepted, though the partition is another's by now",
+        );
+    list.case(Mutant::NewerAccepted, restart)
+        .violates(&["S3"], "A commit with an epoch above its member's is accepted, though the partition is another's");
+    list.case(Mutant::EpochIgnored, session)
+        .violates(&["S7"], "A commit from before a partition was granted anew is accepted, since its member owns it");
+    list.case(Mutant::OwnershipIgnored, fetch)
+        .violates(&["S3"], "A late commit for a partition that is another's by now is accepted")
+        .violates(&["S3'"], "A late commit with an older epoch for a partition that is another's by now is accepted")
+        .violates(
+            &["S9"],
+            "The new owner reads the committed offset, and a late commit of the previous one is still accepted",
+        );
+    list.case(Mutant::PendingRefused, session)
+        .violates(&["S4"], "The owner's commit is refused for a partition that it is still giving up");
+    list.case(Mutant::OffByOne, session)
+        .violates(&["S4"], "The owner's commit is refused at the very epoch at which it was granted the partition");
+    list.case(Mutant::PartialCommit, wide)
+        .violates(&["S8"], "A commit is refused for one partition, and the one before it is stored all the same");
+    list.case(Mutant::ReplacedAccepted, restart)
+        .violates(&["S11"], "A commit under the old id of a static member is accepted after it started again")
+        .violates(
+            &["S3"],
+            "A commit under the old id of a static member is accepted, though the partition is its successor's",
+        );
+    list.case(Mutant::RebalanceRestarts, stuck);
+    list.case(Mutant::FetchIgnoresStaged, transaction).violates(
+        &["S9"],
+        "A new owner's fetch is answered while a transaction of the previous one is open on the offset",
+    );
+    list.case(Mutant::LoadForgets, fail_over)
+        .violates(&["S10"], "A fail-over starts from below the high watermark, and loses what was acknowledged");
+    list.case(Mutant::RefusalBumps, lost_session)
+        .violates(&["S8"], "A heartbeat is refused, and the group epoch rises");
 }

@@ -2,6 +2,7 @@
 //!
 //! A walk that meets no violation proves nothing; what is pinned is that these walks meet none, and how many states they see.
 
+use crate::engine::protocol::Tier::Full;
 use crate::engine::walks::Walks;
 use crate::protocols::replication::bounds::Bounds;
 use crate::protocols::replication::configurations::{List, ORACLE};
@@ -27,34 +28,21 @@ pub(super) fn simulated(list: &mut List) {
         writes: [2, 2, 2, 0],
         ..Bounds::THREE
     };
-    for variant in [KAFKA, ORACLE] {
-        list.simulated(
-            variant,
-            WALKS,
-            "three-brokers-all-faults",
-            "three brokers: elections, failures, shutdowns, restarts, requests that are given up",
-            faults,
-        );
-    }
-    list.simulated(
-        ORACLE,
-        WALKS,
-        "three-brokers-lossy",
-        "the same, where a crash loses records, with eligible leader replicas",
-        Bounds { elr: true, lossy: 0b111, damages: 0, ..faults },
-    );
-    list.simulated(
-        ORACLE,
-        WALKS,
-        "three-brokers-unclean",
-        "the same, with unclean elections",
-        Bounds { unclean: 1, lossy: 0b111, ..faults },
-    );
-    list.simulated(
-        ORACLE,
-        WALKS,
-        "three-brokers-move",
-        "the same without crashes, while replicas move to other disks",
-        Bounds { crashes: [0; 4], stops: 0, moves: 0b111, outages: 1, pairs: 0b001, ..faults },
-    );
+    list.add(Full, "three-brokers-all-faults", faults)
+        .about("three brokers: elections, failures, shutdowns, restarts, requests that are given up")
+        .sampled(WALKS)
+        .under(&[KAFKA, ORACLE]);
+    list.add(Full, "three-brokers-lossy", Bounds { elr: true, lossy: 0b111, damages: 0, ..faults })
+        .about("the same, where a crash loses records, with eligible leader replicas")
+        .sampled(WALKS)
+        .under(&[ORACLE]);
+    list.add(Full, "three-brokers-unclean", Bounds { unclean: 1, lossy: 0b111, ..faults })
+        .about("the same, with unclean elections")
+        .sampled(WALKS)
+        .under(&[ORACLE]);
+    let bounds = Bounds { crashes: [0; 4], stops: 0, moves: 0b111, outages: 1, pairs: 0b001, ..faults };
+    list.add(Full, "three-brokers-move", bounds)
+        .about("the same without crashes, while replicas move to other disks")
+        .sampled(WALKS)
+        .under(&[ORACLE]);
 }

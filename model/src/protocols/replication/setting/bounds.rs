@@ -145,6 +145,24 @@ impl Bounds {
     }
 }
 
+pub(crate) const fn led_by(leader: u8, records: u8, isr: u8) -> Start {
+    Start { leader, records, isr, checkpointed: false }
+}
+
+/// S1: a follower truncates, and leads next.
+pub(crate) const LOST_MESSAGE: Bounds =
+    Bounds { chosen: 2, fences: 1, epochs: 3, writes: [1, 0, 0, 0], ..Bounds::BASE };
+/// S13: a response arrives after its sender has become the leader again.
+pub(crate) const LATE_RESPONSE: Bounds = Bounds {
+    start: led_by(2, 0, 0b111),
+    preferred: 2,
+    chosen: 1,
+    epochs: 3,
+    writes: [0, 1, 1, 0],
+    offsets: 1,
+    ..Bounds::THREE
+};
+
 /// The rules, the slip, and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {

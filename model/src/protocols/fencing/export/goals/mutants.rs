@@ -1,22 +1,22 @@
-//! A goal for each violation in [`mutant::cases`]. [`Mutant::untraced`] names the mutants that no trace can show.
+//! A goal for each violation in [`mutant::scenarios`]. [`Mutant::untraced`] names the mutants that no trace can show.
 
 use super::ORACLE;
 use crate::protocols::fencing::mutant::{self, Mutant};
 use crate::protocols::goal_list::GoalList;
+use crate::protocols::scenario::{Scenarios, Violation};
 
 /// A goal for each slip and each property that it breaks.
 pub(super) fn goals(list: &mut GoalList) {
-    let mut cases = mutant::cases();
-    cases.sort_by_key(|case| case.mutant as usize);
-    for case in cases {
-        let mutant = case.mutant;
-        for (property, title) in &case.violations {
+    let mut violations = Scenarios::of(ORACLE, &[mutant::scenarios]).violations();
+    violations.sort_by_key(|violation| violation.mutant as usize);
+    for Violation { mutant, configuration, properties, title, sources } in violations {
+        for property in properties {
             let name = match *property {
                 "S3'" => "s3-with-an-older-epoch".to_owned(),
                 other => other.to_lowercase(),
             };
             let id = format!("slip/{mutant}/{name}");
-            super::violation(list, &case.configuration(ORACLE), property, &id, title, &rests_on(mutant));
+            super::violation(list, &configuration, property, &id, title, &[&rests_on(mutant), sources].concat());
         }
     }
 }

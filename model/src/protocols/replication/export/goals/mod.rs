@@ -6,7 +6,10 @@
 mod coverage;
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::protocols::goal_list::{GoalList, folder};
+use crate::protocols::goal_list::{Broken, GoalList};
+use crate::protocols::replication::mutant;
+use crate::protocols::replication::rules::ORACLE;
+use crate::protocols::scenario::Scenarios;
 
 /// The findings: id, title, configuration, property, and what they rest on.
 const FINDINGS: &[(&str, &str, &str, &str, &[&str])] = &[
@@ -26,27 +29,12 @@ const FINDINGS: &[(&str, &str, &str, &str, &[&str])] = &[
     ),
 ];
 
-/// The other violations: configuration, what happens there, its properties, and what they rest on.
-type Broken = (&'static str, &'static str, &'static [&'static str], &'static [&'static str]);
-
 const BROKEN: &[Broken] = &[
     (
         "high-watermark/lost-message",
         "A follower truncates to its high watermark",
         &["P1c", "P1d", "P4b", "P4d", "P4e"],
         &["KIP-101"],
-    ),
-    (
-        "kip-320-below-ibp-2.0+no-epoch-to-high-watermark/lost-message",
-        "An answer without an epoch is taken for the high watermark",
-        &["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"],
-        &["KIP-279"],
-    ),
-    (
-        "kip-320-below-ibp-2.0+min-with-high-watermark/lost-message",
-        "An answer without an epoch is bounded by the high watermark",
-        &["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"],
-        &["KIP-279"],
     ),
     (
         "kip-101/fast-fail-over",
@@ -67,36 +55,6 @@ const BROKEN: &[Broken] = &[
         &["KIP-320"],
     ),
     (
-        "kip-320+epoch-not-marked/leader-without-records",
-        "A leader that has not written in its epoch does not know that epoch",
-        &["P1c", "P4b"],
-        &["KAFKA-7415"],
-    ),
-    (
-        "proposal-kept+cache-not-cleaned/empty-epochs",
-        "A truncation that cuts nothing leaves an empty epoch, and the follower asks for it for ever",
-        &["P7b"],
-        &["KAFKA-10706"],
-    ),
-    (
-        "proposal-kept+epoch-start-ignored/joins-at-high-watermark",
-        "A replica joins the in-sync set at a high watermark that lags",
-        &["P1c"],
-        &["KAFKA-7128"],
-    ),
-    (
-        "proposal-kept+diverging-fetch-counted/diverging-fetch",
-        "The end of a log that diverges counts as the follower's position",
-        &["P1c", "P4b"],
-        &["KAFKA-13141"],
-    ),
-    (
-        "proposal-kept+diverging-high-watermark/diverging-high-watermark",
-        "The high watermark of a diverging answer is taken before the truncation",
-        &["P4e"],
-        &["KAFKA-14704"],
-    ),
-    (
         "kafka-4.4/skipped-epoch",
         "A leader re-elected past an epoch that it never saw keeps what it knew of the followers",
         &["P1c"],
@@ -107,24 +65,6 @@ const BROKEN: &[Broken] = &[
         "A record that the leader knows from an answer drops the proposal that is unanswered",
         &["P1c", "P4b"],
         &["KIP-497", "Partition#makeLeader"],
-    ),
-    (
-        "proposal-kept+committed-isr/maximal-set",
-        "The high watermark does not wait for a replica that is being added",
-        &["P1c", "P4b"],
-        &["KIP-497"],
-    ),
-    (
-        "proposal-kept+broker-epoch-unchecked/wiped-replica",
-        "A proposal arrives after the replica that it adds has lost its disk",
-        &["P1c"],
-        &["KIP-903"],
-    ),
-    (
-        "proposal-kept+high-watermark-below-min-isr/last-replica-standing",
-        "The high watermark rises below min.insync.replicas",
-        &["P1b", "P1c", "P4d"],
-        &["KIP-966", "KAFKA-15583"],
     ),
     (
         "kip-320-below-ibp-2.0/old-broker-lost-message",
@@ -142,12 +82,6 @@ const BROKEN: &[Broken] = &[
         "kip-320-below-ibp-2.0/protocol-raised-at-a-fast-fail-over",
         "A follower whose inter-broker protocol is not raised yet asks for no epoch",
         &["P1c", "P2a", "P2b", "P3"],
-        &["KIP-279"],
-    ),
-    (
-        "kip-320+one-round/several-elections",
-        "The search for where the logs part ends after its first answer",
-        &["P1a", "P1b", "P1c", "P1d", "P2a", "P2b", "P3", "P4e"],
         &["KIP-279"],
     ),
     (
@@ -169,12 +103,6 @@ const BROKEN: &[Broken] = &[
         &["KIP-101"],
     ),
     (
-        "kip-320+follows-new-leader-only/missed-epoch",
-        "A follower that misses an epoch goes on with a leader that it followed before",
-        &["P1c", "P2a", "P2b", "P3"],
-        &["KAFKA-7164"],
-    ),
-    (
         "kafka-4.0/late-diverging-answer",
         "A diverging answer comes late, when its leader leads again",
         &["P1c", "P3'", "P4b", "P4e"],
@@ -190,12 +118,6 @@ const BROKEN: &[Broken] = &[
         "future-replica-asks-once/epoch-that-the-current-replica-lost",
         "A future replica asks once for the end of an epoch that the current replica has lost",
         &["P1c", "P2a", "P2b"],
-        &["PR #4882", "ReplicaAlterLogDirsThread"],
-    ),
-    (
-        "proposal-kept+future-high-watermark-unbounded/takes-over",
-        "A future replica takes the current one's high watermark",
-        &["P4a"],
         &["PR #4882", "ReplicaAlterLogDirsThread"],
     ),
     (
@@ -258,16 +180,7 @@ pub(crate) fn goals() -> Vec<Goal> {
     for (id, title, configuration, property, rests_on) in FINDINGS {
         list.add(id, title, configuration, Aim::Violation(property), rests_on, Some("-twin"));
     }
-    for (table, twin) in [(BROKEN, Some("-twin")), (UNREPAIRED, None)] {
-        for (configuration, what, properties, rests_on) in table {
-            for property in *properties {
-                let name = property.to_lowercase().replace('\'', "-exactly");
-                let id = format!("{}/violates-{name}", folder(configuration));
-                let title = format!("{what}: {}", harm(property));
-                list.add(&id, &title, configuration, Aim::Violation(property), rests_on, twin);
-            }
-        }
-    }
+    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutant::scenarios]).violations(), harm);
     list.cover_scenarios(coverage::ROWS, "docs/replication.md");
     list.goals
 }

@@ -1,0 +1,131 @@
+//! Builds a protocol's named configurations. A scenario is a set of bounds with the variants and mutants that run in it.
+
+use std::fmt::Display;
+
+use crate::engine::protocol::{Configuration, Protocol, Tier, Walks};
+
+/// Scenarios in the order of the report. The default value of `Mutant` means none.
+pub(super) struct Scenarios<Mutant, Bounds> {
+    fixed: &'static str,
+    all: Vec<Scenario<Mutant, Bounds>>,
+}
+
+pub(super) struct Scenario<Mutant, Bounds> {
+    name: &'static str,
+    tier: Tier,
+    reason: Option<&'static str>,
+    walks: Option<Walks>,
+    runs: Vec<(&'static str, Mutant)>,
+    violations: Vec<Violation<Mutant>>,
+    pub(super) bounds: Bounds,
+    /// A broker that runs another variant than the rest.
+    pub(super) mixed: Option<(usize, &'static str)>,
+}
+
+/// A mutant's counterexamples to export.
+pub(super) struct Violation<Mutant> {
+    pub(super) mutant: Mutant,
+    /// The configuration's name without the protocol.
+    pub(super) configuration: String,
+    pub(super) properties: &'static [&'static str],
+    pub(super) title: &'static str,
+    pub(super) sources: &'static [&'static str],
+}
+
+impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
+    /// Collects what each group adds. `fixed` is the protocol's fixed variant.
+    pub(super) fn of(fixed: &'static str, groups: &[fn(&mut Self)]) -> Self {
+        let mut list = Self { fixed, all: Vec::new() };
+        for group in groups {
+            group(&mut list);
+        }
+        list
+    }
+
+    pub(super) fn add(&mut self, tier: Tier, name: &'static str, bounds: B) -> &mut Scenario<M, B> {
+        let (runs, violations) = (Vec::new(), Vec::new());
+        self.all.push(Scenario { name, tier, reason: None, walks: None, runs, violations, bounds, mixed: None });
+        self.all.last_mut().expect("a scenario was just added")
+    }
+
+    /// The usual scenario for a mutant: planted in the fixed variant, and part of the default check.
+    pub(super) fn case(&mut self, mutant: M, (name, bounds): (&'static str, B)) -> &mut Scenario<M, B> {
+        let fixed = self.fixed;
+        self.add(Tier::Smoke, name, bounds).about(EXPOSES).mutant(fixed, mutant)
+    }
+
+    /// Panics if `model` does not know a variant, or a scenario is incomplete, because these are our own tables.
+    pub(super) fn configurations<P: Protocol>(
+        self,
+        model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
+    ) -> Vec<Configuration<P>> {
+        let mut configurations = Vec::new();
+        for scenario @ &Scenario { name, tier, reason, walks, .. } in &self.all {
+            let reason = reason.unwrap_or_else(|| panic!("scenario {name} has no description"));
+            assert!(!scenario.runs.is_empty(), "scenario {name} has no variant");
+            for &(variant, mutant) in &scenario.runs {
+                let protocol = model(variant, mutant, scenario)
+                    .unwrap_or_else(|| panic!("scenario {name} names the unknown variant {variant}"));
+                let name = format!("{}/{}", P::NAME, scenario.configuration(variant, mutant));
+                configurations.push(Configuration { name, tier, reason, walks, protocol });
+            }
+        }
+        configurations
+    }
+
+    pub(super) fn violations(self) -> Vec<Violation<M>> {
+        self.all.into_iter().flat_map(|scenario| scenario.violations).collect()
+    }
+}
+
+pub(super) const EXPOSES: &str = "small bounds that expose the mutant";
+
+impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
+    /// Sets the description that `check --list` shows.
+    pub(super) fn about(&mut self, reason: &'static str) -> &mut Self {
+        self.reason = Some(reason);
+        self
+    }
+
+    /// Adds one configuration per variant.
+    pub(super) fn under(&mut self, variants: &[&'static str]) -> &mut Self {
+        self.runs.extend(variants.iter().map(|variant| (*variant, M::default())));
+        self
+    }
+
+    /// Adds a configuration with `mutant` planted in `variant`.
+    pub(super) fn mutant(&mut self, variant: &'static str, mutant: M) -> &mut Self {
+        self.runs.push((variant, mutant));
+        self
+    }
+
+    /// Exports the preceding mutant's counterexample for each of the properties.
+    pub(super) fn violates(&mut self, properties: &'static [&'static str], title: &'static str) -> &mut Self {
+        let &(variant, mutant) = self.runs.last().expect("a mutant precedes its violations");
+        let configuration = self.configuration(variant, mutant);
+        self.violations.push(Violation { mutant, configuration, properties, title, sources: &[] });
+        self
+    }
+
+    /// Sets the sources that the preceding counterexamples cite.
+    pub(super) fn citing(&mut self, sources: &'static [&'static str]) -> &mut Self {
+        self.violations.last_mut().expect("a violation precedes its sources").sources = sources;
+        self
+    }
+
+    pub(super) fn with_broker(&mut self, broker: usize, variant: &'static str) -> &mut Self {
+        self.mixed = Some((broker, variant));
+        self
+    }
+
+    /// Takes random walks instead of an exhaustive search.
+    pub(super) fn sampled(&mut self, walks: Walks) -> &mut Self {
+        self.walks = Some(walks);
+        self
+    }
+
+    fn configuration(&self, variant: &str, mutant: M) -> String {
+        let plus = if mutant == M::default() { String::new() } else { format!("+{mutant}") };
+        format!("{variant}{plus}/{}", self.name)
+    }
+}
