@@ -39,7 +39,8 @@ impl Arguments {
                 }
             }
         }
-        print(format!("Cached and uncached results agree in {states} states of {} configurations.\n", subjects.len()))?;
+        let noun = if subjects.len() == 1 { "configuration" } else { "configurations" };
+        print(format!("Cached and uncached results agree in {states} states of {} {noun}.\n", subjects.len()))?;
         Ok(0)
     }
 }

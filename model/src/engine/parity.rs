@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Debug;
 
 use stateright::actor::{
-    ActorModel, ActorModelAction, ActorModelState, Envelope as ActorEnvelope, Id, LossyNetwork, Network,
+    ActorModel, ActorModelAction, ActorModelState, Envelope as ActorEnvelope, LossyNetwork, Network,
 };
 use stateright::{Checker, Expectation, Model, Property};
 
 use crate::engine::protocol::Protocol;
-use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState, index_of};
 
 type Reference<P> = ActorModel<<P as Protocol>::Actor, (), ()>;
 type ReferenceState<P> = ActorModelState<<P as Protocol>::Actor, ()>;
@@ -101,20 +101,16 @@ fn equal<T: PartialEq + Debug>(what: &str, ours: &T, theirs: &T) -> Result<(), S
     if ours == theirs { Ok(()) } else { Err(format!("{what}: World has {ours:?}, ActorModel {theirs:?}")) }
 }
 
-fn narrow(id: Id) -> u8 {
-    u8::try_from(usize::from(id)).unwrap_or(u8::MAX)
-}
-
 /// `None` for what [`World`] has no word for: crashes and random choices.
 fn translate<P: Protocol>(action: &ReferenceAction<P>) -> Option<ActionOf<P>> {
     match action {
         ActorModelAction::Drop(ActorEnvelope { src, dst, msg }) => {
-            Some(Action::Drop(Envelope { src: narrow(*src), dst: narrow(*dst), msg: *msg }))
+            Some(Action::Drop(Envelope { src: index_of(*src), dst: index_of(*dst), msg: *msg }))
         }
         ActorModelAction::Deliver { src, dst, msg } => {
-            Some(Action::Deliver(Envelope { src: narrow(*src), dst: narrow(*dst), msg: *msg }))
+            Some(Action::Deliver(Envelope { src: index_of(*src), dst: index_of(*dst), msg: *msg }))
         }
-        ActorModelAction::Timeout(id, timer) => Some(Action::Timeout(narrow(*id), *timer)),
+        ActorModelAction::Timeout(id, timer) => Some(Action::Timeout(index_of(*id), *timer)),
         ActorModelAction::Crash(_) | ActorModelAction::Recover(_) | ActorModelAction::SelectRandom { .. } => None,
     }
 }
@@ -140,7 +136,7 @@ fn same_state<P: Protocol>(world: &World<P>, ours: &WorldState<P>, theirs: &Refe
     };
     let theirs_in_flight = multiset.iter().map(|(envelope, number)| {
         let ActorEnvelope { src, dst, msg } = envelope;
-        (Envelope { src: narrow(*src), dst: narrow(*dst), msg: *msg }, *number)
+        (Envelope { src: index_of(*src), dst: index_of(*dst), msg: *msg }, *number)
     });
     let theirs_in_flight = theirs_in_flight.collect();
     equal("the messages in flight", &in_flight, &theirs_in_flight)

@@ -27,6 +27,17 @@ use stateright::{Model, Path, Property};
 
 use crate::engine::protocol::{Claim, Protocol};
 
+/// Stateright's id for the actor with this index.
+#[inline]
+pub(crate) fn to(index: u8) -> Id {
+    Id::from(usize::from(index))
+}
+
+#[inline]
+pub(crate) fn index_of(id: Id) -> u8 {
+    u8::try_from(usize::from(id)).expect("an actor's index fits a byte")
+}
+
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Envelope<M> {
@@ -173,11 +184,11 @@ impl<P: Protocol> World<P> {
         mut send: impl FnMut(Envelope<P::Msg>),
     ) -> Cow<'a, P::ActorState> {
         let me = action.actor();
-        let (actor, id) = (&self.protocol.actors()[usize::from(me)], Id::from(usize::from(me)));
+        let (actor, id) = (&self.protocol.actors()[usize::from(me)], to(me));
         let (mut local, mut out) = (Cow::Borrowed(local), Out::new());
         match action {
             Action::Deliver(Envelope { src, msg, .. }) => {
-                actor.on_msg(id, &mut local, Id::from(usize::from(*src)), *msg, &mut out);
+                actor.on_msg(id, &mut local, to(*src), *msg, &mut out);
             }
             Action::Timeout(_, timer) => actor.on_timeout(id, &mut local, timer, &mut out),
             Action::Drop(_) => unreachable!("no actor handles a lost message"),

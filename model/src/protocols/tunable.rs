@@ -18,14 +18,29 @@ pub(crate) trait Tunable: Exported {
     /// The variant with all known fixes.
     const FIXED: &'static str;
 
-    fn variants() -> Vec<Variant>;
+    /// By default, the variants of the trace protocol with the same name.
+    fn variants() -> Vec<Variant> {
+        let convert = |variant: &variants::Variant| {
+            let rules = match variant.rules {
+                Rules::Fencing(rules) => json!(rules),
+                Rules::Compaction(rules) => json!(rules),
+                Rules::Replication(rules) => json!(rules),
+                Rules::Consumer(rules) => json!(rules),
+            };
+            Variant { name: variant.name, summary: variant.summary, kafka: variant.kafka, rules }
+        };
+        let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
+        variants::of(protocol.expect("the protocol has traces")).map(convert).collect()
+    }
     /// Each with its name and summary. The first is "no mutant".
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)>;
     fn bounds(&self) -> Self::Bounds;
     /// Each key allows only what the packed state can hold.
     fn keys(bounds: &mut Self::Bounds) -> Vec<Key<'_>>;
     /// Checks the limits that involve several keys.
-    fn validate(bounds: &Self::Bounds, mutant: Self::Mutant) -> Result<(), String>;
+    fn validate(_: &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
+        Ok(())
+    }
     /// Returns this configuration with other parts.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
 }
@@ -37,21 +52,6 @@ pub(crate) struct Variant {
     /// The Kafka releases that have it.
     pub(crate) kafka: &'static [&'static str],
     pub(crate) rules: Value,
-}
-
-impl Variant {
-    pub(crate) fn all_of(protocol: TraceProtocol) -> Vec<Self> {
-        let convert = |variant: &variants::Variant| {
-            let rules = match variant.rules {
-                Rules::Fencing(rules) => json!(rules),
-                Rules::Compaction(rules) => json!(rules),
-                Rules::Replication(rules) => json!(rules),
-                Rules::Consumer(rules) => json!(rules),
-            };
-            Self { name: variant.name, summary: variant.summary, kafka: variant.kafka, rules }
-        };
-        variants::of(protocol).map(convert).collect()
-    }
 }
 
 pub(crate) fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)>

@@ -164,16 +164,14 @@ impl<P: Exported> Subject for Typed<P> {
             }
             Aim::Label(labels) => Origin::Coverage { goal: labels.join(" + "), configuration, path },
         };
-        let holds_for = P::holds_for(&document);
-        document.header_mut().holds_for = holds_for;
+        document.header_mut().holds_for = P::holds_for(&document);
         Ok(document)
     }
 
     fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
         let (world, states) = self.walked(path)?;
         let mut document = P::twin(goal, &world, &states).map_err(RenderError::Trace)?;
-        let holds_for = P::holds_for(&document);
-        document.header_mut().holds_for = holds_for;
+        document.header_mut().holds_for = P::holds_for(&document);
         Ok(document)
     }
 
@@ -185,8 +183,7 @@ impl<P: Exported> Subject for Typed<P> {
         let mut document = P::behaviour(id, &self.0.name, seed, number, &world, &states).map_err(RenderError::Trace)?;
         document.header_mut().origin =
             Origin::Simulation { configuration: self.0.name.clone(), seed, behaviour: number, path: path.to_string() };
-        let holds_for = P::holds_for(&document);
-        document.header_mut().holds_for = holds_for;
+        document.header_mut().holds_for = P::holds_for(&document);
         Ok(document)
     }
 

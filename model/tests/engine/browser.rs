@@ -7,9 +7,6 @@ use std::sync::Arc;
 
 use fencepost_model::engine::limits::{Limits, Silent};
 use fencepost_model::explore::{free_address, page};
-use fencepost_model::registry::Registry;
-
-use crate::toy::Toy;
 
 const CHROMIUM: &str = "chromium";
 
@@ -38,7 +35,7 @@ fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram()
         std::io::stderr().write_all(b"SKIPPED: the browser test needs chromium on the PATH\n").expect("a notice");
         return;
     }
-    let registry = Registry::default().with::<Toy>();
+    let registry = crate::toy::registry();
     let subject = Arc::clone(registry.find("toy/careless/one-ask").expect("a configuration"));
     let path = subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders");
     let address = free_address("127.0.0.1:0").expect("a free port");

@@ -2,13 +2,8 @@
 
 use clap::{CommandFactory, Parser};
 use fencepost_model::cli::{Cli, run};
-use fencepost_model::registry::Registry;
 
-use crate::toy::Toy;
-
-fn registry() -> Registry {
-    Registry::default().with::<Toy>()
-}
+use crate::toy::registry;
 
 /// The exit code of a command line, and the message where it is an error.
 fn code(arguments: &[&str]) -> (u8, String) {

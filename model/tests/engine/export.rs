@@ -10,11 +10,7 @@ use fencepost_model::export::verify::{Prove, verify};
 use fencepost_model::export::{self, ExportError, Options, Report};
 use fencepost_model::registry::Registry;
 
-use crate::toy::Toy;
-
-fn registry() -> Registry {
-    Registry::default().with::<Toy>()
-}
+use crate::toy::registry;
 
 fn options(directory: &Path) -> Options {
     Options {

@@ -5,14 +5,10 @@ use std::net::TcpListener;
 use fencepost_model::engine::limits::{Limits, Silent};
 use fencepost_model::engine::path::Indices;
 use fencepost_model::explore::{ServeError, free_address, page};
-use fencepost_model::registry::{Registry, Subject};
+use fencepost_model::registry::Subject;
 use fencepost_model::render::show;
 
-use crate::toy::Toy;
-
-fn registry() -> Registry {
-    Registry::default().with::<Toy>()
-}
+use crate::toy::registry;
 
 fn counterexample(subject: &dyn Subject) -> Indices {
     subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders")

@@ -14,6 +14,7 @@ use fencepost_fixtures::{Document, KafkaError, Trace};
 use fencepost_model::engine::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
 use fencepost_model::engine::walks::Walks;
 use fencepost_model::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use fencepost_model::registry::Registry;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 
@@ -293,6 +294,10 @@ impl<const DEAD: bool> Protocol for AnyToy<DEAD> {
     fn describe_message(&self, msg: &Msg) -> String {
         format!("{msg:?}")
     }
+}
+
+pub(crate) fn registry() -> Registry {
+    Registry::default().with::<Toy>()
 }
 
 fn configuration<P>(name: &str, tier: Tier, protocol: P) -> Configuration<P> {

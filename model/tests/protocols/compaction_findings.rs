@@ -5,10 +5,8 @@ use fencepost_model::compaction::words;
 use fencepost_model::protocols::compaction::batch::NONE;
 use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation, Setting};
 use fencepost_model::protocols::compaction::broker::Broker;
-use fencepost_model::protocols::compaction::configurations::rules;
 use fencepost_model::protocols::compaction::labels::Trail;
 use fencepost_model::protocols::compaction::message::{Msg, Timer};
-use fencepost_model::protocols::compaction::mutant::Mutant;
 
 struct Log {
     setting: Setting,
@@ -17,8 +15,7 @@ struct Log {
 
 impl Log {
     fn new(variant: &str, bounds: Bounds) -> Self {
-        let rules = rules(variant).expect("a variant");
-        let setting = Setting { rules, mutant: Mutant::None, bounds };
+        let setting = crate::models::compaction(variant, bounds).setting;
         Self { setting, broker: Broker::new(&setting, 0) }
     }
 

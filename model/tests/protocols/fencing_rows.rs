@@ -1,10 +1,7 @@
 //! Every expected violation of the fencing matrix has a trace.
 
-use std::path::Path;
-
 use fencepost_fixtures::corpus;
 use fencepost_model::engine::protocol::{Aim, Catalogue as _};
-use fencepost_model::matrix::Matrix;
 use fencepost_model::protocols::fencing::Fencing;
 use fencepost_model::protocols::fencing::export::ORACLE;
 use fencepost_model::protocols::fencing::mutant::Mutant;
@@ -17,8 +14,7 @@ fn parts(configuration: &str) -> (&str, &str) {
 
 #[test]
 fn every_expected_violation_is_a_counterexample() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");
-    let matrix = Matrix::read(&directory, "fencing").expect("the matrix");
+    let matrix = crate::matrix::matrix("fencing");
     let goals = Fencing::goals();
     let shown = |rules: &str, property: &str| {
         goals.iter().any(|goal| {

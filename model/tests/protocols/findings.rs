@@ -1,10 +1,7 @@
 //! The table of findings agrees with the model, the matrix and the manual.
 
-use std::path::Path;
-
 use fencepost_model::engine::path::Indices;
 use fencepost_model::findings::FINDINGS;
-use fencepost_model::matrix::Matrix;
 use fencepost_model::registry::Registry;
 
 #[test]
@@ -16,7 +13,7 @@ fn each_stored_path_is_a_shortest_counterexample() {
         assert!(violated.iter().any(|property| property.id == finding.properties[0]), "{}", finding.name);
 
         let (protocol, _) = finding.configuration.split_once('/').expect("a protocol");
-        let matrix = Matrix::read(Path::new("matrix"), protocol).expect("the matrix");
+        let matrix = crate::matrix::matrix(protocol);
         let row = matrix.rows.iter().find(|row| row.configuration == finding.configuration).expect("a row");
         assert!(finding.properties.iter().all(|id| row.fails.contains_key(*id)), "{}", finding.name);
         assert_eq!(row.fails[finding.properties[0]], path.steps() as u64, "{}", finding.name);

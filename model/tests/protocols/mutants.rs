@@ -1,12 +1,9 @@
 //! Every mutant violates a property in the matrix, or states why no property can detect it.
 
-use std::path::Path;
-
-use fencepost_model::matrix::Matrix;
 use fencepost_model::protocols::{compaction, consumer, fencing, replication};
 
 fn check<'a>(protocol: &str, mutants: impl Iterator<Item = (&'a str, Option<&'a str>)>) {
-    let matrix = Matrix::read(Path::new("matrix"), protocol).expect("the matrix");
+    let matrix = crate::matrix::matrix(protocol);
     for (name, excuse) in mutants {
         let detected =
             matrix.rows.iter().any(|row| row.configuration.contains(&format!("+{name}/")) && !row.fails.is_empty());

@@ -9,10 +9,9 @@ use fencepost_model::engine::simulate::random_path;
 use fencepost_model::engine::world::{Action, ActionOf, Envelope, World};
 use fencepost_model::protocols::replication::Replication;
 use fencepost_model::protocols::replication::actors::Actors;
-use fencepost_model::protocols::replication::bounds::{Bounds, Metadata, Setting};
+use fencepost_model::protocols::replication::bounds::{Bounds, Metadata};
 use fencepost_model::protocols::replication::message::Msg;
-use fencepost_model::protocols::replication::mutant::Mutant;
-use fencepost_model::protocols::replication::rules::{KAFKA, rules};
+use fencepost_model::protocols::replication::rules::KAFKA;
 use fencepost_model::protocols::{compaction, consumer, fencing};
 use stateright::actor::{Actor, ActorModel, ActorModelAction, Command, Id, Network, Out};
 use stateright::{Checker, Expectation, Model, Property};
@@ -123,9 +122,8 @@ fn compare<P: Protocol<ActorState: Send + Sync>>(small: &[P], large: &P, timers:
 
 #[test]
 fn fencing_is_the_same_under_both_models() {
-    use fencing::bounds::{Bounds, Setting};
-    let rules = fencing::configurations::rules("kafka-4.3").expect("a variant");
-    let new = |bounds| fencing::Fencing::new(Setting { rules, mutant: fencing::mutant::Mutant::None, bounds });
+    use fencing::bounds::Bounds;
+    let new = |bounds| crate::models::fencing("kafka-4.3", bounds);
     let small = [
         Bounds { targets: 1, ..Bounds::BASE },
         Bounds { targets: 0, commits: 0, sessions: 1, leaves: 1, returns: 1, ..Bounds::BASE },
@@ -136,9 +134,8 @@ fn fencing_is_the_same_under_both_models() {
 
 #[test]
 fn compaction_is_the_same_under_both_models() {
-    use compaction::bounds::{Bounds, Grain, Isolation, Setting};
-    let rules = compaction::configurations::rules("kafka-4.4").expect("a variant");
-    let new = |bounds| compaction::Compaction::new(Setting { rules, mutant: compaction::mutant::Mutant::None, bounds });
+    use compaction::bounds::{Bounds, Grain, Isolation};
+    let new = |bounds| crate::models::compaction("kafka-4.4", bounds);
     let small = [
         Bounds { reader: Some(Isolation::ReadCommitted), offsets: 2, clock: 3, ..Bounds::PARTIAL },
         Bounds { replicas: 2, offsets: 3, clock: 2, rolls: 1, elects: true, ..Bounds::TRANSACTION },
@@ -159,11 +156,9 @@ fn compaction_is_the_same_under_both_models() {
 
 #[test]
 fn consumer_is_the_same_under_both_models() {
-    use consumer::bounds::{Bounds, Setting};
+    use consumer::bounds::Bounds;
     use consumer::message::Target;
-    let (variant, mutant) = ("kip-320", consumer::mutant::Mutant::None);
-    let rules = consumer::rules::rules(variant).expect("a variant");
-    let new = |bounds| consumer::Consumer::new(Setting { variant, rules, mutant, bounds });
+    let new = |bounds| crate::models::consumer("kip-320", bounds);
     let elects = Bounds { told_by_message: true, metadata: 2, ..Bounds::BASE };
     let acts = Bounds {
         reset: None,
@@ -200,8 +195,7 @@ fn replication_is_the_same_under_both_models() {
 }
 
 fn replication(bounds: Bounds) -> Replication {
-    let rules = rules(KAFKA).expect("kafka-4.4 is a variant");
-    Replication::new(Setting { rules: [rules; 4], others: [None; 4], mutant: Mutant::None, bounds })
+    crate::models::replication(KAFKA, bounds)
 }
 
 /// Two brokers, two elections, a crash, requests that are given up; the controller's records are messages.

@@ -2,14 +2,12 @@
 
 use fencepost_model::engine::world::{Action, World, WorldState};
 use fencepost_model::protocols::replication::Replication;
-use fencepost_model::protocols::replication::bounds::{Bounds, Setting, Start};
+use fencepost_model::protocols::replication::bounds::{Bounds, Start};
 use fencepost_model::protocols::replication::broker::{Broker, Phase};
 use fencepost_model::protocols::replication::configurations::ORACLE;
 use fencepost_model::protocols::replication::future_replica::Disk;
 use fencepost_model::protocols::replication::log::{Epoch, Log, Offset, Record};
 use fencepost_model::protocols::replication::message::{Election, Timer};
-use fencepost_model::protocols::replication::mutant::Mutant;
-use fencepost_model::protocols::replication::rules::rules;
 use stateright::Model;
 
 const B: u8 = 1;
@@ -22,9 +20,7 @@ struct Cluster {
 
 impl Cluster {
     fn new(variant: &str, bounds: Bounds) -> Self {
-        let rules = rules(variant).expect("a variant");
-        let setting = Setting { rules: [rules; 4], others: [None; 4], mutant: Mutant::None, bounds };
-        let world = World::new(Replication::new(setting));
+        let world = World::new(crate::models::replication(variant, bounds));
         let state = world.init_states().remove(0);
         Self { world, state }
     }

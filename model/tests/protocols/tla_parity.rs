@@ -6,14 +6,13 @@
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use std::path::Path;
 
 use fencepost_model::engine::limits::{Limits, Silent};
 use fencepost_model::engine::protocol::Catalogue;
 use fencepost_model::engine::runs::Order;
 use fencepost_model::engine::search::{Number, Visit, search};
 use fencepost_model::engine::world::{World, WorldState};
-use fencepost_model::matrix::{Matrix, Row};
+use fencepost_model::matrix::Row;
 use fencepost_model::protocols::tla::async_isr::AsyncIsr;
 use fencepost_model::protocols::tla::state::{Id, ROOM, Record, Replica, State};
 use fencepost_model::protocols::tla::variants::Replication;
@@ -110,8 +109,7 @@ fn full(name: &str) -> String {
 }
 
 fn rows() -> Vec<Row> {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix");
-    let read = |name| Matrix::read(&directory, name).expect("a matrix").rows;
+    let read = |name| crate::matrix::matrix(name).rows;
     let mut rows = read(<Replication as Module>::NAME);
     rows.extend(read(<AsyncIsr as Module>::NAME));
     rows

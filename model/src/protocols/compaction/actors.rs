@@ -12,6 +12,7 @@ use super::broker::Broker;
 use super::enabled;
 use super::message::{Msg, Timer};
 use super::reader::Reader;
+use crate::engine::world::to;
 
 /// The state of one actor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -62,10 +63,6 @@ pub struct Actor {
     pub part: Part,
     /// The configuration.
     pub setting: Setting,
-}
-
-fn to(dst: u8) -> Id {
-    Id::from(usize::from(dst))
 }
 
 /// Which timers are set is a pure function of the state, so no handler sets or cancels one: the shared world asks

@@ -10,6 +10,7 @@ use super::client::Client;
 use super::cluster::Cluster;
 use super::enabled::at_consumer;
 use super::message::{CLUSTER, CONSUMER, Msg, Timer};
+use crate::engine::world::to;
 
 /// The state of one actor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -36,10 +37,6 @@ pub struct Actor {
     pub reads: bool,
     /// The configuration.
     pub setting: Setting,
-}
-
-fn to(dst: u8) -> Id {
-    Id::from(usize::from(dst))
 }
 
 /// Which timers are set is a function of the states, so no handler sets or cancels one.

@@ -18,6 +18,7 @@ use super::message::{Commit, Fetch, Heartbeat, Msg, Timer};
 use super::mutant::Mutant;
 use super::partitions::{Partitions, Topics};
 use super::producer::Producer;
+use crate::engine::world::{index_of, to};
 
 /// The most consumers that a configuration can have.
 pub const MAX_CONSUMERS: usize = 3;
@@ -297,14 +298,6 @@ pub fn commit_request(commit: &Commit, transactional: bool) -> CommitRequest {
     CommitRequest { slot, epoch, partitions, transactional, version: None, instance: false }
 }
 
-fn index(id: Id) -> u8 {
-    u8::try_from(usize::from(id)).expect("an actor's index fits a byte")
-}
-
-fn to(dst: u8) -> Id {
-    Id::from(usize::from(dst))
-}
-
 /// Which timers are set is a pure function of the state, so no handler sets or cancels one: the shared world asks
 /// [`ActorState::timers`]. (`tests/protocols/parity.rs` wraps this actor in one that does, for Stateright's own model.)
 impl StaterightActor for Actor {
@@ -330,7 +323,7 @@ impl StaterightActor for Actor {
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
         match state.to_mut() {
             ActorState::Broker(broker) => {
-                for (dst, answer) in broker.receive(&self.setting, index(src), msg).sends {
+                for (dst, answer) in broker.receive(&self.setting, index_of(src), msg).sends {
                     out.send(to(dst), answer);
                 }
             }

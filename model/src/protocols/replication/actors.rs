@@ -13,6 +13,7 @@ use super::controller::Controller;
 use super::enabled::{at_broker, at_controller, can_apply};
 use super::log::MAX_BROKERS;
 use super::message::{Msg, Timer};
+use crate::engine::world::{index_of, to};
 
 /// The state of one actor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -72,10 +73,6 @@ pub struct Actor {
     pub setting: Setting,
 }
 
-fn to(dst: u8) -> Id {
-    Id::from(usize::from(dst))
-}
-
 /// Which timers are set is a function of the states, so no handler sets or cancels one.
 impl StaterightActor for Actor {
     type Msg = Msg;
@@ -92,7 +89,7 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
-        let from = u8::try_from(usize::from(src)).expect("an actor's index fits a byte");
+        let from = index_of(src);
         match (state.to_mut(), self.part) {
             (ActorState::Broker(broker), Part::Broker(me)) => {
                 let effect = broker.receive(&self.setting, me, from, msg);

@@ -57,10 +57,6 @@ impl Tunable for Tla<Replication> {
         ]
     }
 
-    fn validate(_: &Constants, _: Mutation) -> Result<(), String> {
-        Ok(())
-    }
-
     fn rebuilt(&self, name: &'static str, _: NoRules, mutation: Mutation, constants: Constants) -> Self {
         let variant = variants::Variant::ALL.into_iter().find(|variant| variant.name() == name);
         Self::new(Replication { variant: variant.expect("the name is a variant's"), mutation, constants })
@@ -92,10 +88,6 @@ impl Tunable for Tla<AsyncIsr> {
             Key::number("max_offset", &mut constants.max_offset, 0..=254, "The last offset"),
             Key::number("max_version", &mut constants.max_version, 0..=ROOM - 1, "ISR changes"),
         ]
-    }
-
-    fn validate(_: &AsyncIsr, (): ()) -> Result<(), String> {
-        Ok(())
     }
 
     fn rebuilt(&self, _: &'static str, _: NoRules, (): (), constants: AsyncIsr) -> Self {

@@ -1,13 +1,12 @@
 //! The compaction bounds that users can change, and their limits.
 
-use fencepost_fixtures::trace::Protocol;
 use fencepost_fixtures::variants::CompactionRules;
 
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::tunable::{Tunable, mutants};
 
 /// The sum of three times must fit a byte.
 const TICKS: u8 = 60;
@@ -24,10 +23,6 @@ impl Tunable for Compaction {
     type Rules = CompactionRules;
 
     const FIXED: &'static str = super::ORACLE;
-
-    fn variants() -> Vec<Variant> {
-        Variant::all_of(Protocol::Compaction)
-    }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

@@ -32,11 +32,8 @@ impl Protocol for Consumer {
     fn pack(&self, states: Vec<ActorState>) -> Actors {
         let mut packed =
             Actors { cluster: cluster::Cluster::new(&self.setting), client: client::Client::new(&self.setting) };
-        for state in states {
-            match state {
-                ActorState::Cluster(cluster) => packed.cluster = cluster,
-                ActorState::Client(client) => packed.client = client,
-            }
+        for (id, state) in (0..).zip(states) {
+            self.set_actor_state(&mut packed, id, state);
         }
         packed
     }

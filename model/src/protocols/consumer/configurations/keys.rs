@@ -1,6 +1,5 @@
 //! The consumer bounds that users can change, and their limits.
 
-use fencepost_fixtures::trace::Protocol;
 use fencepost_fixtures::variants::ConsumerRules;
 
 use crate::protocols::consumer::Consumer;
@@ -8,7 +7,7 @@ use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::tunable::{Tunable, mutants};
 
 const RESETS: [(&str, Option<Spec>); 3] =
     [("earliest", Some(Spec::Earliest)), ("latest", Some(Spec::Latest)), ("none", None)];
@@ -21,10 +20,6 @@ impl Tunable for Consumer {
     type Rules = ConsumerRules;
 
     const FIXED: &'static str = super::ORACLE;
-
-    fn variants() -> Vec<Variant> {
-        Variant::all_of(Protocol::Consumer)
-    }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

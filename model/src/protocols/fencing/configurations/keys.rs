@@ -1,6 +1,5 @@
 //! The fencing bounds that users can change, and their limits.
 
-use fencepost_fixtures::trace::Protocol;
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use crate::protocols::fencing::Fencing;
@@ -8,7 +7,7 @@ use crate::protocols::fencing::bounds::{Bounds, Setting};
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::keys::{Key, positive, require, within};
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::tunable::{Tunable, mutants};
 
 const RELEASES: [(&str, Option<Release>); 5] = [
     ("none", None),
@@ -24,10 +23,6 @@ impl Tunable for Fencing {
     type Rules = FencingRules;
 
     const FIXED: &'static str = crate::protocols::fencing::export::ORACLE;
-
-    fn variants() -> Vec<Variant> {
-        Variant::all_of(Protocol::Fencing)
-    }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

@@ -89,22 +89,14 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S3",
         statement: "no commit is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
-        holds: |world, state| {
-            !commits(state).any(|commit| zombie(now(state), &commit.0) && accepted(world, state, commit))
-        },
+        holds: |world, state| culprit(world, state, "S3").is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| zombie(now(state), &commit)),
     },
     Claim {
         id: "S3'",
         statement: "no commit with an older member epoch is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
-        holds: |world, state| {
-            !commits(state).any(|commit| {
-                zombie(now(state), &commit.0)
-                    && commit.0.epoch < now(state).member(commit.0.slot).epoch
-                    && accepted(world, state, commit)
-            })
-        },
+        holds: |world, state| culprit(world, state, "S3'").is_none(),
         applies: |_, state| {
             commits(state)
                 .any(|(commit, _)| zombie(now(state), &commit) && commit.epoch < now(state).member(commit.slot).epoch)
@@ -114,15 +106,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S4",
         statement: "the owner's commit is accepted if its epoch is between the assignment epoch and the member epoch",
         assumption: "for client-listener, the check is instead that the member still owns the partitions of an accepted commit",
-        holds: |world, state| {
-            if world.protocol.setting.rules.client == ClientRule::Listener {
-                return !commits(state).any(|commit| {
-                    !commit.0.partitions.within(member_of(state, commit.0.slot).owned())
-                        && accepted(world, state, commit)
-                });
-            }
-            !commits(state).any(|commit| legal(now(state), &commit.0) && !accepted(world, state, commit))
-        },
+        holds: |world, state| culprit(world, state, "S4").is_none(),
         applies: |world, state| {
             if world.protocol.setting.rules.client == ClientRule::Listener {
                 return commits(state)
@@ -136,9 +120,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S4'",
         statement: "a commit is accepted if the client has owned the partition ever since it created the commit",
         assumption: "the member is in the group, and the configuration tracks client-side ownership",
-        holds: |world, state| {
-            !commits(state).any(|commit| held_throughout(world, state, &commit.0) && !accepted(world, state, commit))
-        },
+        holds: |world, state| culprit(world, state, "S4'").is_none(),
         applies: |world, state| {
             commits(state).any(|(commit, _)| {
                 held_throughout(world, state, &commit) && commit.epoch < now(state).member(commit.slot).epoch
@@ -163,9 +145,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S7",
         statement: "a commit with an epoch from before the partition's latest assignment is rejected",
         assumption: "",
-        holds: |world, state| {
-            !commits(state).any(|commit| before_grant(now(state), &commit.0) && accepted(world, state, commit))
-        },
+        holds: |world, state| culprit(world, state, "S7").is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| before_grant(now(state), &commit)),
     },
     Claim {
@@ -195,9 +175,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S11",
         statement: "a commit from a removed member is rejected",
         assumption: "the commit carries a member id and an epoch",
-        holds: |world, state| {
-            !commits(state).any(|commit| gone(now(state), &commit.0) && accepted(world, state, commit))
-        },
+        holds: |world, state| culprit(world, state, "S11").is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| gone(now(state), &commit)),
     },
     Claim {
@@ -313,20 +291,21 @@ pub fn clients(state: &State) -> impl Iterator<Item = (u8, &Consumer)> + '_ {
 
 /// The commit in flight whose delivery would violate a property about what could be delivered now.
 #[must_use]
+#[inline]
 pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
     let listener = world.protocol.setting.rules.client == ClientRule::Listener;
     commits(state).find(|found| {
         let (commit, coordinator) = (&found.0, now(state));
-        let accepted = accepted(world, state, *found);
+        let accepted = || accepted(world, state, *found);
         match property {
-            "S3" => zombie(coordinator, commit) && accepted,
-            "S3'" => zombie(coordinator, commit) && commit.epoch < coordinator.member(commit.slot).epoch && accepted,
-            "S4" if listener => !commit.partitions.within(member_of(state, commit.slot).owned()) && accepted,
-            "S4" => legal(coordinator, commit) && !accepted,
-            "S4'" => held_throughout(world, state, commit) && !accepted,
-            "S7" => before_grant(coordinator, commit) && accepted,
-            "S9" => late(coordinator, commit) && accepted,
-            "S11" => gone(coordinator, commit) && accepted,
+            "S3" => zombie(coordinator, commit) && accepted(),
+            "S3'" => zombie(coordinator, commit) && commit.epoch < coordinator.member(commit.slot).epoch && accepted(),
+            "S4" if listener => !commit.partitions.within(member_of(state, commit.slot).owned()) && accepted(),
+            "S4" => legal(coordinator, commit) && !accepted(),
+            "S4'" => held_throughout(world, state, commit) && !accepted(),
+            "S7" => before_grant(coordinator, commit) && accepted(),
+            "S9" => late(coordinator, commit) && accepted(),
+            "S11" => gone(coordinator, commit) && accepted(),
             _ => false,
         }
     })
@@ -419,7 +398,7 @@ fn fetched_too_early(world: &World<Fencing>, state: &State) -> bool {
     if coordinator.fetched.is_empty() {
         return false;
     }
-    let late = commits(state).any(|commit| late(coordinator, &commit.0) && accepted(world, state, commit));
+    let late = culprit(world, state, "S9").is_some();
     let bounds = &world.protocol.setting.bounds;
     let each = bounds.commits + bounds.transactions;
     let staged = coordinator.fetched.minus(coordinator.newer).iter().any(|partition| {

@@ -1,13 +1,12 @@
 //! The replication bounds that users can change, and their limits.
 
-use fencepost_fixtures::trace::Protocol;
 use fencepost_fixtures::variants::ReplicationRules;
 
 use crate::protocols::keys::{Key, positive, require, within};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::tunable::{Tunable, mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
@@ -17,10 +16,6 @@ impl Tunable for Replication {
     type Rules = ReplicationRules;
 
     const FIXED: &'static str = super::ORACLE;
-
-    fn variants() -> Vec<Variant> {
-        Variant::all_of(Protocol::Replication)
-    }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()
@@ -108,11 +103,6 @@ impl Tunable for Replication {
     }
 
     fn rebuilt(&self, _: &'static str, rules: ReplicationRules, mutant: Mutant, bounds: Bounds) -> Self {
-        let mut setting = Setting { mutant, bounds, ..self.setting };
-        // In a cluster of mixed versions, the brokers of the other version keep their rules.
-        for (own, _) in setting.rules.iter_mut().zip(setting.others).filter(|(_, other)| other.is_none()) {
-            *own = rules.into();
-        }
-        Self::new(setting)
+        Self::new(Setting { mutant, bounds, ..self.setting.with_rules(rules.into()) })
     }
 }

@@ -75,15 +75,8 @@ fn meets(
     setting: &Setting,
     variant: &'static str,
 ) -> Result<bool, String> {
-    let theirs = rules(variant).expect("every variant has rules");
-    let mut rules = setting.rules;
-    for (own, other) in rules.iter_mut().zip(setting.others) {
-        // A broker of other rules than the trace's keeps them.
-        if other.is_none() {
-            *own = theirs;
-        }
-    }
-    let world = World::new(Replication::new(Setting { rules, mutant: Mutant::None, ..*setting }));
+    let theirs = setting.with_rules(rules(variant).expect("every variant has rules"));
+    let world = World::new(Replication::new(Setting { mutant: Mutant::None, ..theirs }));
     let (mut rendering, behaviour) = begin(&world)?;
     if behaviour.start != trace.start {
         return Ok(false);

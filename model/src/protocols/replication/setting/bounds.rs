@@ -183,6 +183,11 @@ impl Setting {
         &self.rules[usize::from(broker)]
     }
 
+    /// Changes the configuration's rules. In a cluster of mixed versions, the other version's brokers keep theirs.
+    pub(crate) fn with_rules(self, rules: Rules) -> Self {
+        Self { rules: std::array::from_fn(|id| self.others[id].map_or(rules, |_| self.rules[id])), ..self }
+    }
+
     /// Whether a broker has a message format without epochs.
     #[must_use]
     pub fn is_old_format(&self, broker: u8) -> bool {
