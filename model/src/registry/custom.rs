@@ -29,8 +29,8 @@ pub(crate) struct Question {
 }
 
 /// The configuration that a question describes.
-pub(crate) struct Custom {
-    pub(crate) subject: Arc<dyn Subject>,
+pub(crate) struct Custom<S = Arc<dyn Subject>> {
+    pub(crate) subject: S,
     pub(crate) protocol: &'static str,
     pub(crate) bounds: Vec<About>,
     pub(crate) rules: Vec<About>,
@@ -116,6 +116,11 @@ impl Registry {
 }
 
 pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace) -> Result<Custom, QuestionError> {
+    let Custom { subject, protocol, bounds, rules } = configure(question)?;
+    Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules })
+}
+
+pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
     let mut name = Name::of(&question.base);
     let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::configurations());
     let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
@@ -141,14 +146,8 @@ pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace
     append_changes(&mut name, "rule.", &rule_keys(&schema, &mut variant.rules.clone()), &described.1);
     let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
     let protocol = template.protocol.rebuilt(variant.name, rules, mutant.0, bounds);
-    let configuration =
-        Configuration { name, tier: Tier::Full, reason: template.reason, walks: template.walks, protocol };
-    Ok(Custom {
-        subject: Arc::new(Typed(configuration, space)),
-        protocol: P::NAME,
-        bounds: described.0,
-        rules: described.1,
-    })
+    let subject = Configuration { name, tier: Tier::Full, reason: template.reason, walks: template.walks, protocol };
+    Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1 })
 }
 
 /// Also accepts `fixed`, and `kafka-X.Y` for any release that a variant lists.

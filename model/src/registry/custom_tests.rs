@@ -1,6 +1,8 @@
 //! Any values of the keys are either refused or safe.
+//!
+//! These tests avoid the registry, which would compile every search and exporter a second time.
 
-use std::collections::BTreeSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
 
 use proptest::prelude::*;
@@ -8,19 +10,63 @@ use proptest::sample::Index;
 use proptest::test_runner::RngSeed;
 use serde_json::Value;
 
-use super::Registry;
-use super::custom::{Custom, Question};
+use super::custom::{Custom, Question, QuestionError, configure};
+use super::shipped::SHIPPED;
 use crate::engine::limits::{Limits, Silent};
-use crate::engine::runs::Order;
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Configuration;
+use crate::engine::survey::StateSpace;
+use crate::engine::walks::{self, Walks};
 use crate::protocols::keys::{About, text};
+use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
+use crate::protocols::tunable::Tunable;
+use crate::protocols::{compaction::Compaction, consumer::Consumer, fencing::Fencing, replication::Replication};
 
-static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
+/// A key, and two choices for its value.
+type Change = (Index, Index, u16);
+/// Applies changes to one configuration, and takes walks with a seed.
+type Check = Box<dyn Fn(&[Change], u64) + Send + Sync>;
 
-fn custom(name: &str) -> Custom {
-    Question::parse(name)
-        .and_then(|question| REGISTRY.customize(&question))
-        .unwrap_or_else(|error| panic!("{name}: {error}"))
+static CHECKS: LazyLock<Vec<Check>> = LazyLock::new(|| {
+    let protocols: [_; SHIPPED.len()] = [
+        checks::<Fencing>(StateSpace::cached),
+        checks(Compaction::state_space),
+        checks::<Replication>(StateSpace::cached),
+        checks::<Consumer>(StateSpace::cached),
+        checks::<Tla<tla::variants::Replication>>(StateSpace::single),
+        checks::<Tla<AsyncIsr>>(StateSpace::single),
+    ];
+    protocols.into_iter().flatten().collect()
+});
+
+fn custom<P: Tunable>(name: &str) -> Result<Custom<Configuration<P>>, QuestionError> {
+    configure(&Question::parse(name).expect("a well-formed name"))
+}
+
+/// Also asserts that every registered configuration is within the limits and keeps its name.
+fn checks<P: Tunable>(space: fn(&P) -> StateSpace) -> Vec<Check> {
+    let of = |Configuration { name, .. }| -> Check {
+        assert_eq!(custom::<P>(&name).expect(&name).subject.name, name);
+        Box::new(move |changes, seed| check(&name, space, changes, seed))
+    };
+    P::configurations().into_iter().map(of).collect()
+}
+
+fn check<P: Tunable>(base: &str, space: fn(&P) -> StateSpace, changes: &[Change], seed: u64) {
+    let mut current = custom::<P>(base).expect(base);
+    for &(key, pick, wild) in changes {
+        let at = key.index(current.bounds.len());
+        let value = candidate(&current.bounds[at].schema, pick, wild);
+        let name = format!("{}:{}={value}", current.subject.name, current.bounds[at].name);
+        if let Ok(changed) = custom(&name) {
+            assert!(text(&changed.bounds[at].value).split(',').all(|stored| stored == value), "{name}");
+            current = changed;
+        }
+    }
+    let Configuration { name, protocol, .. } = current.subject;
+    assert_eq!(values(&custom::<P>(&name).expect(&name).bounds), values(&current.bounds));
+    let walk = || walks::count(&protocol, Walks { seed, number: 3, steps: 200 }, &Limits::default(), &Silent);
+    assert!(catch_unwind(AssertUnwindSafe(walk)).is_ok(), "{name}");
+    assert_eq!(space(&protocol).audit(20).err(), None, "{name}");
 }
 
 fn values(keys: &[About]) -> Vec<(String, String)> {
@@ -28,32 +74,9 @@ fn values(keys: &[About]) -> Vec<(String, String)> {
 }
 
 #[test]
-fn every_registered_configuration_is_within_the_limits_and_keeps_its_name() {
-    let mut problems = Vec::new();
-    for subject in REGISTRY.subjects() {
-        match REGISTRY.customize(&Question { base: subject.name().to_owned(), ..Question::default() }) {
-            Ok(custom) => assert_eq!(custom.subject.name(), subject.name()),
-            Err(error) => problems.push(format!("{}: {error}", subject.name())),
-        }
-    }
-    assert!(problems.is_empty(), "{problems:#?}");
-}
-
-#[test]
 fn the_limit_on_epochs_counts_those_that_a_mutant_adds() {
-    let refused = REGISTRY.resolve("fencing/fixed+refusal-bumps/fail-over-and-session-timer:sessions=6").err();
+    let refused = custom::<Fencing>("fencing/fixed+refusal-bumps/fail-over-and-session-timer:sessions=6").err();
     assert!(refused.expect("an error").to_string().contains("allowed: 1 to 14"));
-}
-
-#[test]
-fn every_property_has_its_own_name() {
-    let mut names = BTreeSet::new();
-    for subject in REGISTRY.protocols.iter().map(|entry| &entry.subjects[0]) {
-        for property in subject.properties() {
-            let name = subject.property_name(property.id);
-            assert!(name != property.id && names.insert(name), "{name}");
-        }
-    }
 }
 
 /// A value that is usually allowed and often at the limit.
@@ -78,25 +101,7 @@ proptest! {
 
     /// The models assert that what they pack fits, and test builds also check for overflow.
     #[test]
-    fn random_bounds_are_refused_or_never_wrap(base: Index, changes in prop::collection::vec(any::<(Index, Index, u16)>(), 1..10), seed: u64) {
-        let subjects: Vec<_> = REGISTRY.subjects().collect();
-        let mut current = custom(base.get(&subjects).name());
-        for (key, pick, wild) in changes {
-            let at = key.index(current.bounds.len());
-            let value = candidate(&current.bounds[at].schema, pick, wild);
-            let name = format!("{}:{}={value}", current.subject.name(), current.bounds[at].name);
-            if let Ok(changed) = REGISTRY.customize(&Question::parse(&name)?) {
-                prop_assert!(text(&changed.bounds[at].value).split(',').all(|stored| stored == value), "{name}");
-                current = changed;
-            }
-        }
-        let name = current.subject.name();
-        prop_assert_eq!(values(&custom(name).bounds), values(&current.bounds));
-        let sampled = current.subject.with_walks(name.to_owned(), Some(Walks { seed, number: 3, steps: 200 })).expect("a subject");
-        let walked = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| sampled.count(Order::DepthFirst, 1, &Limits::default(), &Silent)));
-        prop_assert!(walked.is_ok(), "{name}");
-        if let Some(space) = current.subject.state_space() {
-            prop_assert_eq!(space.audit(20).err(), None, "{}", name);
-        }
+    fn random_bounds_are_refused_or_never_wrap(base: Index, changes in prop::collection::vec(any::<Change>(), 1..10), seed: u64) {
+        base.get(&CHECKS)(&changes, seed);
     }
 }

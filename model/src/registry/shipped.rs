@@ -40,7 +40,8 @@ macro_rules! shipped {
     };
 }
 
-pub(crate) static SHIPPED: &[Shipped] = &[
+// A static would compile every protocol's searches into the unit tests too.
+pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("fencing", Fencing, StateSpace::cached),
     shipped!("compaction", Compaction, Compaction::state_space),
     shipped!("replication", Replication, StateSpace::cached),

@@ -1,6 +1,6 @@
 //! Globs and the nearest names.
 
-use fencepost_model::registry::{UnknownName, matches};
+use fencepost_model::registry::{Registry, UnknownName, matches};
 
 #[test]
 fn a_glob_matches_whole_names_and_beginnings_up_to_a_slash() {
@@ -27,4 +27,15 @@ fn the_nearest_names_come_in_the_order_of_their_likeness() {
     assert_eq!(nearest("compaction"), ["compaction/kafka-4.4/one"]);
     assert_eq!(nearest("quite something else"), Vec::<String>::new());
     assert_eq!(nearest(""), Vec::<String>::new());
+}
+
+#[test]
+fn every_property_has_its_own_name() {
+    let mut names = std::collections::BTreeSet::new();
+    for subject in Registry::shipped().protocols.iter().map(|entry| &entry.subjects[0]) {
+        for property in subject.properties() {
+            let name = subject.property_name(property.id);
+            assert!(name != property.id && names.insert(name), "{name}");
+        }
+    }
 }
