@@ -17,7 +17,7 @@ use fencepost_fixtures::{Document, Protocol};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
-use self::dice::Roll;
+use self::dice::{Limits, Roll};
 use self::workload::{Recording, record};
 use crate::replay::document::replay_document;
 use crate::replay::replayer::{Replay, Verdict};
@@ -67,7 +67,7 @@ impl Fuzzer<'_> {
             let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
             let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), ROLLS);
             let mut tree = strategy.new_tree(&mut runner).expect("the strategy rejects nothing");
-            let (trace, replay) = self.attempt(&header, &tree.current(), STATE_INTERVAL, usize::MAX)?;
+            let (trace, replay, _) = self.attempt(&header, &tree.current(), STATE_INTERVAL, usize::MAX)?;
             campaign.operations += replay.operations;
             match replay.verdict {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
@@ -106,11 +106,12 @@ impl Fuzzer<'_> {
         rolls: &[Roll],
         state_interval: usize,
         max_steps: usize,
-    ) -> Result<(Document, Replay), Fault> {
+    ) -> Result<(Document, Replay, Limits), Fault> {
         let recording = Recording { header, rolls, features: &self.hello.features, state_interval, max_steps };
+        let mut limits = Limits::default();
         let trace = match header.protocol {
-            Protocol::Fencing => record::<fencing::Group>(&recording).map(Document::Fencing),
-            _ => record::<compaction::Log>(&recording).map(Document::Compaction),
+            Protocol::Fencing => record::<fencing::Group>(&recording, &mut limits).map(Document::Fencing),
+            _ => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
         let settings = Settings { variant: Some(self.variant), slip: self.mutant, only: None };
@@ -121,16 +122,17 @@ impl Fuzzer<'_> {
         {
             self.target = restarted;
         }
-        Ok((trace, replay))
+        Ok((trace, replay, limits))
     }
 
     /// The first wrong step, if it is among the first `max_steps`.
-    fn failure(&mut self, header: &Header, rolls: &[Roll], max_steps: usize) -> Option<usize> {
+    fn failure(&mut self, header: &Header, rolls: &[Roll], max_steps: usize) -> Option<(usize, Limits)> {
         if self.cancelled.load(Ordering::Relaxed) {
             return None;
         }
-        match self.attempt(header, rolls, 1, max_steps).ok()?.1.verdict {
-            Verdict::Failed(failure) => Some(failure.at.step),
+        let (_, replay, limits) = self.attempt(header, rolls, 1, max_steps).ok()?;
+        match replay.verdict {
+            Verdict::Failed(failure) => Some((failure.at.step, limits)),
             _ => None,
         }
     }
@@ -138,26 +140,30 @@ impl Fuzzer<'_> {
     /// Returns `None` if the difference does not repeat.
     fn shrink(&mut self, header: &Header, tree: &mut dyn ValueTree<Value = Vec<Roll>>) -> Option<(Document, Verdict)> {
         let mut rolls = tree.current();
-        let mut steps = self.failure(header, &rolls, usize::MAX)?;
+        let (mut steps, mut limits) = self.failure(header, &rolls, usize::MAX)?;
         let mut still_fails = true;
         for _ in 0..SHRINK_ATTEMPTS {
             if !(if still_fails { tree.simplify() } else { tree.complicate() }) {
                 break;
             }
-            let failure = self.failure(header, &tree.current(), steps);
-            still_fails = failure.is_some();
-            if let Some(step) = failure {
-                (rolls, steps) = (tree.current(), step);
+            let candidate = tree.current();
+            // Most changes to a die change no choice, and need not be run.
+            still_fails = limits.choose_alike(&rolls, &candidate);
+            if !still_fails && let Some(failure) = self.failure(header, &candidate, steps) {
+                ((steps, limits), still_fails) = (failure, true);
+            }
+            if still_fails {
+                rolls = candidate;
             }
         }
         // proptest tries to remove each roll only once, before it simplifies the others.
         while let Some(smaller) = (1..rolls.len()).rev().find_map(|index| {
             let fewer = [&rolls[..index], &rolls[index + 1..]].concat();
-            self.failure(header, &fewer, usize::MAX).map(|step| (fewer, step))
+            self.failure(header, &fewer, usize::MAX).map(|(step, _)| (fewer, step))
         }) {
             (rolls, steps) = smaller;
         }
-        let (trace, replay) = self.attempt(header, &rolls, 1, steps).ok()?;
+        let (trace, replay, _) = self.attempt(header, &rolls, 1, steps).ok()?;
         matches!(replay.verdict, Verdict::Failed(_)).then_some((trace, replay.verdict))
     }
 }

@@ -6,7 +6,7 @@ use fencepost_fixtures::Trace;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step, Vocabulary};
 use serde_json::Value;
 
-use super::dice::{Dice, Roll};
+use super::dice::{Dice, Limits, Roll};
 use crate::protocols::reference::Reference;
 use crate::protocols::replayable::Replayable;
 use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Settings, Target};
@@ -37,11 +37,11 @@ pub(super) struct Recording<'a> {
     pub(super) max_steps: usize,
 }
 
-pub(super) fn record<W: Workload>(recording: &Recording<'_>) -> Result<Trace<W::Protocol>, Fault> {
+pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits) -> Result<Trace<W::Protocol>, Fault> {
     let &Recording { header, rolls, features, state_interval, max_steps } = recording;
     let mut reference = Reference::default();
     let target = W::reference(&mut reference).expect("the reference has every protocol");
-    let (mut workload, configure) = W::new(&mut Dice(rolls[0].iter()), features);
+    let (mut workload, configure) = W::new(&mut limits.dice(&rolls[0]), features);
     let configure = serde_json::from_value(configure).expect("a workload writes a valid configuration");
     let settings = Settings { variant: Some(&header.variant), ..Settings::default() };
     let first_epoch = match target.reset(&Reset { trace: &header.id, configure: &configure, settings })? {
@@ -56,7 +56,8 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>) -> Result<Trace<W::
     let mut steps = Vec::new();
     for roll in rolls[1..].iter().map(Some).chain([None]) {
         let operations = match roll {
-            Some(roll) => workload.operations(&mut Dice(roll.iter()), &state, first_epoch),
+            _ if steps.len() == max_steps => break,
+            Some(roll) => workload.operations(&mut limits.dice(roll), &state, first_epoch),
             None => vec![W::last_operation(&state)],
         };
         for operation in operations {
