@@ -79,7 +79,9 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         }
     }
     for variant in variants::of(header.protocol) {
-        let verdict = replay(document, Settings { variant: Some(variant.name), ..Settings::default() });
+        let settings = Settings { variant: Some(variant.name), ..Settings::default() };
+        let passed_above = own.is_none() && variant.name == header.variant;
+        let verdict = if passed_above { Verdict::Passed } else { replay(document, settings) };
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}

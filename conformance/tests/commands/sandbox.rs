@@ -3,12 +3,21 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
 /// A function trace that the faulty driver passes in the mode `fence`.
 pub(crate) const PASSING: &str = "fencing/epoch-check/newer-epoch";
 /// A trace that records a bug, and that the faulty driver fails.
 pub(crate) const BUG: &str = "fencing/commit-check/no-fencing";
 pub(crate) const TRACE: &str = include_str!("../../../fixtures/tests/examples/fencing.yaml");
+
+/// A script that starts Python without a version manager's shim and without site packages. The tests start it about a
+/// hundred times, and those can take longer to load than a driver takes to run.
+static PYTHON: LazyLock<String> = LazyLock::new(|| {
+    let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    let path = String::from_utf8(output.expect("these tests need python3").stdout).expect("UTF-8");
+    format!("#!/bin/sh\nexec {} -S \"$@\"\n", shlex::try_quote(path.trim_end()).expect("a path"))
+});
 
 pub(crate) struct Sandbox(tempfile::TempDir);
 
@@ -17,7 +26,9 @@ impl Sandbox {
         let sandbox = Self(tempfile::tempdir().expect("a directory"));
         sandbox.write("faulty.py", include_str!("../data/faulty_driver.py"));
         sandbox.write("my-trace.yaml", TRACE);
-        sandbox.run("cp -r \"$CRATE/tests/data/kafka-4.4.0\" kafka-logs", 0);
+        sandbox.write("python3.sh", &PYTHON);
+        // A file that this process wrote may still be open in another test's child, and then cannot be executed.
+        sandbox.run("install python3.sh python3 && cp -r \"$CRATE/tests/data/kafka-4.4.0\" kafka-logs", 0);
         sandbox
     }
 
@@ -37,7 +48,8 @@ impl Sandbox {
         let programs = Path::new(env!("CARGO_BIN_EXE_fencepost-conformance")).parent().expect("a directory");
         let mut command = Command::new("sh");
         command.args(["-c", line]).current_dir(self.0.path()).env("CRATE", env!("CARGO_MANIFEST_DIR"));
-        command.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").expect("a PATH")));
+        let inherited = std::env::var("PATH").expect("a PATH");
+        command.env("PATH", format!("{}:{}:{inherited}", programs.display(), self.0.path().display()));
         command
     }
 

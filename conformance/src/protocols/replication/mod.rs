@@ -54,7 +54,7 @@ impl Replayable for Replication {
         let mut found = Vec::new();
         for (broker, expected) in &expected.brokers {
             match (expected, got.brokers.get(broker)) {
-                (None, Some(None)) => {}
+                (expected, Some(got)) if expected == got => {}
                 (Some(expected), Some(Some(got))) => replica(broker, expected, got, unseen, &mut found),
                 (expected, got) => found.push(Difference {
                     part: format!("state of {broker}"),
