@@ -4,10 +4,12 @@
 //! It matters which snapshots exist. A snapshot remembers batches that the cleaner removes later, and loading one drops
 //! expired producers, while a replay brings them back.
 
+use std::collections::BTreeSet;
+
 use super::batch_reader::LogBatch;
 use super::log::Log;
 use super::log_error::LogError;
-use super::names::{Millis, Offset};
+use super::names::{Millis, Offset, ProducerId};
 use super::producer_append::AppendOrigin;
 use super::segment::Segment;
 use super::segment_files::FileKind;
@@ -67,6 +69,42 @@ impl Log {
             self.producers.keep_batches_of_unchanged_epochs(before, from);
         }
         Ok(())
+    }
+
+    /// Removes the snapshots with an open transaction whose marker is in the `old` segments but not in `cleaned`. A replay from
+    /// such a snapshot would never complete the transaction. Kafka keeps them.
+    pub(super) fn remove_outdated_snapshots(&self, old: &[Offset], cleaned: &Segment) -> Result<(), LogError> {
+        let old: Vec<&Segment> = old.iter().filter_map(|base| self.segments.get(base)).collect();
+        let Some(last) = old.last().filter(|_| self.rules.is_fixed()) else { return Ok(()) };
+        let open = self.producers.open_in_snapshots(&*self.fs, last.next_offset(&*self.fs)?)?;
+        // Reading the segments again is needed only if a transaction spans a snapshot.
+        if open.is_empty() {
+            return Ok(());
+        }
+        let retained = self.markers(cleaned)?;
+        for segment in old {
+            for (marker, producer) in self.markers(segment)?.difference(&retained) {
+                for (snapshot, _) in open.iter().filter(|(snapshot, of)| snapshot <= marker && of == producer) {
+                    self.producers.remove_snapshot(&*self.fs, *snapshot)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The offset and producer of each transaction marker that still has its record.
+    fn markers(&self, segment: &Segment) -> Result<BTreeSet<(Offset, ProducerId)>, LogError> {
+        let path = segment.path(FileKind::Log);
+        let mut markers = BTreeSet::new();
+        for batch in segment.batches(&*self.fs, 0) {
+            if let LogBatch::V2(batch) = batch?.view(&path)?
+                && batch.is_control()
+                && batch.count() > 0
+            {
+                markers.insert((batch.base_offset(), batch.producer_id()));
+            }
+        }
+        Ok(markers)
     }
 
     /// The base offsets of the segments that a truncation is most likely to reach, in ascending order.

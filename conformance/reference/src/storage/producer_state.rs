@@ -319,6 +319,25 @@ impl ProducerState {
         Ok(snapshots.map(|name| name.base_offset).collect())
     }
 
+    /// The open transactions in the snapshots below `end`, each as the snapshot's offset and the producer.
+    pub(super) fn open_in_snapshots(
+        &self,
+        fs: &dyn FileSystem,
+        end: Offset,
+    ) -> Result<Vec<(Offset, ProducerId)>, LogError> {
+        let mut open = Vec::new();
+        for snapshot in self.snapshots(fs)?.into_iter().filter(|snapshot| *snapshot < end) {
+            let entries = match producer_snapshot::read(fs, &self.snapshot_path(snapshot)) {
+                // A corrupt snapshot is never loaded.
+                Err(LogError::Corrupt { .. }) => continue,
+                entries => entries?,
+            };
+            let in_transaction = entries.iter().filter(|entry| entry.transaction_start.is_some());
+            open.extend(in_transaction.map(|entry| (snapshot, entry.producer)));
+        }
+        Ok(open)
+    }
+
     /// Removes a snapshot that may be gone.
     pub fn remove_snapshot(&self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         Ok(super::fs::remove_if_exists(fs, &self.snapshot_path(offset))?)

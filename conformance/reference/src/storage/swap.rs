@@ -25,6 +25,7 @@ impl Log {
     pub fn replace_segments(&mut self, mut cleaned: Segment, old: &[Offset], now: Millis) -> Result<(), LogError> {
         let fs = self.fs.clone();
         cleaned.flush(&*fs)?;
+        self.remove_outdated_snapshots(old, &cleaned)?;
         fs.sync_dir(&self.directory)?;
         cleaned.change_stage(&*fs, FileStage::Swap)?;
         fs.sync_dir(&self.directory)?;

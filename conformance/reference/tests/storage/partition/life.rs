@@ -27,6 +27,9 @@ use super::oracle::{Event, Oracle};
 use super::promises::{self, Consumer};
 use super::support::{NOW, record, setup};
 
+/// How a life fails on Kafka's bug with outdated producer snapshots (docs/compaction.md 3.4).
+pub(crate) const REOPENED: &str = "the recovery reopened a transaction whose marker was cleaned";
+
 #[derive(Debug, Clone)]
 pub(crate) enum Op {
     Put {
@@ -187,6 +190,9 @@ impl Life {
             return Err(format!("the log ends at {end}; {durable} was durable, {} written", self.oracle.history.len()));
         }
         self.oracle.cut(end);
+        if self.oracle.has_reopened_transaction(&partition)? {
+            return Err(REOPENED.to_owned());
+        }
         self.consumer = self.consumer.take().filter(|consumer| consumer.position() <= end);
         self.partition = Some(partition);
         self.power_off = None;

@@ -56,6 +56,19 @@ impl Oracle {
         })
     }
 
+    /// True if the partition has an open transaction whose marker the cleaner has removed or emptied.
+    pub(crate) fn has_reopened_transaction(&self, partition: &Partition) -> Result<bool, String> {
+        let open = partition.log().producers().producers().values().filter_map(|entry| entry.transaction_start);
+        let markers: Vec<_> = open.filter_map(|first| self.marker_of(usize::try_from(first.0).ok()?)).collect();
+        if markers.is_empty() {
+            return Ok(false);
+        }
+        let segments = partition.dump().map_err(|e| e.to_string())?;
+        let retained = segments.iter().flat_map(|segment| &segment.batches).filter(|batch| !batch.records.is_empty());
+        let retained: Vec<_> = retained.map(|batch| usize::try_from(batch.first.0)).collect();
+        Ok(markers.iter().any(|(marker, _)| !retained.contains(&Ok(*marker))))
+    }
+
     fn fate(&self, offset: usize) -> Fate {
         match (self.history.get(offset), self.marker_of(offset)) {
             (Some(Event::Data { producer: Some(_), .. }), None) => Fate::Open,

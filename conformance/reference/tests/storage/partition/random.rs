@@ -14,7 +14,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
 use super::files::Files;
-use super::life::{Life, Mode, Op, live, live_on};
+use super::life::{Life, Mode, Op, REOPENED, live, live_on};
 
 fn loss() -> impl Strategy<Value = Loss> {
     prop_oneof![Just(Loss::Nothing), Just(Loss::Everything), any::<u64>().prop_map(|seed| Loss::Some { seed })]
@@ -51,13 +51,20 @@ fn protocol() -> impl Strategy<Value = TransactionProtocol> {
     prop_oneof![Just(TransactionProtocol::One), Just(TransactionProtocol::Two)]
 }
 
+/// Checks a life under Kafka's rules. One that ends in the known bug [`REOPENED`] is replaced by another.
+fn holds_for_kafka(result: &Result<(), String>) -> Result<(), TestCaseError> {
+    prop_assume!(!result.as_ref().is_err_and(|error| error.ends_with(REOPENED)));
+    prop_assert_eq!(result, &Ok(()));
+    Ok(())
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { max_shrink_iters: 20_000, ..ProptestConfig::default() })]
 
     #[test]
     fn kafkas_rules_hold_with_an_ample_map_under_protocol_2(ops in prop::collection::vec(op(), 1..60)) {
         let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
-        prop_assert_eq!(live(mode, &ops), Ok(()));
+        holds_for_kafka(&live(mode, &ops))?;
     }
 
     /// Under protocol 1 they do not if a round swaps and loses its checkpoint: see N2 in `findings`.
@@ -67,7 +74,7 @@ proptest! {
         protocol in protocol(),
     ) {
         let mode = Mode { rules: LogRules::kafka_4_4(), protocol, ample_map: true };
-        prop_assert_eq!(live(mode, &ops), Ok(()));
+        holds_for_kafka(&live(mode, &ops))?;
     }
 
     #[test]
@@ -89,7 +96,7 @@ proptest! {
     #[test]
     fn kafkas_rules_hold_on_files_of_this_machine(ops in prop::collection::vec(op(), 1..60)) {
         let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
-        prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
+        holds_for_kafka(&live_on(mode, Files::of_this_machine(), &ops))?;
     }
 }
 
@@ -175,6 +182,30 @@ fn a_consumer_that_lags_misses_a_deletion_under_kafkas_rules_alone() {
         let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
         assert_eq!(told.iter().any(|told| told.contains("S3:")), missed, "{told:?}");
     }
+}
+
+/// The recovery starts at the snapshot at offset 4, where the transaction is open. Its marker at offset 6 is empty by then.
+#[test]
+fn recovery_from_an_old_recovery_point_reopens_a_cleaned_transaction_only_in_kafka() {
+    let abort = |producer| Op::End { producer, commit: false };
+    let life = [
+        abort(0),
+        Op::Put { key: 0, tombstone: false },
+        Op::PutInTransaction { producer: 1, key: 0, tombstone: false },
+        Op::CleanBehind { keys: vec![(0, false)], map: 1 },
+        abort(0),
+        abort(0),
+        Op::Checkpoint,
+        abort(1),
+        Op::CleanBehind { keys: vec![(1, false)], map: 1 },
+        Op::Clean { map: 1 },
+        Op::Clock { add: 100 },
+        abort(0),
+        Op::RollAndClean { map: 1 },
+    ];
+    let under = |rules| live(Mode { rules, protocol: TransactionProtocol::Two, ample_map: true }, &life);
+    assert_eq!(under(LogRules::kafka_4_4()), Err(format!("at the end: {REOPENED}")));
+    assert_eq!(under(LogRules::repaired()), Ok(()));
 }
 
 /// KAFKA-17076: the tombstone at the end goes, and nothing is left that tells how long the log was.

@@ -1,0 +1,40 @@
+schema: 0
+id: compaction/fuzz/truncation-reopens-a-cleaned-transaction-repaired
+title: A transaction stays complete after the cleaner has emptied its marker
+protocol: compaction
+variant: delete-horizon-repaired
+holds_for: [delete-horizon-repaired]
+origin: {written: {source: docs/compaction.md}}
+rests_on: [UnifiedLog#rebuildProducerState]
+decisive: 18
+configure: {now_ms: 5000, delete_retention_ms: 100, map_entries: 10, index_interval_bytes: 0, transaction_protocol: 2}
+setup: []
+start: {log: []}
+steps:
+- do: {append: {producer: p, transactional: true, records: [{key: a, value: v}]}}
+  answer: {first: 0, last: 0}
+- do: {restart: {}}
+- do: {end_transaction: {producer: p, result: abort}}
+  answer: {first: 1, last: 1}
+- do: {roll: {}}
+- do: {high_watermark: 2}
+- do: {clean: {}}
+  answer: {from: 0, bound: 2, cleaned_to: 2, map_entries: 0}
+- do: {append: {records: [{key: b, value: v}]}}
+  answer: {first: 2, last: 2}
+- do: {roll: {}}
+- do: {high_watermark: 3}
+- do: {clean: {}}
+  answer: {from: 2, bound: 3, cleaned_to: 3, map_entries: 1}
+- do: {clock_ms: 5100}
+- do: {append: {records: [{key: c, value: v}]}}
+  answer: {first: 3, last: 3}
+- do: {roll: {}}
+- do: {high_watermark: 4}
+- do: {clean: {}}
+  answer: {from: 3, bound: 4, cleaned_to: 4, map_entries: 1}
+- do: {truncate: 3}
+- do: {high_watermark: 3}
+- do: {read: {isolation: read_committed, from: 0}}
+  answer: {records: [[2, b, v]]}
+  state: {last_stable: 3}
