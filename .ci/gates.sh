@@ -176,6 +176,13 @@ gate_agreement-fresh() {
   python3 .ci/checks/agreement.py --bin-dir "$bin" --count 1000
 }
 
+# The property-based tests, with a fresh seed unless one is set.
+gate_random-tests() {
+  local seed=${PROPTEST_RNG_SEED:-$SRANDOM}
+  echo "PROPTEST_RNG_SEED=$seed"
+  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=${PROPTEST_CASES:-5000} cargo test --workspace --no-fail-fast
+}
+
 gate_older-kafka() {
   needs_java || return 0
   build_release
