@@ -14,27 +14,28 @@ from pathlib import Path
 WITHOUT_TRACES = Path(__file__).with_name("without-traces.txt")
 
 
-def expected_error(configuration: str) -> str | None:
-    for line in WITHOUT_TRACES.read_text().splitlines():
-        pattern, _, error = line.partition(" ")
-        if fnmatch.fnmatchcase(configuration, pattern):
-            return error.strip()
-    return None
+def exceptions() -> dict[str, str]:
+    """The expected error for each pattern of configurations."""
+    entries = (line.partition(" ") for line in WITHOUT_TRACES.read_text().splitlines())
+    return {pattern: error.strip() for pattern, _, error in entries}
 
 
-def problem(configuration: str, args: argparse.Namespace) -> str | None:
-    """Returns what went wrong, with the command that repeats it."""
+def problem(configuration: str, args: argparse.Namespace, excused: dict[str, str]) -> str | None:
+    """Returns what went wrong, with the command that repeats it. Adds an excused configuration to `excused`."""
     simulate = [f"{args.bin_dir}/fencepost-model", "simulate", configuration]
     simulate += [f"--seed={args.seed}", f"--count={args.count}", f"--depth={args.depth}"]
     replay = [f"{args.bin_dir}/fencepost-conformance", "replay", "-"]
     command = " ".join([*simulate, "|", *replay])
     simulated = subprocess.run(simulate, capture_output=True, text=True, check=False)
-    error = expected_error(configuration)
-    if simulated.returncode != 0 and (error is None or error not in simulated.stderr):
-        return f"{command}\n{simulated.stderr}"
-    # The behaviours before the first one that has no trace are still compared.
-    if simulated.returncode != 0 and not simulated.stdout:
-        return None
+    if simulated.returncode != 0:
+        fitting = (pattern for pattern, error in exceptions().items() if error in simulated.stderr)
+        pattern = next((pattern for pattern in fitting if fnmatch.fnmatchcase(configuration, pattern)), None)
+        if pattern is None:
+            return f"{command}\n{simulated.stderr}"
+        excused[configuration] = pattern
+        # The behaviours before the first one that has no trace are still compared.
+        if not simulated.stdout:
+            return None
     replayed = subprocess.run(replay, input=simulated.stdout, capture_output=True, text=True, check=False)
     if replayed.returncode != 0 or not re.search(r"\b0 inconclusive", replayed.stdout):
         return f"{command}\n{replayed.stdout[-2000:]}{replayed.stderr[-2000:]}"
@@ -52,13 +53,16 @@ def main() -> int:
     print(f"seed {args.seed}, {args.count} behaviours per configuration", flush=True)
     listing = subprocess.check_output([f"{args.bin_dir}/fencepost-model", "check", "--list", *args.globs], text=True)
     names = [line.split()[1] for line in listing.splitlines()]
+    excused: dict[str, str] = {}
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        problems = [found for found in pool.map(lambda name: problem(name, args), names) if found]
+        problems = [found for found in pool.map(lambda name: problem(name, args, excused), names) if found]
     for found in problems:
         print(f"DISAGREE {found}")
-    listed = sum(expected_error(name) is not None for name in names)
-    print(f"{len(names)} configurations, {listed} of them in {WITHOUT_TRACES.name}: {len(problems)} disagree")
-    return 1 if problems or not names else 0
+    stale = [] if args.globs else sorted(set(exceptions()) - set(excused.values()))
+    for pattern in stale:
+        print(f"STALE {pattern}: no such configuration gave its error. Remove it from {WITHOUT_TRACES.name}.")
+    print(f"{len(names)} configurations, {len(excused)} of them excused by {WITHOUT_TRACES.name}: {len(problems)} disagree")
+    return 1 if problems or stale or not names else 0
 
 
 if __name__ == "__main__":
