@@ -174,6 +174,27 @@ pub(crate) fn require(condition: bool, problem: impl Display) -> Result<(), Stri
     if condition { Ok(()) } else { Err(problem.to_string()) }
 }
 
+/// Refuses a bound that singles out a broker that does not exist, because it would have no effect. `sets` have one bit per
+/// broker, and `budgets` one number. A value that is the same for all of `names` singles out none.
+pub(crate) fn only_existing_brokers(
+    names: &[&str],
+    brokers: u8,
+    sets: &[(&str, u8)],
+    budgets: &[(&str, &[u8])],
+) -> Result<(), String> {
+    let check = |key: &str, value: &dyn Fn(usize) -> u8| {
+        let uniform = (0..names.len()).all(|id| value(id) == value(0));
+        match (usize::from(brokers)..names.len()).find(|id| !uniform && value(*id) != 0) {
+            Some(id) => {
+                Err(format!("{key} includes broker {}, which does not exist with brokers={brokers}", names[id]))
+            }
+            None => Ok(()),
+        }
+    };
+    sets.iter().try_for_each(|(key, set)| check(key, &|id| set >> id & 1))?;
+    budgets.iter().try_for_each(|(key, budget)| check(key, &|id| budget[id]))
+}
+
 /// Translates a Kafka setting that turns a feature off with 0.
 pub(crate) fn positive(value: &str, _: &Value) -> String {
     value.parse::<u64>().map_or_else(|_| value.to_owned(), |number| (number > 0).to_string())

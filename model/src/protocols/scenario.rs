@@ -2,7 +2,8 @@
 
 use std::fmt::Display;
 
-use crate::engine::protocol::{Configuration, Protocol, Tier, Walks};
+use super::tunable::Tunable;
+use crate::engine::protocol::{Configuration, Tier, Walks};
 
 /// Scenarios in the order of the report. The default value of `Mutant` means none.
 pub(super) struct Scenarios<Mutant, Bounds> {
@@ -54,8 +55,9 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         self.add(Tier::Smoke, name, bounds).about(EXPOSES).mutant(fixed, mutant)
     }
 
-    /// Panics if `model` does not know a variant, or a scenario is incomplete, because these are our own tables.
-    pub(super) fn configurations<P: Protocol>(
+    /// Panics if `model` does not know a variant, or a scenario is incomplete or has bounds that a user could not set, because
+    /// these are our own tables.
+    pub(super) fn configurations<P: Tunable<Mutant = M>>(
         self,
         model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
     ) -> Vec<Configuration<P>> {
@@ -67,6 +69,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
                 let protocol = model(variant, mutant, scenario)
                     .unwrap_or_else(|| panic!("scenario {name} names the unknown variant {variant}"));
                 let name = format!("{}/{}", P::NAME, scenario.configuration(variant, mutant));
+                P::validate(&protocol.bounds(), mutant).unwrap_or_else(|problem| panic!("{name}: {problem}"));
                 configurations.push(Configuration { name, tier, reason, walks, protocol });
             }
         }

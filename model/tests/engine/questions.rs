@@ -45,8 +45,21 @@ fn a_pass_states_its_bounds_and_what_was_not_exercised() {
 
 #[test]
 fn a_change_without_effect_is_pointed_out() {
-    // These bounds have no broker C.
-    expect(&Folder::new(), &format!("check {FIXED} --set follows=0,0,1"), 0, &["may block your change"]);
+    // The other bounds never let a log grow this long.
+    expect(&Folder::new(), &format!("check {FIXED} --set offsets=7"), 0, &["may block your change"]);
+}
+
+#[test]
+fn a_bound_for_a_broker_that_does_not_exist_is_refused() {
+    let (folder, replication) = (Folder::new(), "replication/kafka-4.4/lost-message");
+    for (base, key, value) in
+        [(FIXED, "follows", "0,0,1"), (replication, "crashes", "0,0,1"), (replication, "moves", "C")]
+    {
+        let error = format!("{key} includes broker C, which does not exist with brokers=2");
+        expect(&folder, &format!("check {base} --set {key}={value}"), 2, &[&error]);
+    }
+    expect(&folder, &format!("check {replication} --set crashes=1 --print-config"), 0, &[]);
+    expect(&folder, &format!("check {replication} --set crashes=0,0,1 --set brokers=3 --print-config"), 0, &[]);
 }
 
 #[test]

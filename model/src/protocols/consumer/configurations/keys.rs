@@ -6,9 +6,10 @@ use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::keys::{Key, require, within};
+use crate::protocols::keys::{Key, only_existing_brokers, require, within};
 use crate::protocols::tunable::{Tunable, mutants};
 
+const BROKERS: &[&str] = &["A", "B", "C"];
 const RESETS: [(&str, Option<Spec>); 3] =
     [("earliest", Some(Spec::Earliest)), ("latest", Some(Spec::Latest)), ("none", None)];
 const FOLLOWERS: [(&str, u8); 3] = [("none", NOBODY), ("B", 1), ("C", 2)];
@@ -50,7 +51,7 @@ impl Tunable for Consumer {
             Key::number("clean", &mut bounds.clean, 0..=6, "Clean elections"),
             Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections")
                 .kafka_switch("unclean.leader.election.enable"),
-            Key::set("elected", &mut bounds.elected, &["A", "B", "C"], "Brokers that can win an unclean election"),
+            Key::set("elected", &mut bounds.elected, BROKERS, "Brokers that can win an unclean election"),
             Key::flag("late_hearing", &mut bounds.late_hearing, "A broker learns of its election in a later step"),
             Key::per_broker("follows", &mut bounds.follows, 7, "Times that each broker catches up with the leader"),
             Key::per_broker("appends", &mut bounds.appends, 15, "Batches that each broker appends"),
@@ -81,6 +82,8 @@ impl Tunable for Consumer {
         }
         within("start.read", start.read, 0..=if start.alone { start.ends[0] } else { start.high })?;
         require(bounds.preferred == NOBODY || bounds.preferred < bounds.brokers, "preferred=C requires brokers=3")?;
+        let budgets = [("start.ends", &start.ends[..]), ("follows", &bounds.follows), ("appends", &bounds.appends)];
+        only_existing_brokers(BROKERS, bounds.brokers, &[("elected", bounds.elected)], &budgets)?;
         require(bounds.seeks == 0 || !bounds.targets.is_empty(), "seeks requires targets")
     }
 

@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::variants::ReplicationRules;
 
-use crate::protocols::keys::{Key, positive, require, within};
+use crate::protocols::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::mutant::Mutant;
@@ -80,6 +80,17 @@ impl Tunable for Replication {
         let start = bounds.start;
         require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
         require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
+        let sets = [
+            ("fenced", bounds.fenced),
+            ("stops", bounds.stops),
+            ("damages", bounds.damages),
+            ("lossy", bounds.lossy),
+            ("pairs", bounds.pairs),
+            ("old_formats", bounds.old_formats),
+            ("moves", bounds.moves),
+        ];
+        let budgets = [("writes", &bounds.writes[..]), ("crashes", &bounds.crashes), ("fails", &bounds.fails)];
+        only_existing_brokers(BROKERS, bounds.brokers, &sets, &budgets)?;
         let mut restarts = 0;
         for (id, name) in (0..bounds.brokers).zip(BROKERS) {
             let (writes, crashes) = (bounds.writes[usize::from(id)], bounds.crashes[usize::from(id)]);

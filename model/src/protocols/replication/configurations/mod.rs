@@ -23,6 +23,7 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
     let mut setting =
         Setting { rules: [rules(variant)?; MAX_BROKERS], others: [None; MAX_BROKERS], mutant, bounds: scenario.bounds };
     if let Some((broker, other)) = scenario.mixed {
+        assert!(broker < usize::from(scenario.bounds.brokers), "a scenario names the missing broker {broker}");
         setting.rules[broker] = rules(other).unwrap_or_else(|| panic!("a scenario names the unknown variant {other}"));
         setting.others[broker] = Some(other);
     }
@@ -47,5 +48,27 @@ impl Catalogue for Replication {
 
     fn goals() -> Vec<Goal> {
         super::export::goals::goals()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::protocol::Tier::Smoke;
+
+    #[test]
+    #[should_panic(expected = "crashes includes broker C")]
+    fn a_bound_for_a_missing_broker_panics() {
+        let mut list = List::of(ORACLE, &[]);
+        list.add(Smoke, "base", Bounds { crashes: [0, 0, 1, 0], ..Bounds::BASE }).about("a test").under(&[ORACLE]);
+        list.configurations(model);
+    }
+
+    #[test]
+    #[should_panic(expected = "missing broker 2")]
+    fn a_variant_for_a_missing_broker_panics() {
+        let mut list = List::of(ORACLE, &[]);
+        list.add(Smoke, "base", Bounds::BASE).about("a test").under(&[ORACLE]).with_broker(2, "kip-101");
+        list.configurations(model);
     }
 }
