@@ -11,7 +11,7 @@ use fencepost_fixtures::program::{check_writable, write_file};
 use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
 
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Walks;
 
 /// The configurations that release 0.1.0 did not have. A matrix that was stored with it lacks their rows. All of them need
 /// `--all`, so that the labels of the default run stay as that matrix records them.

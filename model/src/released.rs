@@ -1,8 +1,14 @@
 //! The module paths of release 0.1.0. Code in this crate uses the current paths.
 
-pub use crate::engine::{distributed, goals, limits, parity, path, protocol, runs, search, simulate, walks, world};
+pub use crate::engine::{distributed, goals, limits, parity, path, protocol, runs, search, simulate, world};
 pub use crate::explorer::address as explore;
 pub use crate::render::{diagram, show};
+
+/// [`crate::engine::walks`] with the item that has moved out of it.
+pub mod walks {
+    pub use crate::engine::protocol::Walks;
+    pub use crate::engine::walks::*;
+}
 
 /// [`crate::protocols::fencing`] under its released paths.
 pub mod fencing {
@@ -51,8 +57,19 @@ pub mod replication {
     pub use crate::protocols::replication::export::goals;
     pub use crate::protocols::replication::export::steps as rendering;
     pub use crate::protocols::replication::future_replica as future;
-    pub use crate::protocols::replication::replica_state as parts;
     pub use crate::protocols::replication::*;
+
+    /// [`crate::protocols::replication::broker`] with the items that have moved out of it.
+    pub mod broker {
+        pub use super::parts::*;
+        pub use crate::protocols::replication::broker::*;
+    }
+
+    /// [`crate::protocols::replication::replica_state`] with the monitor's violation bits.
+    pub mod parts {
+        pub use crate::protocols::replication::monitor::wrong;
+        pub use crate::protocols::replication::replica_state::*;
+    }
 
     /// [`crate::protocols::tla`] under its released paths.
     pub mod tla {
@@ -70,4 +87,9 @@ pub mod consumer {
     pub use crate::protocols::consumer::export::goals;
     pub use crate::protocols::consumer::export::steps as rendering;
     pub use crate::protocols::consumer::*;
+
+    /// The monitor's violation bits.
+    pub mod application {
+        pub use crate::protocols::consumer::monitor::fault;
+    }
 }

@@ -6,7 +6,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::engine::limits::Cut;
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Walks;
 use crate::matrix::{Matrix, Row};
 use crate::registry::Entry;
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 
 use super::CliError;
 use crate::check::own::{Expected, ExpectedVerdict};
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Walks;
 use crate::protocols::keys::{About, text};
 use crate::registry::custom::{Custom, Question, QuestionError};
 use crate::registry::names::Name;

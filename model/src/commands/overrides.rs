@@ -7,7 +7,7 @@ use clap::{Arg, Args};
 use super::CliError;
 use super::config_file::ConfigFile;
 use crate::check::own::{Expected, OwnCheck};
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Walks;
 use crate::registry::Registry;
 use crate::registry::custom::{Question, key_and_value};
 

@@ -14,12 +14,10 @@ use stateright::Model;
 
 use crate::engine::limits::{Cut, Limits, Observer, Progress};
 use crate::engine::path::Indices;
-use crate::engine::protocol::{Claim, Protocol};
+use crate::engine::protocol::{Claim, Protocol, Walks};
 use crate::engine::runs::{Cost, Counted, Shortest};
 use crate::engine::simulate::Random;
 use crate::engine::world::{World, WorldState};
-
-pub use crate::engine::protocol::Walks;
 
 /// Takes the walks. `each` sees every state with the path to it, and says whether the walk goes on.
 fn take<P: Protocol>(

@@ -12,9 +12,8 @@ use super::names::Name;
 use super::shipped::Shipped;
 use super::typed::Typed;
 use super::{Entry, Registry, Subject, UnknownName};
-use crate::engine::protocol::{Configuration, Tier};
+use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
-use crate::engine::walks::Walks;
 use crate::protocols::keys::{About, Key, text};
 use crate::protocols::tunable::{Tunable, Variant};
 

@@ -7,15 +7,14 @@ use std::sync::LazyLock;
 
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 use serde_json::Value;
 
 use super::custom::{Custom, Question, QuestionError, configure};
 use super::shipped::SHIPPED;
 use crate::engine::limits::{Limits, Silent};
-use crate::engine::protocol::Configuration;
+use crate::engine::protocol::{Configuration, Walks};
 use crate::engine::survey::StateSpace;
-use crate::engine::walks::{self, Walks};
+use crate::engine::walks;
 use crate::protocols::keys::{About, text};
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
@@ -90,14 +89,8 @@ fn candidate(schema: &Value, pick: Index, wild: u16) -> String {
     pick.get(&[0, 1, 1, 2, 3, most, most, most + 1, wild.into(), 256 + most]).to_string()
 }
 
-fn config() -> ProptestConfig {
-    let default = ProptestConfig::default();
-    let rng_seed = if default.rng_seed == RngSeed::Random { RngSeed::Fixed(1) } else { default.rng_seed };
-    ProptestConfig { rng_seed, failure_persistence: None, max_shrink_iters: 30, ..default }
-}
-
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(ProptestConfig { failure_persistence: None, max_shrink_iters: 30, ..ProptestConfig::default() })]
 
     /// The models assert that what they pack fits, and test builds also check for overflow.
     #[test]

@@ -17,13 +17,13 @@ use crate::engine::distributed::settle::Explored;
 use crate::engine::goals::{self, AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
-use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
 use crate::engine::runs::{self, Counted, Order, Shortest};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::random_path;
 use crate::engine::story::{FixedStory, Story};
 use crate::engine::survey::{Request, StateSpace, Survey};
-use crate::engine::walks::{self, Walks};
+use crate::engine::walks;
 use crate::engine::world::{World, WorldState};
 use crate::render::diagram;
 

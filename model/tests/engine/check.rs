@@ -6,7 +6,7 @@ use fencepost_model::check::progress::Nothing;
 use fencepost_model::check::verdict::{Answer, Report};
 use fencepost_model::check::{CheckError, Options, check, report};
 use fencepost_model::engine::limits::{Cut, Limits};
-use fencepost_model::engine::walks::Walks;
+use fencepost_model::engine::protocol::Walks;
 use fencepost_model::matrix::Matrix;
 use fencepost_model::registry::Registry;
 

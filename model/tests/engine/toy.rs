@@ -11,8 +11,9 @@ use std::fmt;
 use fencepost_fixtures::fencing::{Configure, Operation, State as TraceState};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as TraceProtocol, Step, TraceId};
 use fencepost_fixtures::{Document, KafkaError, Trace};
-use fencepost_model::engine::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
-use fencepost_model::engine::walks::Walks;
+use fencepost_model::engine::protocol::{
+    Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks,
+};
 use fencepost_model::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use fencepost_model::registry::Registry;
 use serde::{Deserialize, Serialize};

@@ -3,11 +3,12 @@
 use fencepost_model::engine::world::{Action, World, WorldState};
 use fencepost_model::protocols::replication::Replication;
 use fencepost_model::protocols::replication::bounds::{Bounds, Start};
-use fencepost_model::protocols::replication::broker::{Broker, Phase};
+use fencepost_model::protocols::replication::broker::Broker;
 use fencepost_model::protocols::replication::configurations::ORACLE;
 use fencepost_model::protocols::replication::future_replica::Disk;
 use fencepost_model::protocols::replication::log::{Epoch, Log, Offset, Record};
 use fencepost_model::protocols::replication::message::{Election, Timer};
+use fencepost_model::protocols::replication::replica_state::Phase;
 use stateright::Model;
 
 const B: u8 = 1;

@@ -25,44 +25,42 @@
 //!
 //! # The model
 //!
-//! | action of the model | in Kafka |
+//! | step of the model | in Kafka |
 //! |---|---|
-//! | a write, a marker | `UnifiedLog#appendAsLeader`, `ProducerStateManager`, `TransactionIndex` |
-//! | a round begins | `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` |
-//! | its map is built | `Cleaner#buildOffsetMap`, `SkimpyOffsetMap` |
+//! | a batch or a marker is appended | `UnifiedLog#appendAsLeader`, `ProducerStateManager`, `TransactionIndex` |
+//! | a round starts | `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` |
+//! | the offset map is built | `Cleaner#buildOffsetMap`, `SkimpyOffsetMap` |
 //! | a group is cleaned | `Cleaner#cleanSegments`, `#shouldDiscardBatch`, `#shouldRetainRecord`, `MemoryRecords#filterTo` |
-//! | and swapped | `LocalLog#replaceSegments` |
-//! | a round is finished | `LogCleanerManager#doneCleaning` |
-//! | a crash | `LogLoader` |
-//! | a truncation, a lost end | `LogManager#truncateTo`, `LogCleanerManager#maybeTruncateCheckpoint` |
-//! | the oldest segment goes | `UnifiedLog#deleteOldSegments` |
-//! | a fetch of a consumer | `UnifiedLog#read`, `CompletedFetch` |
-//! | a fetch of a follower | `UnifiedLog#appendAsFollower` |
+//! | the group is swapped in | `LocalLog#replaceSegments` |
+//! | the round finishes | `LogCleanerManager#doneCleaning` |
+//! | the broker crashes and recovers | `LogLoader` |
+//! | the log is truncated or loses its end | `LogManager#truncateTo`, `LogCleanerManager#maybeTruncateCheckpoint` |
+//! | the oldest segment is deleted | `UnifiedLog#deleteOldSegments` |
+//! | a consumer fetches | `UnifiedLog#read`, `CompletedFetch` |
+//! | a follower fetches | `UnifiedLog#appendAsFollower` |
 //!
-//! **Actors.** A replica with its log, cleaner and clock; perhaps a second; perhaps a consumer. Writers do not wait for
-//! each other, so the order in which their requests reach the log is all that matters, and a request is one step. A
-//! follower that is away is one whose fetch is not delivered.
+//! Read [`log`], [`round`], [`recopy`] and [`broker`] first, then [`properties`]. [`configurations::scenarios`] lists the bounds,
+//! each with its reason.
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, mutants those of [`mutant`], properties S1 to S18 and L1 to L7
-//! those of [`properties`]. **Bounds** and their reasons stand in [`bounds`], [`configurations`] and [`configurations::scenarios`].
+//! The actors are a replica with its log, cleaner and clock, and optionally a follower and a consumer. A write is one step,
+//! because only the order of writes matters. A follower is offline while its fetch is not delivered.
 //!
-//! **Where the map never fills** (`*-protocol-1`, `*-protocol-2` in [`configurations::scenarios`]): an abort or a crash between a swap and the
-//! checkpoint breaks nothing as long as each group is one segment. Where segments are merged, the first dirty offset then
-//! lies inside a segment, and N2 comes about without a full map, but only under transaction protocol 1: the emptied data
-//! batch that is kept for the producer keeps the entry of its aborted transaction alive for one round more. Under protocol
-//! 2 the marker is kept instead, and the entry is gone. The repair of N2 repairs this too.
+//! A batch has one record, or two with the first two keys, and a value is its offset. Sizes count batches, and time is a small
+//! number. The only record timestamp is that of a segment's first batch. Old formats and compression are left out. The high
+//! watermark moves to the log end in one step. Every dirty log is cleanable, and a second log is only a count of dirty batches.
 //!
-//! **What the repairs cost.** Stamping only what was clean before (N3) takes one round more, and a lost checkpoint begins
-//! anew; a removal that waits for all replicas (6.2) waits for ever for one that is gone. L6 fails for all but the draft
-//! that lets a horizon make a log dirty, and that is not part of the oracle.
+//! A result says nothing about larger bounds, real time, the bytes of a rebuilt batch or truncation by leader epoch.
 //!
-//! **Simplified.** A batch has one record, or two of the first two keys; a value is its offset. Sizes are counted in
-//! batches, time is a small number, and record timestamps are left out but for the age of a segment's first batch, as are
-//! old formats and compression. Every dirty log is worth a round and there is no other, but for the rows of
-//! `configurations::scenarios::choices`, where a second log is no more than a count of dirty batches. A crash and the recovery are one step. The high watermark moves to the log's end.
+//! # Two results that are easy to misread
 //!
-//! **Not established**: anything beyond the bounds; the bytes of a rebuilt batch (the reference's business); truncation by
-//! leader epochs (another protocol's); how long things take.
+//! **N2 without a full map** (the bounds `*-protocol-1` and `*-protocol-2`). An abort or a crash between a swap and the
+//! checkpoint is harmless if each group is one segment. If segments are merged, the first dirty offset ends up inside a segment.
+//! Under transaction protocol 1, the producer's emptied data batch then keeps its abort entry for one more round, which causes N2.
+//! Under protocol 2 the marker is kept instead, and the entry is gone. The fix for N2 covers this case too.
+//!
+//! **The cost of the fixes.** Stamping only clean batches (N3) takes one more round, and starts again if the checkpoint is lost.
+//! Waiting for all replicas (6.2) waits forever for one that is gone. L6 holds only for the draft in which a passed horizon makes
+//! a log dirty, and the fixed variant does not include that draft.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,

@@ -23,24 +23,23 @@
 //!
 //! # The model
 //!
-//! | action of the model | in Kafka |
+//! | step of the model | in Kafka |
 //! |---|---|
-//! | metadata is heard | `Metadata#updateLatestMetadata`, `SubscriptionState#maybeValidatePositionForCurrentLeader` |
-//! | an answer where an epoch ends | `OffsetsForLeaderEpochUtils`, `SubscriptionState#maybeCompleteValidation` |
-//! | an answer to a fetch | `FetchCollector#handleInitializeSuccess`, `#handleInitializeErrors` |
-//! | an answer for an offset | `OffsetFetcherUtils#resetPositionIfNeeded` |
-//! | the application seeks, commits, restarts | `KafkaConsumer` |
-//! | a broker answers | `Partition#fetchRecords`, `ReplicaManager#lastOffsetForLeaderEpoch` |
+//! | metadata arrives | `Metadata#updateLatestMetadata`, `SubscriptionState#maybeValidatePositionForCurrentLeader` |
+//! | an `OffsetsForLeaderEpoch` response arrives | `OffsetsForLeaderEpochUtils`, `SubscriptionState#maybeCompleteValidation` |
+//! | a fetch response arrives | `FetchCollector#handleInitializeSuccess`, `#handleInitializeErrors` |
+//! | a `ListOffsets` response arrives | `OffsetFetcherUtils#resetPositionIfNeeded` |
+//! | the application seeks, commits or restarts | `KafkaConsumer` |
+//! | a broker responds | `Partition#fetchRecords`, `ReplicaManager#lastOffsetForLeaderEpoch` |
 //!
-//! **Actors.** The cluster, and the consumer. The cluster is one actor, since a follower takes over what its leader has in
-//! one step here, which is a step of two brokers; requests and answers travel between a broker and the consumer as they
-//! do, unordered, and as late as they like. A diagram shows each broker in its place.
+//! Read [`message`], [`client`] and [`decisions`] first, then [`properties`]. [`configurations::scenarios`] lists the bounds, each
+//! with its reason.
 //!
-//! **Variants** are the rows of [`rules`]; mutants those of [`mutant`]; properties those of [`properties`]. **Bounds** are
-//! budgets for each kind of thing, with their reasons in [`configurations::scenarios`].
+//! The actors are the consumer and the cluster. The cluster is one actor because a follower copies its leader's log in one step.
+//! Messages between a broker and the consumer are unordered and can be delayed without limit. Diagrams show each broker separately.
 //!
-//! **Simplified.** A record is a batch. A fetch is answered with all there is, at once. A call of the application and the
-//! poll that follows it are one step. The group's coordinator answers at once. A producer has one transaction.
+//! A record stands for a batch. A fetch returns all available records at once. An application's call and the following poll are one
+//! step. The group coordinator responds at once, and a producer has one transaction.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -48,7 +47,6 @@
 )]
 
 pub mod actors;
-pub mod application;
 pub mod broker;
 mod checker;
 pub mod client;
@@ -60,6 +58,7 @@ pub mod enabled;
 pub mod export;
 pub mod log;
 pub mod message;
+pub(crate) mod monitor;
 pub mod properties;
 mod setting;
 

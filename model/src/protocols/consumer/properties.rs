@@ -1,13 +1,12 @@
 //! What a consumer is promised (`docs/consumers.md` 6): what must hold in every state and at every step.
 //!
-//! What the application meets is noted by the consumer in [`Client::faults`](super::client::Client::faults), in the step in
-//! which it meets it.
+//! The monitor records violations inside a step in [`Client::faults`](super::client::Client::faults).
 
 use super::Consumer;
-use super::application::fault;
 use super::client::State as PositionState;
 use super::log::{Kind, UNDEFINED};
 use super::message::NOBODY;
+use super::monitor::fault;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 

@@ -154,9 +154,7 @@ impl Broker {
                     *now = tracked;
                 }
                 if result.is_ok() && setting.mutant == Mutant::AnswersEarly {
-                    for partition in commit.partitions.iter() {
-                        now.acknowledged[usize::from(partition)] = commit.id;
-                    }
+                    now.note_acknowledged(&commit);
                 }
                 let answer = Msg::CommitAnswer { id: commit.id, error: result.err() };
                 (setting.bounds.answers.then_some(answer), result.is_err())
@@ -271,9 +269,7 @@ pub fn read(
 ) -> Result<u8, fencepost_fixtures::KafkaError> {
     coordinator.check_fetch(setting, fetch.slot, fetch.epoch, trail)?;
     let id = coordinator.read(setting, fetch.partition, fetch.stable, trail)?;
-    if coordinator.member(fetch.slot).owned().contains(fetch.partition) {
-        coordinator.fetched = coordinator.fetched | Partitions::one(fetch.partition);
-    }
+    coordinator.note_fetch(fetch);
     Ok(id)
 }
 

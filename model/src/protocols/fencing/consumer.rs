@@ -293,13 +293,7 @@ impl Consumer {
 
     /// From now on it holds `partitions`.
     fn hold(&mut self, partitions: Partitions, setting: &Setting) {
-        if setting.bounds.grip {
-            for partition in self.owned.minus(partitions).iter() {
-                let shift = 2 * partition;
-                let count = ((self.grip >> shift & 3) + 1) & 3;
-                self.grip = self.grip & !(3 << shift) | count << shift;
-            }
-        }
+        self.note_held(setting, partitions);
         self.owned = partitions;
         self.positions = self.positions & partitions;
         self.unreported = true;

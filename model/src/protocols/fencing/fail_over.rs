@@ -83,7 +83,7 @@ impl Coordinator {
     pub fn replicate(&mut self, held: &mut Held, trail: &mut Trail) {
         trail.mark(Label::Replicated);
         held.replicated = self.persisted();
-        self.acknowledged = self.committed;
+        self.note_replicated();
     }
 
     /// Another broker takes over. Ghosts and the world outside go on.
@@ -115,17 +115,7 @@ impl Coordinator {
             ..held.replicated
         };
         self.load(setting, rules, trail);
-        for partition in before.fetched.iter() {
-            let index = usize::from(partition);
-            let owner = self.owner(partition);
-            let same = owner.is_some_and(|slot| {
-                before.member(slot).owned().contains(partition)
-                    && before.member(slot).since[index] == self.member(slot).since[index]
-            });
-            if same {
-                self.fetched = self.fetched | Partitions::one(partition);
-            }
-        }
+        self.note_fail_over(&before);
         if setting.mutant == Mutant::LoadForgets {
             self.committed = [0; MAX_PARTITIONS];
         }

@@ -25,30 +25,28 @@
 //!
 //! # The model
 //!
-//! | action of the model | in Kafka |
+//! | step of the model | in Kafka |
 //! |---|---|
 //! | a heartbeat arrives | `GroupMetadataManager#consumerGroupHeartbeat`, `CurrentAssignmentBuilder#build` |
 //! | a commit arrives | `OffsetMetadataManager#commitOffset`, `ConsumerGroup#validateOffsetCommit` |
-//! | a transactional commit, a marker arrives | `OffsetMetadataManager#commitTransactionalOffset`, `#replayEndTransactionMarker` |
-//! | a fetch arrives | `OffsetMetadataManager#fetchOffsets` |
-//! | the target arrives | a change that makes the assignor answer otherwise; computed with the next heartbeat |
-//! | session, rebalance timer | `CoordinatorTimer`, removal of the member |
-//! | the high watermark rises, fail-over | `CoordinatorRuntime`, loading of `__consumer_offsets` |
-//! | a client reconciles, gives up, leaves | the Java client's membership manager |
+//! | a transactional commit or a marker arrives | `OffsetMetadataManager#commitTransactionalOffset`, `#replayEndTransactionMarker` |
+//! | an offset fetch arrives | `OffsetMetadataManager#fetchOffsets` |
+//! | the assignor's input changes | any change that gives a new target, which the next heartbeat computes |
+//! | a session or rebalance timer expires | `CoordinatorTimer` removes the member |
+//! | the high watermark rises, or the coordinator fails over | `CoordinatorRuntime`, loading `__consumer_offsets` |
+//! | a client reconciles, times out or leaves | the Java client's membership manager |
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, mutants those of [`mutant`], properties S1 to S13 and L1 to L6
-//! those of [`properties`], with the assumption under which each is claimed. **Bounds** and their reasons stand in
-//! [`bounds`], [`configurations`] and [`configurations::scenarios`]: one dimension at a time.
+//! Read [`message`], [`coordinator`], [`reconciliation`], [`commit`] and [`consumer`] first, then [`properties`].
+//! [`configurations::scenarios`] lists the bounds, each with its reason.
 //!
-//! **Lengths.** A request, its handling and its answer are steps of their own, and so are the assignor's change of mind and
-//! its arrival: the late commit takes 13 steps to the state in which its delivery would do harm.
+//! Sending a request, handling it and receiving the response are separate steps, so the late commit takes 13. A message is never
+//! lost, but it may stay in flight forever, and a client that times out sends it again.
 //!
-//! **Simplified.** Two topics, four partitions, three members at most; one producer, of the first consumer's
-//! application; a commit's offset is its number; ids, subscriptions by regex, racks and classic members are left out.
-//! Messages on the way are never lost but may stay there for ever; a client that gives up sends again.
+//! The model has at most two topics, four partitions and three members. Only the first consumer's application has a producer.
+//! A commit's number stands for its offset. Topic ids, regex subscriptions, racks and classic members are left out.
 //!
-//! **Not established**: anything beyond the bounds; that only one *client* believes that it owns a partition (false by
-//! design); the bytes of records (the reference's business); fairness.
+//! A result says nothing about larger bounds, fairness or the bytes of records. Two *clients* may believe that they own the same
+//! partition: the protocol allows that.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -71,6 +69,7 @@ pub mod export;
 pub mod fail_over;
 pub mod initial_state;
 pub mod message;
+mod monitor;
 pub mod partitions;
 pub mod producer;
 pub mod properties;

@@ -13,8 +13,9 @@ use super::future_replica::Future;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record, UNDEFINED};
 use super::message::{Msg, Timer};
+use super::monitor::rounds;
 use super::mutant::Mutant;
-pub use super::replica_state::{Entry, Parked, Phase, Remote, Role, wrong};
+use super::replica_state::{Entry, Parked, Phase, Remote, Role};
 
 /// A broker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -289,11 +290,6 @@ impl Broker {
     }
 }
 
-/// Ghost of P7b: how many diverging answers there may be in a row.
-pub(super) fn rounds(epochs: &Epochs) -> u8 {
-    u8::try_from(epochs.len()).unwrap_or(u8::MAX) + 1
-}
-
 impl Turn<'_> {
     fn message(&mut self, from: u8, msg: Msg) {
         match msg {
@@ -337,7 +333,7 @@ impl Turn<'_> {
     /// Sets the high watermark of a leader, and answers who waited for it.
     pub(super) fn set_leader_high(&mut self, high: Offset) {
         self.broker.high = high;
-        self.expose();
+        self.note_committed();
         let ready = self.broker.waiting & below(high);
         if ready == 0 {
             return;
@@ -346,33 +342,15 @@ impl Turn<'_> {
         if self.broker.maximal_isr().count_ones() >= self.setting.bounds.effective_min_isr() {
             self.mark(Label::Acked);
             self.effect.acked |= ready;
-            // The first record of a batch is acknowledged with its last.
-            let log = &self.broker.log;
-            let whole = log.iter().filter(|(at, record)| record.continues() && ready >> at & 1 == 1);
-            let first = whole.fold(0, |bits, (at, _)| bits | 1 << (at - 1));
-            self.broker.acked |= ready | first;
+            self.note_acknowledged(ready);
         } else {
             self.mark(Label::AckedTooFew);
             self.effect.too_few |= ready;
         }
     }
 
-    /// Ghost: what a leader's high watermark has passed is committed.
-    pub(super) fn expose(&mut self) {
-        let broker = &mut *self.broker;
-        for (offset, record) in broker.log.iter().take_while(|(offset, _)| *offset < broker.high) {
-            let Some(place) = usize::try_from(offset).ok().and_then(|at| broker.committed.get_mut(at)) else { break };
-            if *place == Record::NONE {
-                *place = record;
-            } else if *place != record {
-                broker.wrong |= wrong::P1A;
-            }
-        }
-    }
-
     /// Whether this broker believes that another may be in the in-sync set (4.5 eligible).
     pub(super) fn is_eligible(&self, broker: u8) -> bool {
-        use super::mutant::Mutant;
         let place = usize::from(broker);
         let active = self.broker.inactive & bit(broker) == 0 || self.setting.has(Mutant::FencedMayJoin);
         let fetched = self.broker.remotes[place].broker_epoch;

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
 use super::bounds::{Metadata, Setting};
+use super::enabled::Budget;
 use super::labels::{Label, Trail};
 use super::log::{BROKERS, Epoch, MAX_BROKERS};
 use super::message::{Altered, Election, Msg, Refusal, Timer};
@@ -128,20 +129,12 @@ impl Controller {
     pub fn elect(&mut self, setting: &Setting, election: Election) -> Ruling {
         let mut ruling = Ruling::default();
         let mut next = self.now;
-        match election {
-            Election::Preferred => {
-                self.spent[0] += 1;
-                self.change(setting, &mut next, self.now.isr, Some(election), &mut ruling.trail);
-            }
-            Election::Chosen(_) => {
-                self.spent[1] += 1;
-                self.change(setting, &mut next, self.now.isr, Some(election), &mut ruling.trail);
-            }
-            Election::Unclean => {
-                self.spent[2] += 1;
-                self.change(setting, &mut next, self.now.isr, Some(election), &mut ruling.trail);
-            }
-        }
+        self.spend(match election {
+            Election::Preferred => Budget::Preferred,
+            Election::Chosen(_) => Budget::Chosen,
+            Election::Unclean => Budget::Unclean,
+        });
+        self.change(setting, &mut next, self.now.isr, Some(election), &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
         ruling
     }
@@ -149,7 +142,7 @@ impl Controller {
     /// A broker is taken for dead.
     pub fn fence(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
-        self.spent[3] += 1;
+        self.spend(Budget::Fences);
         ruling.trail.mark(Label::Fenced);
         let next = self.without(setting, broker, true, &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
@@ -159,7 +152,7 @@ impl Controller {
     /// A broker is taken for alive.
     pub fn unfence(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
-        self.spent[4] += 1;
+        self.spend(Budget::Unfences);
         ruling.trail.mark(Label::Unfenced);
         let mut next = self.now;
         next.fenced &= !bit(broker);
@@ -173,7 +166,7 @@ impl Controller {
     /// A broker leaves in an orderly way.
     pub fn shut_down(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
-        self.spent[5] += 1;
+        self.spend(Budget::Shutdowns);
         ruling.trail.mark(Label::ShutDown);
         let next = self.without(setting, broker, false, &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
@@ -200,11 +193,7 @@ impl Controller {
             self.publish(setting, next, &mut ruling);
         }
         ruling.trail.mark(Label::Registered);
-        if lost && (self.now.isr | self.now.elr) & bit(broker) != 0 {
-            // The last in-sync replica comes back without what only it had.
-            self.last_lost += 1;
-            self.beyond |= !setting.bounds.elr || self.last_lost >= setting.bounds.min_isr;
-        }
+        self.note_registration(setting, broker, lost);
         let mut next = self.now;
         next.fenced |= bit(broker);
         next.shutting &= !bit(broker);
@@ -275,7 +264,7 @@ impl Controller {
         if next == self.now {
             return;
         }
-        self.unclean |= next.recovering && next.epoch != self.now.epoch;
+        self.note_record(&next);
         next.index = self.now.index + 1;
         self.now = next;
         match setting.bounds.metadata {

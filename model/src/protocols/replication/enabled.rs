@@ -1,10 +1,11 @@
 //! What may happen at an actor of its own accord, in the order of [`Timer`].
 
 use super::bounds::{Bounds, Metadata, Setting};
-use super::broker::{Broker, Parked, Phase, Role};
+use super::broker::Broker;
 use super::controller::{Controller, Image, NOBODY, bit};
 use super::future_replica::Disk;
 use super::message::{Damage, Election, Timer};
+use super::replica_state::{Parked, Phase, Role};
 
 /// Whether a broker can apply this record of the controller: it is alive, it has not applied it, and it is registered.
 #[must_use]
@@ -98,6 +99,23 @@ fn at_future(bounds: &Bounds, me: u8, broker: &Broker, each: &mut dyn FnMut(Time
             }
         }
         Disk::Away => each(Timer::DiskOnline),
+    }
+}
+
+/// The bounded events, in the order of [`Controller::spent`].
+#[derive(Clone, Copy)]
+pub(super) enum Budget {
+    Preferred,
+    Chosen,
+    Unclean,
+    Fences,
+    Unfences,
+    Shutdowns,
+}
+
+impl Controller {
+    pub(super) fn spend(&mut self, budget: Budget) {
+        self.spent[budget as usize] += 1;
     }
 }
 

@@ -3,13 +3,15 @@
 //! The fetcher to each broker is a thread of its own with one request that is not answered yet. It sends the next one
 //! within the step that makes it ready, unless that broker still owes an answer, or the partition backs off.
 
-use super::broker::{Entry, Phase, Role, Turn, rounds, wrong};
+use super::broker::Turn;
 use super::controller::NOBODY;
 use super::epochs::EpochEnd;
 use super::labels::Label;
 use super::log::{Log, Offset, Record, UNDEFINED};
 use super::message::{Fetched, Msg, Refusal, Sent};
+use super::monitor::rounds;
 use super::mutant::Mutant;
+use super::replica_state::{Entry, Phase, Role};
 use super::rules::{ReplyMatch, Truncation};
 
 impl Turn<'_> {
@@ -140,7 +142,7 @@ impl Turn<'_> {
                 Fetched::Diverging { at, high } => self.diverged(at, high),
                 Fetched::Error(Refusal::OffsetOutOfRange) => {
                     self.mark(Label::ErrorRange);
-                    self.count_round();
+                    self.note_round();
                     self.broker.entry.phase = Phase::Latest;
                 }
                 Fetched::Error(refusal) => self.refused(refusal, sent),
@@ -199,14 +201,6 @@ impl Turn<'_> {
         }
     }
 
-    /// Ghost of P7b: one more answer that is none.
-    fn count_round(&mut self) {
-        match self.broker.entry.rounds.checked_sub(1) {
-            Some(rounds) => self.broker.entry.rounds = rounds,
-            None => self.broker.wrong |= wrong::P7B,
-        }
-    }
-
     /// Whether the first batch can be appended (1.7). After a cut inside a batch the leader's may begin below the log's end
     /// (2.8). The log is not empty then, since its start does not move here: the partition fails.
     fn takes_first_batch(&mut self, records: &Log) -> bool {
@@ -240,7 +234,7 @@ impl Turn<'_> {
         if self.setting.has(Mutant::DivergingHighWatermark) {
             self.broker.high = high.clamp(self.broker.log.start, self.broker.log.end);
         }
-        self.count_round();
+        self.note_round();
         let (to, finished) = self.truncation_target(self.follower(), at);
         self.broker.entry.offset = self.truncate(to, finished);
         self.broker.entry.last = self.broker.epochs.latest();
@@ -267,7 +261,7 @@ impl Turn<'_> {
                     if finished {
                         entry.phase = Phase::Fetching;
                     } else {
-                        self.count_round();
+                        self.note_round();
                     }
                 }
                 Err(refusal) => self.refused(refusal, sent),

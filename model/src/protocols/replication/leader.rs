@@ -1,13 +1,14 @@
 //! What a leader does: fetches, the high watermark, the in-sync set, appends (`docs/replication.md` 3.1 to 3.5, 4.3 to
 //! 4.6; `Partition`, `ReplicaManager`).
 
-use super::broker::{Parked, Remote, Turn, wrong};
+use super::broker::Turn;
 use super::controller::{bit, members};
 use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
 use super::log::{Epoch, Log, Offset, Record, UNDEFINED};
 use super::message::{Altered, Fetched, Msg, Refusal, Sent};
 use super::mutant::Mutant;
+use super::replica_state::{Parked, Remote};
 use super::rules::{Fence, Truncation};
 
 impl Turn<'_> {
@@ -97,10 +98,7 @@ impl Turn<'_> {
         let mut answer = self.read(from, sent);
         match answer {
             Fetched::Records { .. } => {
-                let agrees = log.end <= end && self.broker.log.common_end(log) == log.end.max(self.broker.log.start);
-                if sent.epoch == self.broker.leader_epoch && !agrees {
-                    self.broker.wrong |= wrong::P3;
-                }
+                self.note_served_fetch(sent, log);
                 if let Err(refusal) = self.update_follower(from, sent.offset, end, broker_epoch) {
                     answer = Fetched::Error(refusal);
                 }

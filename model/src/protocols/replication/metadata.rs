@@ -3,11 +3,12 @@
 //!
 //! A broker sees the state before and the state after, and nothing in between.
 
-use super::broker::{Entry, Phase, Remote, Role, Turn};
+use super::broker::Turn;
 use super::controller::{Image, NOBODY, bit};
 use super::labels::Label;
 use super::log::{BROKERS, MAX_BROKERS, UNDEFINED};
 use super::mutant::Mutant;
+use super::replica_state::{Entry, Phase, Remote, Role};
 use super::rules::{KnownRecord, RemoteState};
 
 impl Turn<'_> {
@@ -78,7 +79,7 @@ impl Turn<'_> {
         self.broker.role = Role::Leader;
         self.broker.leader = self.me;
         self.broker.entry = Entry::IDLE;
-        self.expose();
+        self.note_committed();
         if self.maybe_raise_high() {
             self.complete_parked();
         }

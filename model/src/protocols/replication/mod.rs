@@ -24,36 +24,32 @@
 //!
 //! # The model
 //!
-//! | action of the model | in Kafka |
+//! | step of the model | in Kafka |
 //! |---|---|
-//! | a broker applies records of the controller | `TopicDelta#localChanges`, `Partition#makeLeader`, `#makeFollower` |
-//! | a follower polls, gives up, handles an answer | `AbstractFetcherThread`, `ReplicaFetcherThread` |
-//! | a leader handles a fetch, or the end of its wait | `Partition#fetchRecords`, `DelayedFetch` |
+//! | a broker applies metadata records | `TopicDelta#localChanges`, `Partition#makeLeader`, `#makeFollower` |
+//! | a follower polls, times out or handles a response | `AbstractFetcherThread`, `ReplicaFetcherThread` |
+//! | a leader handles a fetch, or a delayed fetch expires | `Partition#fetchRecords`, `DelayedFetch` |
 //! | `OffsetsForLeaderEpoch`, `ListOffsets` | `ReplicaManager#lastOffsetForLeaderEpoch`, `Partition#fetchOffsetForTimestamp` |
 //! | a client produces | `Partition#appendRecordsToLeader`, `DelayedProduce` |
 //! | the lag time passes | `Partition#maybeShrinkIsr` |
-//! | an in-sync set is proposed | `AlterPartitionManager`, `ReplicationControlManager#alterPartition` |
-//! | an election, fencing, a shutdown, a registration | `PartitionChangeBuilder`, `ReplicationControlManager` |
-//! | a crash, a start | `LogManager`, `LogLoader`, `LeaderEpochFileCache` |
-//! | a move to another disk, a round of it, a disk that goes and comes back | `ReplicaAlterLogDirsThread` |
+//! | a leader proposes an ISR | `AlterPartitionManager`, `ReplicationControlManager#alterPartition` |
+//! | an election, fencing, shutdown or registration | `PartitionChangeBuilder`, `ReplicationControlManager` |
+//! | a broker crashes or starts | `LogManager`, `LogLoader`, `LeaderEpochFileCache` |
+//! | a replica moves to another disk, which can go offline | `ReplicaAlterLogDirsThread` |
 //!
-//! **Actors.** Two to four brokers and the controller. Messages are unordered, and may be as late as they like; a message
-//! that is lost is one that is not delivered before its sender gives up. The controller's records are its log: a broker
-//! reads on in it, as far as it likes in one step, which is lag and batching at once ([`bounds::Metadata`]).
+//! Read [`message`], [`epochs`], [`leader`], [`follower`] and [`controller`] first, then [`properties`].
+//! [`configurations::scenarios`] and [`configurations::combined`] list the bounds, each with its reason.
 //!
-//! **Variants** are those of `fencepost_fixtures::variants`, with their rules in [`rules`]; mutants those of [`mutant`];
-//! properties P1 to P7 those of [`properties`], each under its assumption. **Bounds** are budgets for each kind of thing,
-//! with their reasons in [`configurations::scenarios`] and [`configurations::combined`].
+//! The actors are up to four brokers and the controller. Messages are unordered and can be delayed without limit. A message is lost
+//! if its sender times out first, or if it reaches a broker that is down. It still reaches a broker that has restarted. A broker
+//! applies any number of the controller's records in one step, which models both lag and batching ([`bounds::Metadata`]).
 //!
-//! **Simplified.** A batch has one record, or two where a configuration says so; none is compressed, and a log's start does
-//! not move. A client always wants `acks=all`, and is not told what its request can't do: it asks only who can take it. A
-//! broker whose message format has no epochs has it for good, and one that moves its replica does not go down. Time is the step in which the lag time passes. Sizes are not counted, so a fetch is
-//! answered with all there is. Sessions are left out (3.8), and so are consumers and transactions. A fetch that waits is
-//! read again as Kafka does, so a risen high watermark alone answers none. A message to a broker that is down is lost; one
-//! to a broker that has come up again is not, though its connection would be.
+//! A batch has one or two records and no compression, and the log start never moves. A client uses `acks=all`, and sends only
+//! requests that the broker can accept. A fetch returns all available records. As in Kafka, a higher high watermark alone does
+//! not complete a delayed fetch. A broker's message format never changes, and a broker that moves its replica does not crash.
+//! Fetch sessions (3.8), consumers and transactions are left out.
 //!
-//! **Not established**: anything beyond the bounds; that three brokers with all faults at once are right, which is out of
-//! reach (`configurations::scenarios::simulated` walks through them at random); what the bytes are; how long things take.
+//! A result says nothing about larger bounds, real time or bytes. Three brokers with all faults are only sampled.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -76,6 +72,7 @@ pub mod leader;
 pub mod log;
 pub mod message;
 pub mod metadata;
+pub(crate) mod monitor;
 pub mod properties;
 mod recovery;
 pub mod replica_state;

@@ -1,11 +1,12 @@
 //! What a crash leaves of a broker, and what it finds when it comes up (`docs/replication.md` 1.4, 1.8, 1.9; `LogManager`,
 //! `LogLoader`, `LeaderEpochFileCache`).
 
-use super::broker::{Broker, Entry, Parked, Remote, Role, Turn};
+use super::broker::{Broker, Turn};
 use super::controller::NOBODY;
 use super::labels::Label;
 use super::log::{MAX_BROKERS, Offset, UNDEFINED};
 use super::message::{Damage, Msg};
+use super::replica_state::{Entry, Parked, Remote, Role};
 
 impl Turn<'_> {
     /// The process dies: what was in memory is gone (1.9).

@@ -1,4 +1,4 @@
-//! What a broker keeps of the others and of its own fetcher (`docs/replication.md` 2.1, 3.2, 4.1), and of what went wrong.
+//! What a broker keeps of the others and of its own fetcher (`docs/replication.md` 2.1, 3.2, 4.1).
 
 use serde::{Deserialize, Serialize};
 
@@ -88,16 +88,4 @@ impl Entry {
     /// Nothing to fetch.
     pub const IDLE: Self =
         Self { phase: Phase::Idle, offset: 0, last: UNDEFINED, epoch: UNDEFINED, delayed: false, rounds: 0 };
-}
-
-/// The faults of `Broker::wrong`: properties about steps, noted where the step is taken.
-pub mod wrong {
-    /// P1a: another record was committed at the offset before.
-    pub const P1A: u8 = 1;
-    /// P3: a fetch of this epoch was answered although the logs differ.
-    pub const P3: u8 = 2;
-    /// P4e: a truncation below the own high watermark.
-    pub const P4E: u8 = 4;
-    /// P7b: more diverging answers in a row than there are epochs.
-    pub const P7B: u8 = 8;
 }

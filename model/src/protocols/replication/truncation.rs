@@ -3,7 +3,7 @@
 //!
 //! The table of where to is the same for a follower and for a future replica.
 
-use super::broker::{Turn, wrong};
+use super::broker::Turn;
 use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
 use super::log::{Offset, UNDEFINED};
@@ -63,10 +63,10 @@ impl Turn<'_> {
     /// future replica is told (2.10).
     pub(super) fn truncate(&mut self, to: Offset, finished: bool) -> Offset {
         let batch_cut = self.setting.rules(self.me).batch_cut;
+        self.note_truncation(to);
         let broker = &mut *self.broker;
         if to < broker.high {
             self.effect.below_high.push((to, broker.high));
-            broker.wrong |= wrong::P4E;
             self.effect.trail.mark(Label::CutBelowHigh);
         }
         let mut on = to;

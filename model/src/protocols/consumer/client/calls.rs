@@ -4,7 +4,7 @@ use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::bounds::{Commits, Setting};
 use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{EpochEnd, Log, UNDEFINED};
+use crate::protocols::consumer::log::{EpochEnd, UNDEFINED};
 use crate::protocols::consumer::message::{Heard, Msg, NOBODY, Position, Purpose, Spec, Target};
 use crate::protocols::consumer::rules::{Detection, History};
 
@@ -87,7 +87,7 @@ impl Client {
         };
         effect.trail.mark(Label::Commits);
         self.committed = (self.position.offset, epoch, self.topic);
-        self.kept = if self.warned { Log::default() } else { self.view };
+        self.note_commit();
         if setting.rules.history == History::Kept {
             self.stored = self.history;
         }
@@ -104,7 +104,6 @@ impl Client {
         self.preferred = NOBODY;
         self.known = Heard { topic: 0, epoch: UNDEFINED, leader: NOBODY };
         self.last_seen = UNDEFINED;
-        self.heard = (0, UNDEFINED);
         self.thrown = None;
         self.closest = false;
         self.found = UNDEFINED;
@@ -114,7 +113,6 @@ impl Client {
         self.history = std::mem::take(&mut self.stored);
         self.stored = self.history;
         self.assign(setting, effect);
-        self.view = self.kept;
-        self.warned = false;
+        self.note_restart();
     }
 }

@@ -1,7 +1,6 @@
 //! Fetch requests and their responses (`docs/consumers.md` 4; `FetchCollector`).
 
 use super::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::application::fault;
 use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::decisions::{FetchError, on_fetch_error};
 use crate::protocols::consumer::labels::Label;
@@ -53,7 +52,6 @@ impl Client {
                 let slip = setting.has(Mutant::EpochErrorThrown)
                     && matches!(error, Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch);
                 if slip {
-                    self.faults |= fault::ERROR;
                     self.idle = true;
                     self.throw(Thrown::EpochError(error), effect);
                     return;
@@ -63,13 +61,13 @@ impl Client {
                     FetchError::AsksForMetadata | FetchError::LeavesReplica => self.preferred = NOBODY,
                     FetchError::FetchesAgain | FetchError::Drops => {}
                     FetchError::Resets(strategy) => {
-                        self.out_of_range();
-                        self.told(None);
+                        self.note_out_of_range();
+                        self.note_loss(None);
                         self.reset(strategy, &mut effect.trail);
                     }
                     FetchError::Throws => {
-                        self.out_of_range();
-                        self.told(None);
+                        self.note_out_of_range();
+                        self.note_loss(None);
                         self.idle = true;
                         self.throw(Thrown::OutOfRange(self.position.offset), effect);
                     }
@@ -98,10 +96,10 @@ impl Client {
                 && log.outcome(offset) == Some(Kind::Abort);
             if record.is_marker() || aborted {
                 effect.trail.mark(Label::PassedOver);
-                self.pass(offset, record);
+                self.note_skipped(offset, record);
             } else {
                 effect.records.push((offset, record));
-                self.hand_out(setting, log, ghost, offset, record);
+                self.note_returned(setting, log, ghost, offset, record);
             }
             self.note_epoch(setting, record.epoch(), offset);
             self.position.epoch = Self::epoch(setting, record.epoch());

@@ -12,7 +12,7 @@ use crate::protocols::consumer::rules::Identity;
 impl Client {
     /// The client hears who leads (2).
     pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
-        self.heard = self.heard.max((heard.topic, heard.epoch));
+        self.note_metadata(heard);
         let seen = (self.known.topic, self.last_seen);
         if !accepts_metadata(setting, seen, &heard, &mut effect.trail) {
             return;
@@ -37,7 +37,7 @@ impl Client {
         effect.trail.mark(Label::TopicLost);
         self.history = Epochs::default();
         let Position { offset, epoch, .. } = self.position;
-        self.told(None);
+        self.note_loss(None);
         if let Some(strategy) = setting.bounds.reset {
             self.reset(strategy, &mut effect.trail);
         } else {

@@ -238,6 +238,7 @@ impl Client {
 
     /// A poll throws: nothing more happens in this step.
     fn throw(&mut self, thrown: Thrown, effect: &mut Effect) {
+        self.note_exception(thrown);
         self.thrown = Some(thrown);
         effect.exception = Some(thrown);
     }

@@ -1,7 +1,6 @@
 //! How a position is validated and reset (`docs/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
-use crate::protocols::consumer::application::fault;
 use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::decisions::{Reaction, on_validation_reply};
 use crate::protocols::consumer::labels::{Label, Trail};
@@ -66,7 +65,6 @@ impl Client {
         if setting.has(Mutant::EpochErrorThrown)
             && let Err(error @ (Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch)) = answer
         {
-            self.faults |= fault::ERROR;
             self.throw(Thrown::EpochError(error), effect);
             return;
         }
@@ -77,7 +75,7 @@ impl Client {
         let log = logs.map(|logs| if too_old { logs.last } else { logs.own });
         // The version that the broker does not have: it can't answer, however often it is asked.
         let reply = if setting.bounds.old_brokers && setting.has(Mutant::VersionIgnored) {
-            self.faults |= fault::STUCK;
+            self.note_unanswerable_validation();
             Err(Refusal::NotLeaderOrFollower)
         } else {
             reply
@@ -85,7 +83,7 @@ impl Client {
         match on_validation_reply(setting, &self.position, &self.history, self.closest, reply, &mut effect.trail) {
             Reaction::Retries => {}
             Reaction::Fetches => {
-                self.accept(logs.map(|logs| logs.own));
+                self.note_validated(logs.map(|logs| logs.own));
                 self.state = State::Fetching;
                 self.closest = false;
                 self.waits = false;
@@ -93,11 +91,9 @@ impl Client {
             Reaction::MovesTo { offset, epoch, again } => {
                 // A place that stays the same tells nobody.
                 if offset < self.position.offset {
-                    self.told(log);
+                    self.note_loss(log);
                 }
-                if setting.bounds.reset.is_none() {
-                    self.faults |= fault::UNTOLD;
-                }
+                self.note_silent_move(setting);
                 effect.moved = Some(offset);
                 self.position.offset = offset;
                 self.position.epoch = epoch;
@@ -110,7 +106,7 @@ impl Client {
                 }
             }
             Reaction::Resets(strategy) => {
-                self.told(log);
+                self.note_loss(log);
                 self.history = Epochs::default();
                 self.reset(strategy, &mut effect.trail);
             }
@@ -119,10 +115,8 @@ impl Client {
                 if setting.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
                     offset = parts.end;
                 }
-                if offset != self.position.offset {
-                    self.faults |= fault::UNTOLD;
-                }
-                self.told(log);
+                self.note_reported_position(offset);
+                self.note_loss(log);
                 // Asked again when the time of the request is over.
                 self.throw(Thrown::Truncation(offset, epoch, parts), effect);
             }
@@ -143,7 +137,7 @@ impl Client {
         effect.trail.mark(Label::Found);
         let found = if at.end == UNDEFINED { 0 } else { at.end.min(sent.offset) };
         self.found = found;
-        self.told_place(found);
+        self.note_found(found);
         effect.found = Some(found);
     }
 

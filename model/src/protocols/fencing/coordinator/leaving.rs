@@ -67,7 +67,7 @@ impl Coordinator {
                 }
                 member.grant(member.assigned, 0);
                 member.forget_released();
-                self.forget_fetches(&before, slot);
+                self.note_ownership(&before, slot);
                 Ok(AWAY)
             }
         }
@@ -89,7 +89,7 @@ impl Coordinator {
                 self.interval_runs = false;
             }
         }
-        self.forget_fetches(&before, slot);
+        self.note_ownership(&before, slot);
     }
 
     /// A session timer runs out (2.9).

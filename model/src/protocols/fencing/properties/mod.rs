@@ -1,24 +1,23 @@
 //! The properties of section 8: what must hold in every state, at every step, and where nothing moves any more.
-//!
-//! S3 and S4 need no ghost: a commit that could be delivered now would wrongly be accepted, or refused.
 
-use fencepost_fixtures::variants::{ClientRule, Release};
-
-use super::Fencing;
-use super::actors::commit_request;
-use super::commit::CommitRequest;
-use super::consumer::{Consumer, Life};
-use super::coordinator::{AWAY, Coordinator, Member, Phase};
-use super::fail_over::{MISSING, rules_of};
-use super::labels::Trail;
-use super::message::{Commit, Msg, Timer};
-use super::partitions::Partitions;
-use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::{World, WorldState};
-
+mod convergence;
+mod in_flight;
 mod steps;
 
-pub use steps::step_violations;
+use fencepost_fixtures::variants::ClientRule;
+
+use self::convergence::{converged, given_up, hopeless, owners_get_through};
+pub use self::convergence::{departed, is_quiescent, outsider};
+use self::in_flight::{Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, zombie};
+pub use self::in_flight::{commits, culprit};
+pub use self::steps::step_violations;
+use super::Fencing;
+use super::consumer::{Consumer, Life};
+use super::coordinator::{Coordinator, Member, Phase};
+use super::fail_over::MISSING;
+use super::partitions::Partitions;
+use crate::engine::protocol::{Claim, Protocol};
+use crate::engine::world::WorldState;
 
 type State = WorldState<Fencing>;
 
@@ -89,14 +88,14 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S3",
         statement: "no commit is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
-        holds: |world, state| culprit(world, state, "S3").is_none(),
+        holds: |world, state| Offence::Zombie.find(world, state).is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| zombie(now(state), &commit)),
     },
     Claim {
         id: "S3'",
         statement: "no commit with an older member epoch is accepted for a partition that another member owns",
         assumption: "the client owned the partition when it first sent the commit",
-        holds: |world, state| culprit(world, state, "S3'").is_none(),
+        holds: |world, state| Offence::OldEpochZombie.find(world, state).is_none(),
         applies: |_, state| {
             commits(state)
                 .any(|(commit, _)| zombie(now(state), &commit) && commit.epoch < now(state).member(commit.slot).epoch)
@@ -106,7 +105,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S4",
         statement: "the owner's commit is accepted if its epoch is between the assignment epoch and the member epoch",
         assumption: "for client-listener, the check is instead that the member still owns the partitions of an accepted commit",
-        holds: |world, state| culprit(world, state, "S4").is_none(),
+        holds: |world, state| Offence::Owner.find(world, state).is_none(),
         applies: |world, state| {
             if world.protocol.setting.rules.client == ClientRule::Listener {
                 return commits(state)
@@ -120,7 +119,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S4'",
         statement: "a commit is accepted if the client has owned the partition ever since it created the commit",
         assumption: "the member is in the group, and the configuration tracks client-side ownership",
-        holds: |world, state| culprit(world, state, "S4'").is_none(),
+        holds: |world, state| Offence::Holder.find(world, state).is_none(),
         applies: |world, state| {
             commits(state).any(|(commit, _)| {
                 held_throughout(world, state, &commit) && commit.epoch < now(state).member(commit.slot).epoch
@@ -145,7 +144,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S7",
         statement: "a commit with an epoch from before the partition's latest assignment is rejected",
         assumption: "",
-        holds: |world, state| culprit(world, state, "S7").is_none(),
+        holds: |world, state| Offence::BeforeAssignment.find(world, state).is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| before_grant(now(state), &commit)),
     },
     Claim {
@@ -175,7 +174,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "S11",
         statement: "a commit from a removed member is rejected",
         assumption: "the commit carries a member id and an epoch",
-        holds: |world, state| culprit(world, state, "S11").is_none(),
+        holds: |world, state| Offence::RemovedMember.find(world, state).is_none(),
         applies: |_, state| commits(state).any(|(commit, _)| gone(now(state), &commit)),
     },
     Claim {
@@ -275,51 +274,9 @@ fn member_of(state: &State, slot: u8) -> &Member {
     now(state).member(slot)
 }
 
-/// The commits in flight to the coordinator, each with whether it is transactional.
-pub fn commits(state: &State) -> impl Iterator<Item = (Commit, bool)> + '_ {
-    state.network.iter().filter_map(|envelope| match envelope.msg {
-        Msg::Commit(commit) => Some((commit, false)),
-        Msg::TxnCommit(commit) => Some((commit, true)),
-        _ => None,
-    })
-}
-
 /// The consumers of the configuration.
 pub fn clients(state: &State) -> impl Iterator<Item = (u8, &Consumer)> + '_ {
     (0..).zip(&state.actors.consumers).filter(|(_, consumer)| consumer.life != Life::Unused)
-}
-
-/// The commit in flight whose delivery would violate a property about what could be delivered now.
-#[must_use]
-#[inline]
-pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
-    let listener = world.protocol.setting.rules.client == ClientRule::Listener;
-    commits(state).find(|found| {
-        let (commit, coordinator) = (&found.0, now(state));
-        let accepted = || accepted(world, state, *found);
-        match property {
-            "S3" => zombie(coordinator, commit) && accepted(),
-            "S3'" => zombie(coordinator, commit) && commit.epoch < coordinator.member(commit.slot).epoch && accepted(),
-            "S4" if listener => !commit.partitions.within(member_of(state, commit.slot).owned()) && accepted(),
-            "S4" => legal(coordinator, commit) && !accepted(),
-            "S4'" => held_throughout(world, state, commit) && !accepted(),
-            "S7" => before_grant(coordinator, commit) && accepted(),
-            "S9" => late(coordinator, commit) && accepted(),
-            "S11" => gone(coordinator, commit) && accepted(),
-            _ => false,
-        }
-    })
-}
-
-/// Whether a commit that is in flight would be accepted now.
-fn accepted(world: &World<Fencing>, state: &State, (commit, transactional): (Commit, bool)) -> bool {
-    accepts(world, now(state), &commit_request(&commit, transactional))
-}
-
-fn accepts(world: &World<Fencing>, coordinator: &Coordinator, request: &CommitRequest) -> bool {
-    let setting = &world.protocol.setting;
-    let rules = rules_of(setting, coordinator);
-    coordinator.check_commit(setting, &rules, request, &mut Trail::default()).is_ok()
 }
 
 fn exclusive(coordinator: &Coordinator) -> bool {
@@ -334,34 +291,6 @@ fn exclusive(coordinator: &Coordinator) -> bool {
     true
 }
 
-/// Whether another member owns one of the commit's partitions.
-fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
-    coordinator.slots().any(|slot| slot != commit.slot && coordinator.member(slot).owned().meets(commit.partitions))
-}
-
-/// Whether a commit lies between assignment epoch and member epoch for each of its partitions.
-fn legal(coordinator: &Coordinator, commit: &Commit) -> bool {
-    let member = coordinator.member(commit.slot);
-    member.exists()
-        && commit.epoch <= member.epoch
-        && commit.partitions.within(member.owned())
-        && commit.partitions.iter().all(|partition| member.since[usize::from(partition)] <= commit.epoch)
-}
-
-fn held_throughout(world: &World<Fencing>, state: &State, commit: &Commit) -> bool {
-    let bounds = &world.protocol.setting.bounds;
-    let client = &state.actors.consumers[usize::from(bounds.consumer(commit.slot))];
-    bounds.grip
-        && client.slot == commit.slot
-        && client.life == Life::Active
-        && member_of(state, commit.slot).exists()
-        && commit.partitions.within(client.owned)
-        && commit
-            .partitions
-            .iter()
-            .all(|partition| client.grip >> (2 * partition) & 3 == commit.grip >> (2 * partition) & 3)
-}
-
 fn epochs_ordered(coordinator: &Coordinator) -> bool {
     coordinator.assignment_epoch <= coordinator.group_epoch
         && coordinator.slots().all(|slot| {
@@ -369,155 +298,4 @@ fn epochs_ordered(coordinator: &Coordinator) -> bool {
             member.epoch <= coordinator.assignment_epoch
                 && (member.epoch <= 0 || member.since.iter().all(|since| *since <= member.epoch || *since == MISSING))
         })
-}
-
-/// Whether one of the commit's partitions was granted to its member after it was stamped.
-fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
-    let member = coordinator.member(commit.slot);
-    member.exists()
-        && commit.epoch < member.epoch
-        && (commit.partitions & member.owned()).iter().any(|partition| {
-            commit.epoch < member.since[usize::from(partition)] && member.since[usize::from(partition)] != MISSING
-        })
-}
-
-fn gone(coordinator: &Coordinator, commit: &Commit) -> bool {
-    !coordinator.member(commit.slot).exists()
-}
-
-/// Whether a commit is for a partition whose owner, another member, has read already.
-fn late(coordinator: &Coordinator, commit: &Commit) -> bool {
-    (commit.partitions & coordinator.fetched)
-        .iter()
-        .any(|partition| coordinator.owner(partition).is_some_and(|owner| owner != commit.slot))
-}
-
-/// S9, but for the fetch itself: a commit of an earlier owner that could still come, after the owner has read.
-fn fetched_too_early(world: &World<Fencing>, state: &State) -> bool {
-    let coordinator = now(state);
-    if coordinator.fetched.is_empty() {
-        return false;
-    }
-    let late = culprit(world, state, "S9").is_some();
-    let bounds = &world.protocol.setting.bounds;
-    let each = bounds.commits + bounds.transactions;
-    let staged = coordinator.fetched.minus(coordinator.newer).iter().any(|partition| {
-        let id = coordinator.staged[usize::from(partition)];
-        id != 0 && coordinator.owner(partition).is_some_and(|owner| bounds.consumer(owner) != (id - 1) / each.max(1))
-    });
-    late || staged
-}
-
-/// Whether a member's client will never do anything about it.
-fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
-    let bounds = &world.protocol.setting.bounds;
-    let consumer = bounds.consumer(slot);
-    let client = &state.actors.consumers[usize::from(consumer)];
-    let stuck = bounds.stuck && consumer == 0 && now(state).rebalances >= bounds.rebalances;
-    client.slot != slot || client.life != Life::Active || stuck
-}
-
-/// Whether a member that is UNREVOKED holds nobody up: its client will never do anything about it, and a static member
-/// that left for a while has nothing left to give up (2.6).
-fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
-    let member = now(state).member(slot);
-    lost_cause(world, state, slot) && (member.epoch != AWAY || member.pending.is_empty())
-}
-
-/// A client that is not in the group and asks to be, where its next heartbeat leads nowhere (L5).
-#[must_use]
-pub fn outsider(state: &State) -> Option<u8> {
-    let outside = |client: &Consumer| {
-        client.life == Life::Active && (client.epoch <= 0 || member_of(state, client.slot).epoch != client.epoch)
-    };
-    clients(state).find(|(_, client)| outside(client)).map(|(consumer, _)| consumer)
-}
-
-/// The member id of a client that crashed and is a member all the same (L6).
-#[must_use]
-pub fn departed(state: &State) -> Option<u8> {
-    let crashed = |client: &Consumer| client.life == Life::Crashed && member_of(state, client.slot).exists();
-    clients(state).find(|(_, client)| crashed(client)).map(|(_, client)| client.slot)
-}
-
-fn hopeless(world: &World<Fencing>, state: &State) -> bool {
-    now(state).slots().any(|slot| lost_cause(world, state, slot))
-}
-
-fn converged(world: &World<Fencing>, state: &State) -> bool {
-    let coordinator = now(state);
-    let setting = &world.protocol.setting;
-    let filters = rules_of(setting, coordinator).release >= Release::V4_2;
-    coordinator.assignment_epoch == coordinator.group_epoch
-        && coordinator.slots().all(|slot| {
-            let member = coordinator.member(slot);
-            let target = coordinator.target[usize::from(slot)];
-            let target = if filters { target & setting.bounds.topics.of(member.topics) } else { target };
-            member.phase == Phase::Stable && member.epoch == coordinator.assignment_epoch && member.assigned == target
-        })
-}
-
-fn owners_get_through(world: &World<Fencing>, state: &State) -> bool {
-    clients(state).all(|(_, client)| {
-        client.life != Life::Active
-            || client.epoch <= 0
-            || client.owned.iter().all(|partition| {
-                let request = CommitRequest {
-                    slot: client.slot,
-                    epoch: client.epoch,
-                    partitions: Partitions::one(partition),
-                    transactional: false,
-                    version: None,
-                    instance: false,
-                };
-                accepts(world, now(state), &request)
-            })
-    })
-}
-
-/// Whether nothing is left to happen but heartbeats that change nothing, commits and fetches.
-#[must_use]
-pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
-    let setting = &world.protocol.setting;
-    if !state.network.is_empty() || state.actors.assignor.moves < setting.bounds.targets {
-        return false;
-    }
-    let mut busy = false;
-    state.actors.broker.timers(setting, &mut |timer| {
-        // The session timer of a member that heartbeats is a fault that need not happen; any other runs out some day.
-        busy |= !matches!(timer, Timer::Session(slot) if heartbeats(world, state, slot));
-    });
-    state.actors.producer.timers(&mut |_| busy = true);
-    for (index, client) in clients(state) {
-        busy |= client.life == Life::Outside;
-        client.timers(setting, index, &mut |timer| {
-            busy |= !matches!(timer, Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_));
-        });
-        busy |= client.waiting && client.life == Life::Active;
-        busy |= client.open != 0 || client.transaction;
-    }
-    !busy && clients(state).all(|(index, client)| client.life != Life::Active || heartbeat_is_idle(world, state, index))
-}
-
-/// Whether a member's client is there to keep its session.
-fn heartbeats(world: &World<Fencing>, state: &State, slot: u8) -> bool {
-    let client = &state.actors.consumers[usize::from(world.protocol.setting.bounds.consumer(slot))];
-    client.slot == slot && client.life == Life::Active
-}
-
-/// Whether a heartbeat of the consumer, handled and answered, leads back to the same state.
-fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> bool {
-    let setting = &world.protocol.setting;
-    let mut client = state.actors.consumers[usize::from(consumer)];
-    let before = client;
-    let Some(msg) = client.act(setting, consumer, Timer::Heartbeat) else { return true };
-    let mut broker = state.actors.broker.clone();
-    let effect = broker.receive(setting, consumer + 1, msg);
-    if broker != state.actors.broker {
-        return false;
-    }
-    for (_, answer) in effect.sends {
-        client.receive(setting, answer);
-    }
-    client == before
 }

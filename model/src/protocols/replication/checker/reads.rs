@@ -4,12 +4,12 @@ use crate::engine::survey::{Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
-use crate::protocols::replication::broker::Role;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::enabled::can_apply;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
 use crate::protocols::replication::message::{Msg, Timer};
 use crate::protocols::replication::properties::may_truncate;
+use crate::protocols::replication::replica_state::Role;
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]

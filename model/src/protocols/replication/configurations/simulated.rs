@@ -3,7 +3,7 @@
 //! A walk that meets no violation proves nothing; what is pinned is that these walks meet none, and how many states they see.
 
 use crate::engine::protocol::Tier::Full;
-use crate::engine::walks::Walks;
+use crate::engine::protocol::Walks;
 use crate::protocols::replication::bounds::Bounds;
 use crate::protocols::replication::configurations::{List, ORACLE};
 use crate::protocols::replication::rules::KAFKA;

@@ -5,12 +5,13 @@ use crate::engine::protocol::Walk;
 use crate::engine::scene::{Row, Scene, last_step, when};
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::replication::actors::Actors;
-use crate::protocols::replication::broker::{Broker, Role};
+use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::members;
 use crate::protocols::replication::future_replica::Disk;
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::log::{Log, Offset, Record, UNDEFINED};
 use crate::protocols::replication::message::Timer;
+use crate::protocols::replication::replica_state::Role;
 use crate::protocols::replication::{Done, Replication};
 
 pub(super) const PRODUCER: &str = "producer";

@@ -6,12 +6,13 @@ use std::fmt::{self, Write as _};
 
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::replication::actors::Part;
-use crate::protocols::replication::broker::{Broker, Effect, Entry, Phase, Role};
+use crate::protocols::replication::broker::{Broker, Effect};
 use crate::protocols::replication::controller::{Image, NOBODY, members};
 use crate::protocols::replication::future_replica::{Disk, Future};
 use crate::protocols::replication::labels::description;
 use crate::protocols::replication::log::{Epoch, Log, Offset, Record, UNDEFINED};
 use crate::protocols::replication::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
+use crate::protocols::replication::replica_state::{Entry, Phase, Role};
 use crate::protocols::replication::{Done, Replication};
 use fencepost_fixtures::KafkaError;
 

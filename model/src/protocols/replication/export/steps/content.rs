@@ -16,12 +16,12 @@ use fencepost_fixtures::replication::{
 use super::Rendering;
 use crate::engine::world::Envelope;
 use crate::protocols::rendering::parsed;
-use crate::protocols::replication::broker::{Phase, Role as ModelRole};
 use crate::protocols::replication::controller::{Image, NOBODY, bit, members};
 use crate::protocols::replication::display::text;
 use crate::protocols::replication::future_replica::{Disk, Future};
 use crate::protocols::replication::log::{Epoch, Log, UNDEFINED};
 use crate::protocols::replication::message::{Fetched, Msg};
+use crate::protocols::replication::replica_state::{Phase, Role as ModelRole};
 use crate::protocols::replication::rules::{Fence, Truncation};
 
 impl Rendering<'_> {

@@ -22,10 +22,11 @@ use stateright::Model;
 use self::content::{controller, name, set};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::rendering::{MessageNames, bare_step, parsed};
-use crate::protocols::replication::broker::{Broker, Effect, Parked};
+use crate::protocols::replication::broker::{Broker, Effect};
 use crate::protocols::replication::controller::{Image, members};
 use crate::protocols::replication::log::Offset;
 use crate::protocols::replication::message::{Msg, Sent, Timer};
+use crate::protocols::replication::replica_state::Parked;
 use crate::protocols::replication::{Done, Replication};
 
 const NOTHING: NoFields = NoFields {};

@@ -1,13 +1,15 @@
-//! What the application takes the log for, and what it was promised: the ghosts of the consumer.
+//! Ghost code that records what the application has read and been told.
 //!
-//! *View*: the last record handed out at each offset, until the application is told that something was lost. *Seen*: all
-//! that it was ever handed. A fault is noted in the step that makes it.
+//! The *view* is the last record returned at each offset, until the application is told of a loss. *Seen* is every record
+//! that was ever returned. The client reports each event to a `note_` method here. These methods return nothing and change
+//! only ghost state, so no decision of the client depends on them.
 
 use super::bounds::Setting;
-use super::client::Client;
-use super::log::{Epoch, Log, Offset, Record};
+use super::client::{Client, Thrown};
+use super::log::{Epoch, Log, Offset, Record, UNDEFINED};
+use super::message::Heard;
 
-/// The faults.
+/// The violations in `Client::faults`.
 pub mod fault {
     /// P5-told: a record follows on one that the leader does not have, and nothing was said.
     pub const TOLD: u16 = 1;
@@ -31,7 +33,14 @@ pub mod fault {
 
 impl Client {
     /// A record is handed out, from a broker that has `log`.
-    pub(super) fn hand_out(&mut self, setting: &Setting, log: Log, ghost: (u8, Epoch), offset: Offset, record: Record) {
+    pub(super) fn note_returned(
+        &mut self,
+        setting: &Setting,
+        log: Log,
+        ghost: (u8, Epoch),
+        offset: Offset,
+        record: Record,
+    ) {
         if std::mem::take(&mut self.warned) {
             // What it was told of, it does not count on.
             self.view = Log::default();
@@ -62,13 +71,13 @@ impl Client {
     }
 
     /// A marker, or a record of an aborted transaction, is passed over.
-    pub(super) fn pass(&mut self, offset: Offset, record: Record) {
+    pub(super) fn note_skipped(&mut self, offset: Offset, record: Record) {
         self.view.set(offset, record);
         self.seen.note(offset, record);
     }
 
     /// A validation says that the position holds; the leader has `log`.
-    pub(super) fn accept(&mut self, log: Option<Log>) {
+    pub(super) fn note_validated(&mut self, log: Option<Log>) {
         let Some(log) = log else { return };
         let known = log.iter().filter(|(_, record)| record.epoch() <= self.position.epoch).count();
         if Offset::try_from(known).unwrap_or(Offset::MAX) < self.position.offset {
@@ -78,7 +87,7 @@ impl Client {
 
     /// The application is told that something is lost: by an exception, a reset, or a position that moves. `log`: what
     /// the leader has, where that is known.
-    pub(super) fn told(&mut self, log: Option<Log>) {
+    pub(super) fn note_loss(&mut self, log: Option<Log>) {
         if let Some(log) = log {
             let before = self.position.offset - 1;
             let own = Record::new(self.position.epoch, super::log::Kind::Plain, self.topic);
@@ -93,15 +102,58 @@ impl Client {
     }
 
     /// The application is told where the record has its place that it read before its position: what is below is there.
-    pub(super) fn told_place(&mut self, offset: Offset) {
+    pub(super) fn note_found(&mut self, offset: Offset) {
         self.view.cut(offset);
         self.warned = false;
     }
 
     /// The position is out of range.
-    pub(super) fn out_of_range(&mut self) {
+    pub(super) fn note_out_of_range(&mut self) {
         if !self.warned && self.view == Log::default() {
             self.faults |= fault::RANGE;
         }
+    }
+
+    /// P5-errors: a poll throws.
+    pub(super) fn note_exception(&mut self, thrown: Thrown) {
+        if matches!(thrown, Thrown::EpochError(_)) {
+            self.faults |= fault::ERROR;
+        }
+    }
+
+    /// P5-exception: the client moves the position by itself, which needs a reset policy.
+    pub(super) fn note_silent_move(&mut self, setting: &Setting) {
+        if setting.bounds.reset.is_none() {
+            self.faults |= fault::UNTOLD;
+        }
+    }
+
+    /// P5-exception: a `LogTruncationException` gives `offset` as the position.
+    pub(super) fn note_reported_position(&mut self, offset: Offset) {
+        if offset != self.position.offset {
+            self.faults |= fault::UNTOLD;
+        }
+    }
+
+    /// P7d: the broker lacks the version of the request, so every retry fails too.
+    pub(super) fn note_unanswerable_validation(&mut self) {
+        self.faults |= fault::STUCK;
+    }
+
+    /// P5-zombie: metadata arrives, even if the client then rejects it.
+    pub(super) fn note_metadata(&mut self, heard: Heard) {
+        self.heard = self.heard.max((heard.topic, heard.epoch));
+    }
+
+    /// The application commits. After a restart it relies on what it has read so far, unless it was told of a loss.
+    pub(super) fn note_commit(&mut self) {
+        self.kept = if self.warned { Log::default() } else { self.view };
+    }
+
+    /// The application restarts from its last commit.
+    pub(super) fn note_restart(&mut self) {
+        self.heard = (0, UNDEFINED);
+        self.view = self.kept;
+        self.warned = false;
     }
 }

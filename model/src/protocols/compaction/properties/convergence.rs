@@ -1,0 +1,43 @@
+//! Quiescent states, and what must be true in them: L6.
+
+use super::State;
+use crate::engine::world::World;
+use crate::protocols::compaction::batch::NONE;
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::message::Msg;
+use crate::protocols::compaction::{Compaction, log_selection, round};
+
+/// Whether nothing is left to happen: nothing to write, no time, and no round worth while.
+fn quiet(world: &World<Compaction>, state: &State) -> bool {
+    let setting = &world.protocol.setting;
+    state.actors.brokers().all(|broker| {
+        broker.round.is_none()
+            && broker.log.end >= setting.bounds.offsets
+            && broker.clock == setting.bounds.clock
+            && round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_none()
+            && !log_selection::other_is_written(setting, broker)
+            && !log_selection::turn(setting, broker).other
+    })
+}
+
+/// Whether nothing is in flight, and nothing is left to happen.
+#[must_use]
+pub fn is_quiescent(world: &World<Compaction>, state: &State) -> bool {
+    state.network.iter().all(|envelope| matches!(envelope.msg, Msg::Replicate { .. })) && quiet(world, state)
+}
+
+pub(super) fn watched(world: &World<Compaction>, state: &State) -> bool {
+    world.protocol.setting.bounds.watch && quiet(world, state)
+}
+
+pub(super) fn outlived(broker: &Broker) -> bool {
+    broker.log.batches.iter().any(|batch| {
+        batch.last() < broker.log.checkpoint
+            && broker.log.checkpoint != NONE
+            && !batch.is_empty()
+            && batch.due != 0
+            && batch.due <= broker.clock
+            && (batch.is_control() || batch.has_tombstone())
+    })
+}

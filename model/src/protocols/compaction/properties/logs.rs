@@ -1,0 +1,178 @@
+//! The properties that inspect one replica's log in one state: S2, S8 to S10, S12, S13 and S16 to S18.
+
+use smallvec::SmallVec;
+
+use crate::engine::world::World;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::{Batch, Kind, NONE};
+use crate::protocols::compaction::bounds::Setting;
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::log::is_listed;
+use crate::protocols::compaction::recopy::Pass;
+use crate::protocols::compaction::round::{MAP_SLOTS, Round};
+use crate::protocols::compaction::transactions::Tracker;
+
+pub(super) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
+    (0..world.protocol.setting.bounds.keys).any(|key| {
+        let gone = broker.truth.dead[usize::from(key)];
+        gone != 0 && broker.truth.newest(&broker.log, key).is_some_and(|(offset, _)| offset + 1 < gone)
+    })
+}
+
+/// S8. What is above the last marker that went is not asked.
+pub(super) fn markers_outlive_data(broker: &Broker) -> bool {
+    let log = &broker.log;
+    broker.truth.ended == [0; 2]
+        || log.batches.iter().filter(|batch| batch.is_transactional_data()).all(|data| {
+            let ended = broker.truth.ended[usize::from(data.producer() - 1)];
+            data.base + 1 >= ended
+                || log.batches.iter().any(|marker| {
+                    marker.is_control()
+                        && marker.producer() == data.producer()
+                        && !marker.is_empty()
+                        && data.base < marker.base
+                        && marker.base < ended
+                })
+        })
+}
+
+pub(super) fn index_complete(broker: &Broker) -> bool {
+    let (log, stable) = (&broker.log, broker.log.stable());
+    broker.truth.aborted == 0
+        || log
+            .batches
+            .iter()
+            .filter(|batch| batch.base < stable && !batch.is_empty() && broker.truth.is_aborted(batch))
+            .filter(|batch| batch.is_transactional_data())
+            .all(|batch| is_listed(log, batch))
+}
+
+/// S10: a response of one segment from each batch on, with the list of aborted transactions that overlap it.
+pub(super) fn isolates(broker: &Broker) -> bool {
+    let log = &broker.log;
+    let stable = log.stable();
+    // With nothing aborted and nothing listed, no response hides a record, and none should.
+    if broker.truth.aborted == 0 && log.aborted.is_empty() || !log.batches.iter().any(Batch::is_transactional_data) {
+        return true;
+    }
+    (0..log.segments.len()).all(|at| {
+        let batches = log.segment_batches(at);
+        (0..batches.len()).all(|from| response_is_right(broker, &batches[from..], stable))
+    })
+}
+
+fn response_is_right(broker: &Broker, batches: &[Batch], stable: u8) -> bool {
+    let Some(from) = batches.first().map(|batch| batch.base) else { return true };
+    let mut listed: SmallVec<[_; 3]> = broker.log.aborted.iter().filter(|entry| entry.last >= from).copied().collect();
+    let mut hidden = 0_u8;
+    for batch in batches.iter().take_while(|batch| batch.base < stable) {
+        listed.retain(|entry| {
+            let begun = entry.first <= batch.last();
+            hidden |= u8::from(begun) << entry.producer;
+            !begun
+        });
+        if batch.kind() == Kind::Abort && !batch.is_empty() {
+            hidden &= !(1 << batch.producer());
+        }
+        if batch.is_transactional_data() && !batch.is_empty() {
+            let hides = hidden >> batch.producer() & 1 == 1;
+            if hides != broker.truth.is_aborted(batch) {
+                return false;
+            }
+        }
+    }
+    true
+}
+
+pub(super) fn clean_is_stable(broker: &Broker) -> bool {
+    broker.log.checkpoint == NONE || broker.log.checkpoint <= broker.log.stable()
+}
+
+pub(super) fn clean_is_unique(broker: &Broker) -> bool {
+    let log = &broker.log;
+    // A checkpoint above the end is set back before it is used.
+    if log.checkpoint == NONE || log.checkpoint > log.end {
+        return true;
+    }
+    let stable = log.stable();
+    let mut seen = 0_u8;
+    let clean = log.batches.iter().filter(|batch| broker.truth.is_committed(stable, batch));
+    // What lies below the log's start is in its file, and in the log no more.
+    let clean = clean.flat_map(Batch::keyed).skip_while(|(offset, _)| *offset < log.start);
+    clean.take_while(|(offset, _)| *offset < log.checkpoint).all(|(_, record)| {
+        let new = seen >> record.key & 1 == 0;
+        seen |= 1 << record.key;
+        new
+    })
+}
+
+pub(super) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool) -> bool {
+    let live = &broker.log.producers;
+    if live.iter().all(|producer| !producer.exists) {
+        return true;
+    }
+    let replayed = broker.log.replayed(&world.protocol.setting.rules, &mut Trail::default());
+    live.iter().zip(&replayed).all(|(live, replayed)| {
+        !live.exists
+            || if sequence {
+                live.last_data == replayed.last_data || live.last_data < broker.log.start
+            } else {
+                replayed.exists && live.epoch == replayed.epoch || broker.log.start > 0
+            }
+    })
+}
+
+pub(super) fn end_is_known(broker: &Broker) -> bool {
+    let log = &broker.log;
+    broker.world.cuts > 0 || log.high <= log.start || log.batches.last().is_some_and(|batch| batch.next() >= log.high)
+}
+
+/// S18: what a round would do that has nothing to map, and for which no horizon has passed.
+pub(super) fn idle_round_is_idle(setting: &Setting, broker: &Broker) -> bool {
+    let log = &broker.log;
+    if broker.round.is_some() || log.checkpoint == NONE || log.checkpoint > log.end {
+        return true;
+    }
+    let mut probe = Round {
+        now: 0,
+        from: log.checkpoint,
+        bound: log.checkpoint,
+        cleaned_to: log.checkpoint,
+        map: [NONE; MAP_SLOTS],
+        next: log.segments[0].base,
+        first: log.segments[0].base,
+        tracker: Tracker::default(),
+        clean_mtime: 0,
+    };
+    let mut tracker = Tracker::default();
+    while probe.has_group() {
+        let pass = Pass {
+            setting,
+            log,
+            round: &probe,
+            truth: &broker.truth,
+            retention: broker.world.retention,
+            replicated: NONE,
+            pairs: &[],
+        };
+        let output = pass.clean(&mut tracker, &mut Trail::default());
+        let same = |old: &&Batch, new: &&Batch| {
+            let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
+            old.image()[..3] == new.image()[..3]
+                && old.image()[4] == new.image()[4]
+                && (stamped || old.horizon == new.horizon)
+        };
+        let sources = log.batches.iter().filter(|batch| output.base <= batch.base && batch.base < output.end);
+        let left: SmallVec<[&Batch; 8]> = sources.collect();
+        // Emptied batches may go where another batch of their producer has come since.
+        let kept = left.iter().filter(|old| !old.is_empty() || output.batches.iter().any(|new| new.base == old.base));
+        let kept: SmallVec<[&Batch; 8]> = kept.copied().collect();
+        if kept.len() != output.batches.len() || !kept.iter().zip(&output.batches).all(|(old, new)| same(old, &new)) {
+            return false;
+        }
+        let end = output.end;
+        probe.next = end;
+    }
+    true
+}

@@ -1,0 +1,47 @@
+//! The properties about a consumer's fetch: S3 and S3'.
+
+use super::State;
+use crate::engine::world::{Action, ActionOf, World};
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::actors::Actors;
+use crate::protocols::compaction::batch::Batch;
+use crate::protocols::compaction::bounds::Isolation;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::message::Msg;
+use crate::protocols::compaction::monitor::bit;
+
+pub(super) fn reading(_: &World<Compaction>, state: &State) -> bool {
+    let broker = &state.actors.broker;
+    (0..).zip(&state.actors.reader.view).any(|(key, view): (u8, _)| {
+        view.offset != 0
+            && broker.truth.deleted_at(&broker.log, key).is_some_and(|deleted| deleted >= state.actors.reader.at)
+    })
+}
+
+/// The properties about steps that a step violates: S3 and S3', when a fetch is answered.
+#[must_use]
+pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<Compaction>) -> u32 {
+    let Action::Deliver(envelope) = action else { return 0 };
+    let (Msg::Fetch { from }, 0) = (envelope.msg, envelope.dst) else { return 0 };
+    let setting = &protocol.setting;
+    let Actors { broker, reader, .. } = &before.actors;
+    let isolation = setting.bounds.reader.unwrap_or(Isolation::ReadUncommitted);
+    let Msg::Fetched { batch, next, time, .. } = broker.read(isolation, from, &mut Trail::default()) else { return 0 };
+    let mut violated = 0;
+    for (key, view) in (0..setting.bounds.keys).zip(&reader.view) {
+        let Some(deleted) = broker.truth.deleted_at(&broker.log, key) else { continue };
+        let passed = from.max(view.offset) <= deleted && deleted < next && deleted >= broker.log.start;
+        let seen = batch.iter().flat_map(Batch::keyed).any(|(offset, _)| offset == deleted);
+        if view.offset == 0 || !passed || seen {
+            continue;
+        }
+        let waited = time - view.time;
+        if waited < setting.bounds.retention {
+            violated |= bit::S3_FULL;
+        }
+        if waited + broker.truth.slack[usize::from(key)] < setting.bounds.retention {
+            violated |= bit::S3;
+        }
+    }
+    violated
+}

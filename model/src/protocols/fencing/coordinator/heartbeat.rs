@@ -1,0 +1,257 @@
+//! A member's heartbeat (2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
+
+use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
+
+use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
+use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
+use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::labels::{Label, Trail};
+use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::fencing::reconciliation::reconcile;
+
+impl Coordinator {
+    /// `ConsumerGroupHeartbeat` with an epoch of 0 or more (2.1 to 2.5).
+    pub fn heartbeat(
+        &mut self,
+        setting: &Setting,
+        rules: &FencingRules,
+        request: &HeartbeatRequest,
+        trail: &mut Trail,
+    ) -> Result<HeartbeatAnswer, KafkaError> {
+        let before = *self;
+        let result = self.accept_heartbeat(setting, rules, request, trail);
+        if result.is_err() {
+            *self = before;
+            if setting.mutant == Mutant::RefusalBumps {
+                self.group_epoch += 1;
+            }
+        }
+        result
+    }
+
+    fn accept_heartbeat(
+        &mut self,
+        setting: &Setting,
+        rules: &FencingRules,
+        request: &HeartbeatRequest,
+        trail: &mut Trail,
+    ) -> Result<HeartbeatAnswer, KafkaError> {
+        // A joining member cannot own partitions (2.1).
+        if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
+            return Err(KafkaError::InvalidRequest);
+        }
+        let slot = self.find_or_create(setting, rules, request, trail)?;
+        let index = usize::from(slot);
+        // A change to the assignor's input raises the group epoch, which marks the target as outdated (2.4 steps 1 to 3).
+        let subscription = self.members[index].topics;
+        let topics = request.topics.unwrap_or(subscription);
+        self.members[index].topics = topics;
+        let changed = topics != subscription;
+        let stale = self.noted_version != self.script_version;
+        if changed || stale {
+            trail.mark(match (changed, subscription) {
+                (true, 0) => Label::BumpJoin,
+                (true, _) => Label::BumpSubscription,
+                (false, _) => Label::BumpMetadata,
+            });
+            self.group_epoch += 1;
+            self.noted_version = self.script_version;
+        }
+        // The interval lets one new target cover several changes (step 4).
+        if self.assignment_epoch < self.group_epoch {
+            if self.interval_runs {
+                trail.mark(Label::TargetDelayed);
+            } else {
+                trail.mark(Label::TargetComputed);
+                for slot in 0..MAX_SLOTS {
+                    let present = self.members[slot].exists();
+                    self.target[slot] = if present { self.script[slot] } else { Partitions::NONE };
+                }
+                self.assignment_epoch = self.group_epoch;
+                self.interval_runs = setting.bounds.interval && rules.assignment_delay;
+            }
+        }
+        // The rebalance timer runs only while the member must revoke, because others wait for those partitions (step 5).
+        let before = self.members[index];
+        let reconciled = before.phase == Phase::Stable && before.epoch == self.assignment_epoch;
+        if reconciled && !changed {
+            trail.mark(Label::ReconcileSkipped);
+        } else if reconcile(self, setting, rules, slot, request.owned, changed, trail) {
+            let member = &mut self.members[index];
+            member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
+            member.heard = false;
+            if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
+                // A broker before 4.3 writes the record without assignment epochs (3.8).
+                member.grant(member.owned(), MISSING);
+            }
+        } else {
+            let member = &mut self.members[index];
+            member.heard = member.armed != 0 && setting.mutant != Mutant::RebalanceRestarts;
+        }
+        // The assignment is sent if it changed, or if the client may have lost it (steps 6 and 7).
+        let member = &mut self.members[index];
+        member.timed = true;
+        // Before 4.3 there are no assignment epochs that could differ.
+        let carries = request.epoch == 0
+            || request.full
+            || member.assigned != before.assigned
+            || rules.release >= Release::V4_3
+                && member.assigned.iter().any(|p| member.since[usize::from(p)] != before.since[usize::from(p)]);
+        trail.mark(if carries { Label::AnswerWithAssignment } else { Label::AnswerWithout });
+        let answer = HeartbeatAnswer { epoch: member.epoch, assigned: carries.then_some(member.assigned) };
+        self.note_ownership(&before, slot);
+        Ok(answer)
+    }
+
+    /// 2.2 and 2.3: the member that heartbeats, made where it joins.
+    fn find_or_create(
+        &mut self,
+        setting: &Setting,
+        rules: &FencingRules,
+        request: &HeartbeatRequest,
+        trail: &mut Trail,
+    ) -> Result<u8, KafkaError> {
+        let &HeartbeatRequest { slot, epoch, instance, .. } = request;
+        if !self.group_exists() && epoch != 0 {
+            return Err(KafkaError::GroupIdNotFound);
+        }
+        let known = (usize::from(slot) < MAX_SLOTS).then(|| self.members[usize::from(slot)]);
+        let exists = known.is_some_and(|member| member.exists());
+        let resident = if instance == 0 { None } else { self.static_member(instance) };
+        let max_size = setting.bounds.max_size;
+        // Only 4.4 lets a known instance back into a full group.
+        let known_instance = resident.is_some() && rules.release >= Release::V4_4;
+        if !known_instance && max_size > 0 && !exists && self.slots().count() >= usize::from(max_size) {
+            trail.mark(Label::GroupFull);
+            return Err(KafkaError::GroupMaxSizeReached);
+        }
+        match (instance, epoch, resident) {
+            (0, _, _) if !exists => {
+                if epoch != 0 {
+                    trail.mark(Label::MemberUnknown);
+                    return Err(KafkaError::UnknownMemberId);
+                }
+                trail.mark(Label::MemberCreated);
+                self.create(slot, instance);
+                Ok(slot)
+            }
+            (0, _, _) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+            (_, 0, None) => {
+                trail.mark(Label::StaticCreated);
+                if !exists {
+                    self.create(slot, instance);
+                }
+                Ok(slot)
+            }
+            // Two running processes must not share an instance id.
+            (_, 0, Some(resident)) if self.member(resident).epoch != AWAY => {
+                // The fixed variant lets a static member repeat its own join, like a dynamic member (H5).
+                if resident == slot && rules.commit_check == CommitCheck::AssignmentEpochOwned {
+                    return self.check_epoch(setting, rules, request, trail).map(|()| slot);
+                }
+                trail.mark(Label::StaticUnreleased);
+                Err(KafkaError::UnreleasedInstanceId)
+            }
+            // A restarted static member takes over its partitions, which avoids a rebalance.
+            (_, 0, Some(resident)) => {
+                trail.mark(Label::StaticReplaced);
+                self.replace(resident, slot);
+                Ok(slot)
+            }
+            (_, _, None) => {
+                trail.mark(Label::StaticUnknown);
+                Err(KafkaError::UnknownMemberId)
+            }
+            // A newer process has taken over the instance id.
+            (_, _, Some(resident)) if resident != slot => {
+                trail.mark(Label::StaticFenced);
+                Err(KafkaError::FencedInstanceId)
+            }
+            (_, _, Some(_)) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+        }
+    }
+
+    fn create(&mut self, slot: u8, instance: u8) {
+        self.members[usize::from(slot)] = Member {
+            epoch: 0,
+            instance,
+            // Nothing that an earlier member of this id sent is accepted by a revocation epoch.
+            mark: self.group_epoch,
+            timed: true,
+            ..Member::NONE
+        };
+    }
+
+    /// Checks the request's member epoch (2.3).
+    fn check_epoch(
+        &self,
+        setting: &Setting,
+        rules: &FencingRules,
+        request: &HeartbeatRequest,
+        trail: &mut Trail,
+    ) -> Result<(), KafkaError> {
+        let member = self.member(request.slot);
+        let fenced = Err(KafkaError::FencedMemberEpoch);
+        let received = request.epoch;
+        let rejoins = rules.release >= Release::V4_2 && setting.mutant != Mutant::RejoinFenced;
+        // A client that was fenced or lost the response to its join knows no epoch, and must be able to return.
+        if received == 0 && rejoins {
+            trail.mark(Label::EpochZero);
+            return Ok(());
+        }
+        // The coordinator has no record of this epoch, so the client's assignment cannot be trusted.
+        if received > member.epoch {
+            trail.mark(Label::EpochAbove);
+            return if setting.mutant == Mutant::NewerHeartbeat { Ok(()) } else { fenced };
+        }
+        if received == member.epoch {
+            trail.mark(Label::EpochEqual);
+            return Ok(());
+        }
+        if setting.mutant == Mutant::OlderHeartbeat {
+            return Ok(());
+        }
+        // One lost response leaves the client at the previous epoch. That is safe only if it reports no foreign partition.
+        let refused = match request.owned {
+            _ if received == 0 => Label::EpochZeroFenced,
+            _ if received != member.previous => Label::EpochNotPrevious,
+            None => Label::EpochPreviousSilent,
+            Some(owned) if !owned.within(member.assigned) => Label::EpochPreviousForeign,
+            Some(_) => {
+                trail.mark(Label::EpochPrevious);
+                return Ok(());
+            }
+        };
+        // Before 4.2 a join is an older epoch like any other: it may be the previous one.
+        if received == 0 && member.previous == 0 {
+            trail.mark(Label::EpochPrevious);
+            return Ok(());
+        }
+        trail.mark(refused);
+        fenced
+    }
+
+    /// 2.7: the member id `new` takes over what the static member `old` had.
+    fn replace(&mut self, old: u8, new: u8) {
+        let (from, to) = (usize::from(old), usize::from(new));
+        let mut member = self.members[from];
+        member.epoch = 0;
+        member.previous = 0;
+        member.armed = 0;
+        member.heard = false;
+        self.members[from] = Member::NONE;
+        self.members[to] = member;
+        self.target[to] = self.target[from];
+        if from != to {
+            self.target[from] = Partitions::NONE;
+        }
+    }
+
+    /// The assignment interval is over (2.4 row 4).
+    pub fn expire_interval(&mut self, trail: &mut Trail) {
+        trail.mark(Label::IntervalOver);
+        self.interval_runs = false;
+    }
+}

@@ -1,0 +1,128 @@
+//! Quiescent states, and what must be true in them: L1 to L6.
+
+use fencepost_fixtures::variants::Release;
+
+use super::in_flight::accepts;
+use super::{State, clients, member_of, now};
+use crate::engine::world::World;
+use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::commit::CommitRequest;
+use crate::protocols::fencing::consumer::{Consumer, Life};
+use crate::protocols::fencing::coordinator::{AWAY, Phase};
+use crate::protocols::fencing::fail_over::rules_of;
+use crate::protocols::fencing::message::Timer;
+use crate::protocols::fencing::partitions::Partitions;
+
+/// Whether a member's client will never do anything about it.
+fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
+    let bounds = &world.protocol.setting.bounds;
+    let consumer = bounds.consumer(slot);
+    let client = &state.actors.consumers[usize::from(consumer)];
+    let stuck = bounds.stuck && consumer == 0 && now(state).rebalances >= bounds.rebalances;
+    client.slot != slot || client.life != Life::Active || stuck
+}
+
+/// Whether a member that is UNREVOKED holds nobody up: its client will never do anything about it, and a static member
+/// that left for a while has nothing left to give up (2.6).
+pub(super) fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
+    let member = now(state).member(slot);
+    lost_cause(world, state, slot) && (member.epoch != AWAY || member.pending.is_empty())
+}
+
+/// A client that is not in the group and asks to be, where its next heartbeat leads nowhere (L5).
+#[must_use]
+pub fn outsider(state: &State) -> Option<u8> {
+    let outside = |client: &Consumer| {
+        client.life == Life::Active && (client.epoch <= 0 || member_of(state, client.slot).epoch != client.epoch)
+    };
+    clients(state).find(|(_, client)| outside(client)).map(|(consumer, _)| consumer)
+}
+
+/// The member id of a client that crashed and is a member all the same (L6).
+#[must_use]
+pub fn departed(state: &State) -> Option<u8> {
+    let crashed = |client: &Consumer| client.life == Life::Crashed && member_of(state, client.slot).exists();
+    clients(state).find(|(_, client)| crashed(client)).map(|(_, client)| client.slot)
+}
+
+pub(super) fn hopeless(world: &World<Fencing>, state: &State) -> bool {
+    now(state).slots().any(|slot| lost_cause(world, state, slot))
+}
+
+pub(super) fn converged(world: &World<Fencing>, state: &State) -> bool {
+    let coordinator = now(state);
+    let setting = &world.protocol.setting;
+    let filters = rules_of(setting, coordinator).release >= Release::V4_2;
+    coordinator.assignment_epoch == coordinator.group_epoch
+        && coordinator.slots().all(|slot| {
+            let member = coordinator.member(slot);
+            let target = coordinator.target[usize::from(slot)];
+            let target = if filters { target & setting.bounds.topics.of(member.topics) } else { target };
+            member.phase == Phase::Stable && member.epoch == coordinator.assignment_epoch && member.assigned == target
+        })
+}
+
+pub(super) fn owners_get_through(world: &World<Fencing>, state: &State) -> bool {
+    clients(state).all(|(_, client)| {
+        client.life != Life::Active
+            || client.epoch <= 0
+            || client.owned.iter().all(|partition| {
+                let request = CommitRequest {
+                    slot: client.slot,
+                    epoch: client.epoch,
+                    partitions: Partitions::one(partition),
+                    transactional: false,
+                    version: None,
+                    instance: false,
+                };
+                accepts(world, now(state), &request)
+            })
+    })
+}
+
+/// Whether nothing is left to happen but heartbeats that change nothing, commits and fetches.
+#[must_use]
+pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
+    let setting = &world.protocol.setting;
+    if !state.network.is_empty() || state.actors.assignor.moves < setting.bounds.targets {
+        return false;
+    }
+    let mut busy = false;
+    state.actors.broker.timers(setting, &mut |timer| {
+        // The session timer of a member that heartbeats is a fault that need not happen; any other runs out some day.
+        busy |= !matches!(timer, Timer::Session(slot) if heartbeats(world, state, slot));
+    });
+    state.actors.producer.timers(&mut |_| busy = true);
+    for (index, client) in clients(state) {
+        busy |= client.life == Life::Outside;
+        client.timers(setting, index, &mut |timer| {
+            busy |= !matches!(timer, Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_));
+        });
+        busy |= client.waiting && client.life == Life::Active;
+        busy |= client.open != 0 || client.transaction;
+    }
+    !busy && clients(state).all(|(index, client)| client.life != Life::Active || heartbeat_is_idle(world, state, index))
+}
+
+/// Whether a member's client is there to keep its session.
+fn heartbeats(world: &World<Fencing>, state: &State, slot: u8) -> bool {
+    let client = &state.actors.consumers[usize::from(world.protocol.setting.bounds.consumer(slot))];
+    client.slot == slot && client.life == Life::Active
+}
+
+/// Whether a heartbeat of the consumer, handled and answered, leads back to the same state.
+fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> bool {
+    let setting = &world.protocol.setting;
+    let mut client = state.actors.consumers[usize::from(consumer)];
+    let before = client;
+    let Some(msg) = client.act(setting, consumer, Timer::Heartbeat) else { return true };
+    let mut broker = state.actors.broker.clone();
+    let effect = broker.receive(setting, consumer + 1, msg);
+    if broker != state.actors.broker {
+        return false;
+    }
+    for (_, answer) in effect.sends {
+        client.receive(setting, answer);
+    }
+    client == before
+}

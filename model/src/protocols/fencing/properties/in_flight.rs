@@ -1,0 +1,156 @@
+//! The properties about commits in flight: S3, S4, S7, S9 and S11.
+//!
+//! They need no ghost state. Each asks whether a commit that could be delivered now would be wrongly accepted or rejected.
+
+use fencepost_fixtures::variants::ClientRule;
+
+use super::{State, member_of, now};
+use crate::engine::world::World;
+use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::actors::commit_request;
+use crate::protocols::fencing::commit::CommitRequest;
+use crate::protocols::fencing::consumer::Life;
+use crate::protocols::fencing::coordinator::Coordinator;
+use crate::protocols::fencing::fail_over::{MISSING, rules_of};
+use crate::protocols::fencing::labels::Trail;
+use crate::protocols::fencing::message::{Commit, Msg};
+
+/// The commits in flight to the coordinator, each with whether it is transactional.
+pub fn commits(state: &State) -> impl Iterator<Item = (Commit, bool)> + '_ {
+    state.network.iter().filter_map(|envelope| match envelope.msg {
+        Msg::Commit(commit) => Some((commit, false)),
+        Msg::TxnCommit(commit) => Some((commit, true)),
+        _ => None,
+    })
+}
+
+/// A way to mishandle a commit. The properties name it by type, so that a misspelled id cannot make one hold.
+#[derive(Clone, Copy)]
+pub(super) enum Offence {
+    Zombie,
+    OldEpochZombie,
+    Owner,
+    Holder,
+    BeforeAssignment,
+    AfterFetch,
+    RemovedMember,
+}
+
+impl Offence {
+    /// The first commit in flight that the coordinator would mishandle in this way.
+    #[inline]
+    pub(super) fn find(self, world: &World<Fencing>, state: &State) -> Option<(Commit, bool)> {
+        let listener = world.protocol.setting.rules.client == ClientRule::Listener;
+        commits(state).find(|found| {
+            let (commit, coordinator) = (&found.0, now(state));
+            let accepted = || accepted(world, state, *found);
+            match self {
+                Self::Zombie => zombie(coordinator, commit) && accepted(),
+                Self::OldEpochZombie => {
+                    zombie(coordinator, commit) && commit.epoch < coordinator.member(commit.slot).epoch && accepted()
+                }
+                Self::Owner if listener => {
+                    !commit.partitions.within(member_of(state, commit.slot).owned()) && accepted()
+                }
+                Self::Owner => legal(coordinator, commit) && !accepted(),
+                Self::Holder => held_throughout(world, state, commit) && !accepted(),
+                Self::BeforeAssignment => before_grant(coordinator, commit) && accepted(),
+                Self::AfterFetch => late(coordinator, commit) && accepted(),
+                Self::RemovedMember => gone(coordinator, commit) && accepted(),
+            }
+        })
+    }
+}
+
+/// The commit in flight whose delivery would violate the property. `None` if there is none, or if the property is not about
+/// commits in flight.
+#[must_use]
+pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
+    let offence = match property {
+        "S3" => Offence::Zombie,
+        "S3'" => Offence::OldEpochZombie,
+        "S4" => Offence::Owner,
+        "S4'" => Offence::Holder,
+        "S7" => Offence::BeforeAssignment,
+        "S9" => Offence::AfterFetch,
+        "S11" => Offence::RemovedMember,
+        _ => return None,
+    };
+    offence.find(world, state)
+}
+
+/// Whether a commit that is in flight would be accepted now.
+pub(super) fn accepted(world: &World<Fencing>, state: &State, (commit, transactional): (Commit, bool)) -> bool {
+    accepts(world, now(state), &commit_request(&commit, transactional))
+}
+
+pub(super) fn accepts(world: &World<Fencing>, coordinator: &Coordinator, request: &CommitRequest) -> bool {
+    let setting = &world.protocol.setting;
+    let rules = rules_of(setting, coordinator);
+    coordinator.check_commit(setting, &rules, request, &mut Trail::default()).is_ok()
+}
+
+/// Whether another member owns one of the commit's partitions.
+pub(super) fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
+    coordinator.slots().any(|slot| slot != commit.slot && coordinator.member(slot).owned().meets(commit.partitions))
+}
+
+/// Whether a commit lies between assignment epoch and member epoch for each of its partitions.
+pub(super) fn legal(coordinator: &Coordinator, commit: &Commit) -> bool {
+    let member = coordinator.member(commit.slot);
+    member.exists()
+        && commit.epoch <= member.epoch
+        && commit.partitions.within(member.owned())
+        && commit.partitions.iter().all(|partition| member.since[usize::from(partition)] <= commit.epoch)
+}
+
+pub(super) fn held_throughout(world: &World<Fencing>, state: &State, commit: &Commit) -> bool {
+    let bounds = &world.protocol.setting.bounds;
+    let client = &state.actors.consumers[usize::from(bounds.consumer(commit.slot))];
+    bounds.grip
+        && client.slot == commit.slot
+        && client.life == Life::Active
+        && member_of(state, commit.slot).exists()
+        && commit.partitions.within(client.owned)
+        && commit
+            .partitions
+            .iter()
+            .all(|partition| client.grip >> (2 * partition) & 3 == commit.grip >> (2 * partition) & 3)
+}
+
+/// Whether one of the commit's partitions was granted to its member after it was stamped.
+pub(super) fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
+    let member = coordinator.member(commit.slot);
+    member.exists()
+        && commit.epoch < member.epoch
+        && (commit.partitions & member.owned()).iter().any(|partition| {
+            commit.epoch < member.since[usize::from(partition)] && member.since[usize::from(partition)] != MISSING
+        })
+}
+
+pub(super) fn gone(coordinator: &Coordinator, commit: &Commit) -> bool {
+    !coordinator.member(commit.slot).exists()
+}
+
+/// Whether a commit is for a partition whose owner, another member, has read already.
+fn late(coordinator: &Coordinator, commit: &Commit) -> bool {
+    (commit.partitions & coordinator.fetched)
+        .iter()
+        .any(|partition| coordinator.owner(partition).is_some_and(|owner| owner != commit.slot))
+}
+
+/// S9, but for the fetch itself: a commit of an earlier owner that could still come, after the owner has read.
+pub(super) fn fetched_too_early(world: &World<Fencing>, state: &State) -> bool {
+    let coordinator = now(state);
+    if coordinator.fetched.is_empty() {
+        return false;
+    }
+    let late = Offence::AfterFetch.find(world, state).is_some();
+    let bounds = &world.protocol.setting.bounds;
+    let each = bounds.commits + bounds.transactions;
+    let staged = coordinator.fetched.minus(coordinator.newer).iter().any(|partition| {
+        let id = coordinator.staged[usize::from(partition)];
+        id != 0 && coordinator.owner(partition).is_some_and(|owner| bounds.consumer(owner) != (id - 1) / each.max(1))
+    });
+    late || staged
+}

@@ -1,0 +1,89 @@
+//! Ghost code that records what the properties cannot see in a state.
+//!
+//! An actor reports each event to a `note_` method here. These methods return nothing and change only ghost state, so no
+//! decision of an actor depends on them.
+
+use super::bounds::Setting;
+use super::broker::Turn;
+use super::controller::{Controller, Image, bit};
+use super::epochs::Epochs;
+use super::log::{Log, Offset, Record};
+use super::message::Sent;
+
+/// The violations in `Broker::wrong`.
+pub mod wrong {
+    /// P1a: a different record was already committed at the offset.
+    pub const P1A: u8 = 1;
+    /// P3: a fetch in the leader's epoch returned records although the logs diverge.
+    pub const P3: u8 = 2;
+    /// P4e: a replica truncated below its own high watermark.
+    pub const P4E: u8 = 4;
+    /// P7b: a follower received more diverging responses in a row than it has epochs.
+    pub const P7B: u8 = 8;
+}
+
+/// P7b: how many diverging responses a follower may receive in a row.
+pub(super) fn rounds(epochs: &Epochs) -> u8 {
+    u8::try_from(epochs.len()).unwrap_or(u8::MAX) + 1
+}
+
+impl Turn<'_> {
+    /// P1: the records below a leader's high watermark are committed.
+    pub(super) fn note_committed(&mut self) {
+        let broker = &mut *self.broker;
+        for (offset, record) in broker.log.iter().take_while(|(offset, _)| *offset < broker.high) {
+            let Some(place) = usize::try_from(offset).ok().and_then(|at| broker.committed.get_mut(at)) else { break };
+            if *place == Record::NONE {
+                *place = record;
+            } else if *place != record {
+                broker.wrong |= wrong::P1A;
+            }
+        }
+    }
+
+    /// P1d: `offsets` has one bit per acknowledged batch, at the batch's last offset.
+    pub(super) fn note_acknowledged(&mut self, offsets: u8) {
+        let pairs = self.broker.log.iter().filter(|(at, record)| record.continues() && offsets >> at & 1 == 1);
+        let first_records = pairs.fold(0, |bits, (at, _)| bits | 1 << (at - 1));
+        self.broker.acked |= offsets | first_records;
+    }
+
+    /// P3: the leader found no divergence. `follower` is the follower's log when it sent the fetch.
+    pub(super) fn note_served_fetch(&mut self, sent: Sent, follower: &Log) {
+        let leader = &self.broker.log;
+        let is_prefix = follower.end <= leader.end && leader.common_end(follower) == follower.end.max(leader.start);
+        if sent.epoch == self.broker.leader_epoch && !is_prefix {
+            self.broker.wrong |= wrong::P3;
+        }
+    }
+
+    /// P4e: the replica is about to truncate.
+    pub(super) fn note_truncation(&mut self, to: Offset) {
+        if to < self.broker.high {
+            self.broker.wrong |= wrong::P4E;
+        }
+    }
+
+    /// P7b: the follower received a diverging or out-of-range response.
+    pub(super) fn note_round(&mut self) {
+        match self.broker.entry.rounds.checked_sub(1) {
+            Some(rounds) => self.broker.entry.rounds = rounds,
+            None => self.broker.wrong |= wrong::P7B,
+        }
+    }
+}
+
+impl Controller {
+    /// The assumption LOSSY: an electable replica returns without some records. KIP-966 tolerates fewer than min ISR of these.
+    pub(super) fn note_registration(&mut self, setting: &Setting, broker: u8, lost: bool) {
+        if lost && (self.now.isr | self.now.elr) & bit(broker) != 0 {
+            self.last_lost += 1;
+            self.beyond |= !setting.bounds.elr || self.last_lost >= setting.bounds.min_isr;
+        }
+    }
+
+    /// The assumptions CL and LOSSY: the next record may be an unclean election.
+    pub(super) fn note_record(&mut self, next: &Image) {
+        self.unclean |= next.recovering && next.epoch != self.now.epoch;
+    }
+}

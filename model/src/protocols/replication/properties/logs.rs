@@ -1,0 +1,110 @@
+//! The properties that compare the replicas' logs in one state: P1, P2, P4 and P6b.
+
+use super::State;
+use crate::engine::world::World;
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::broker::Broker;
+use crate::protocols::replication::controller::{bit, members};
+use crate::protocols::replication::log::{Log, Offset, Record};
+use crate::protocols::replication::mutant::Mutant;
+
+pub(super) fn lies_in(high: Offset, log: &Log) -> bool {
+    log.start <= high && high <= log.end
+}
+
+pub(super) fn pairs(state: &State) -> impl Iterator<Item = (&Broker, &Broker)> {
+    let brokers = state.actors.brokers();
+    (1..brokers.len()).flat_map(move |at| brokers[..at].iter().map(move |one| (one, &brokers[at])))
+}
+
+pub(super) fn committed_end(state: &State) -> Offset {
+    state.actors.brokers().iter().map(Broker::committed_end).max().unwrap_or(0)
+}
+
+pub(super) fn committed_agree(state: &State) -> bool {
+    pairs(state).all(|(one, other)| {
+        let mut both = one.committed.iter().zip(&other.committed);
+        both.all(|(a, b)| a == b || *a == Record::NONE || *b == Record::NONE)
+    })
+}
+
+/// Whether a log has what was committed, of the offsets in `of`, from its start up.
+fn holds(log: &Log, state: &State, of: fn(&Broker) -> u8) -> bool {
+    state.actors.brokers().iter().all(|broker| {
+        let offsets = of(broker);
+        (0..).zip(&broker.committed).all(|(offset, record)| {
+            let asked = offset >= log.start && *record != Record::NONE && offsets >> offset & 1 == 1;
+            !asked || log.get(offset) == Some(*record)
+        })
+    })
+}
+
+pub(super) fn leader_is_complete(state: &State, of: fn(&Broker) -> u8) -> bool {
+    let now = &state.actors.controller.now;
+    let Some(leader) = state.actors.brokers().get(usize::from(now.leader)) else { return true };
+    !leader.leads() || leader.leader_epoch != now.epoch || holds(&leader.log, state, of)
+}
+
+/// A broker that came up and has not registered yet has not returned.
+pub(super) fn has_returned(state: &State, id: u8, broker: &Broker) -> bool {
+    state.actors.controller.now.broker_epochs[usize::from(id)] == broker.broker_epoch
+}
+
+pub(super) fn in_sync_is_complete(state: &State) -> bool {
+    let now = &state.actors.controller.now;
+    state.actors.numbered().all(|(id, broker)| {
+        (now.isr | now.elr) & bit(id) == 0 || !has_returned(state, id, broker) || holds(&broker.log, state, |_| u8::MAX)
+    })
+}
+
+pub(super) fn logs_match(one: &Log, other: &Log) -> bool {
+    let start = one.start.max(other.start);
+    let end = one.end.min(other.end);
+    let same_epoch = |offset: Offset| {
+        one.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch() == b.epoch() && a.epoch() >= 0)
+    };
+    match (start..end).rev().find(|offset| same_epoch(*offset)) {
+        Some(last) => one.common_end(other) > last,
+        None => true,
+    }
+}
+
+pub(super) fn in_sync_agree(state: &State) -> bool {
+    let isr = state.actors.controller.now.isr;
+    pairs_of(state).all(|((a, one), (b, other))| {
+        let both = isr & bit(a) != 0 && isr & bit(b) != 0 && one.up && other.up;
+        !both || one.log.common_end(&other.log) >= one.high.min(other.high)
+    })
+}
+
+fn pairs_of(state: &State) -> impl Iterator<Item = ((u8, &Broker), (u8, &Broker))> {
+    let brokers = state.actors.brokers();
+    (0..).zip(brokers).flat_map(move |(b, other)| (0..b).zip(brokers).map(move |(a, one)| ((a, one), (b, other))))
+}
+
+pub(super) fn is_covered(state: &State, leader: &Broker) -> bool {
+    !leader.leads()
+        || members(leader.maximal_isr()).all(|member| {
+            let member = state.actors.brokers().get(usize::from(member));
+            member.is_none_or(|member| leader.high <= member.log.end)
+        })
+}
+
+/// The controller's leader, if it answers at all, answers with no less than any leader before it.
+pub(super) fn latest_is_monotone(world: &World<Replication>, state: &State) -> bool {
+    let now = &state.actors.controller.now;
+    let Some(leader) = state.actors.brokers().get(usize::from(now.leader)) else { return true };
+    let at_once = world.protocol.setting.has(Mutant::LatestAtOnce);
+    let answers = leader.leads() && leader.leader_epoch == now.epoch && (at_once || leader.high >= leader.epoch_start);
+    !answers || leader.high >= committed_end(state)
+}
+
+pub(super) fn one_writer_per_epoch(state: &State) -> bool {
+    let mut writers = [None; 8];
+    state.actors.brokers().iter().flat_map(|broker| broker.log.iter()).all(|(_, record)| {
+        let Some(writer) = usize::try_from(record.epoch()).ok().and_then(|epoch| writers.get_mut(epoch)) else {
+            return true;
+        };
+        *writer.get_or_insert(record.writer()) == record.writer()
+    })
+}

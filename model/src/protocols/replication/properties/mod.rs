@@ -1,0 +1,239 @@
+//! The properties of section 9: what must hold in every state, at every step, and where nothing moves any more, each under
+//! exactly its assumption.
+//!
+//! **CL**: no election was unclean, and no crash lost a record. **LOSSY**: no election was unclean; a replica that lost
+//! records was out of the in-sync set before it came back, or, with eligible leader replicas, fewer than min ISR last
+//! members did. **ANY**: whatever happens. What an assumption excludes has happened on the path, not merely been allowed.
+//!
+//! The monitor records violations inside a step in [`Broker::wrong`](super::broker::Broker::wrong).
+
+mod convergence;
+mod logs;
+mod steps;
+
+pub use self::convergence::is_quiescent;
+use self::convergence::{all_is_committed, everybody_is_in_sync, is_led, may_commit};
+use self::logs::{
+    committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
+    leader_is_complete, lies_in, logs_match, one_writer_per_epoch, pairs,
+};
+pub(super) use self::steps::may_truncate;
+pub use self::steps::step_violations;
+use super::Replication;
+use super::message::Msg;
+use super::monitor::wrong;
+use super::replica_state::Role;
+use crate::engine::protocol::Claim;
+use crate::engine::world::{World, WorldState};
+
+type State = WorldState<Replication>;
+
+/// The properties about steps, by their place in [`CLAIMS`].
+mod bit_of {
+    pub(super) const P3_EXACT: u32 = 1 << 7;
+    pub(super) const P4A: u32 = 1 << 8;
+    pub(super) const P6C: u32 = 1 << 15;
+}
+
+const CL: &str = "clean elections, and no record lost by a crash";
+const LOSSY: &str = "clean elections; a replica that lost records was out of the in-sync set before it came back";
+
+fn clean(state: &State) -> bool {
+    !state.actors.controller.unclean && state.actors.brokers().iter().all(|broker| !broker.lost)
+}
+
+fn lossy(state: &State) -> bool {
+    let controller = &state.actors.controller;
+    !controller.unclean && !controller.beyond
+}
+
+fn always(_: &World<Replication>, _: &State) -> bool {
+    true
+}
+
+fn under_clean(_: &World<Replication>, state: &State) -> bool {
+    clean(state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
+}
+
+fn under_lossy(_: &World<Replication>, state: &State) -> bool {
+    lossy(state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
+}
+
+fn right(state: &State, fault: u8) -> bool {
+    state.actors.brokers().iter().all(|broker| broker.wrong & fault == 0)
+}
+
+/// The descriptive name of each property.
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("P1a", "one-commit-per-offset"),
+    ("P1b", "leader-has-committed"),
+    ("P1c", "isr-has-committed"),
+    ("P1d", "no-acked-record-lost"),
+    ("P2a", "logs-match-by-epoch"),
+    ("P2b", "isr-logs-agree"),
+    ("P3", "follower-log-is-prefix"),
+    ("P3'", "truncation-is-minimal"),
+    ("P4a", "watermark-monotonic"),
+    ("P4b", "watermark-replicated"),
+    ("P4c", "follower-watermark-bounded"),
+    ("P4d", "latest-offset-monotonic"),
+    ("P4e", "committed-not-truncated"),
+    ("P6a", "one-leader-per-epoch"),
+    ("P6b", "one-writer-per-epoch"),
+    ("P6c", "broker-epochs-monotonic"),
+    ("P7a", "replicas-catch-up"),
+    ("P7b", "truncation-ends"),
+    ("P7c", "watermark-reaches-end"),
+];
+
+/// P1 to P7.
+pub static CLAIMS: &[Claim<Replication>] = &[
+    Claim {
+        id: "P1a",
+        statement: "no two records are ever committed at one offset",
+        assumption: CL,
+        holds: |_, state| !clean(state) || right(state, wrong::P1A) && committed_agree(state),
+        applies: under_clean,
+    },
+    Claim {
+        id: "P1b",
+        statement: "a live leader that has applied its election holds every committed record",
+        assumption: LOSSY,
+        holds: |_, state| !lossy(state) || leader_is_complete(state, |_| u8::MAX),
+        applies: under_lossy,
+    },
+    Claim {
+        id: "P1c",
+        statement: "every in-sync and every eligible replica holds every committed record",
+        assumption: LOSSY,
+        holds: |_, state| !lossy(state) || in_sync_is_complete(state),
+        applies: under_lossy,
+    },
+    Claim {
+        id: "P1d",
+        statement: "a live leader that has applied its election holds every acknowledged record",
+        assumption: CL,
+        holds: |_, state| !clean(state) || leader_is_complete(state, |broker| broker.acked),
+        applies: |_, state| clean(state) && state.actors.brokers().iter().any(|broker| broker.acked != 0),
+    },
+    Claim {
+        id: "P2a",
+        statement: "two replicas with the same epoch at an offset have the same log up to there",
+        assumption: "a restarted leader never keeps its leader epoch",
+        holds: |_, state| pairs(state).all(|(one, other)| logs_match(&one.log, &other.log)),
+        applies: |_, state| pairs(state).any(|(one, other)| one.log.end > 0 && other.log.end > 0),
+    },
+    Claim {
+        id: "P2b",
+        statement: "the logs of in-sync replicas are equal below their high watermarks",
+        assumption: CL,
+        holds: |_, state| !clean(state) || in_sync_agree(state),
+        applies: under_clean,
+    },
+    Claim {
+        id: "P3",
+        statement: "a fetch in the leader's epoch returns records only if the follower's log is a prefix of the leader's",
+        assumption: "a restarted leader never keeps its leader epoch",
+        holds: |_, state| right(state, wrong::P3),
+        applies: |_, state| {
+            state.network.iter().any(|one| matches!(one.msg, Msg::Fetch { sent, .. } if
+                state.actors.brokers().get(usize::from(one.dst)).is_some_and(|leader| leader.leader_epoch == sent.epoch)))
+        },
+    },
+    Claim {
+        id: "P3'",
+        statement: "truncation by leader epoch keeps the prefix that the follower shares with the leader",
+        assumption: "there is a leader epoch to compare",
+        holds: |_, state| state.violated & bit_of::P3_EXACT == 0,
+        applies: |_, state| state.network.iter().any(|one| may_truncate(&one.msg)),
+    },
+    Claim {
+        id: "P4a",
+        statement: "a leader's high watermark never decreases within its epoch, and every high watermark is within its log",
+        assumption: "",
+        holds: |_, state| {
+            state.violated & bit_of::P4A == 0
+                && state.actors.brokers().iter().all(|one| !one.up || lies_in(one.high, &one.log))
+                && state.actors.brokers().iter().all(|one| lies_in(one.future.high, &one.future.log))
+        },
+        applies: |_, state| state.actors.brokers().iter().any(|broker| broker.leads() && broker.high > 0),
+    },
+    Claim {
+        id: "P4b",
+        statement: "every member of a leader's maximal ISR has the leader's log up to the high watermark",
+        assumption: CL,
+        holds: |_, state| !clean(state) || state.actors.brokers().iter().all(|broker| is_covered(state, broker)),
+        applies: under_clean,
+    },
+    Claim {
+        id: "P4c",
+        statement: "a follower's high watermark is not above what a leader has shown to be committed",
+        assumption: "",
+        holds: |_, state| {
+            let shown = committed_end(state);
+            let mut followers = state.actors.brokers().iter().filter(|one| one.up && one.role == Role::Follower);
+            followers.all(|broker| broker.high <= shown)
+        },
+        applies: |_, state| {
+            state.actors.brokers().iter().any(|broker| broker.role == Role::Follower && broker.high > 0)
+        },
+    },
+    Claim {
+        id: "P4d",
+        statement: "the latest offset reported to clients never decreases",
+        assumption: CL,
+        holds: |world, state| !clean(state) || latest_is_monotone(world, state),
+        applies: under_clean,
+    },
+    Claim {
+        id: "P4e",
+        statement: "no replica truncates below its own high watermark",
+        assumption: CL,
+        holds: |_, state| !clean(state) || right(state, wrong::P4E),
+        applies: under_clean,
+    },
+    Claim {
+        id: "P6a",
+        statement: "two brokers never lead in the same epoch",
+        assumption: "",
+        holds: |_, state| {
+            pairs(state).all(|(one, other)| !one.leads() || !other.leads() || one.leader_epoch != other.leader_epoch)
+        },
+        applies: |_, state| state.actors.controller.now.epoch > 0,
+    },
+    Claim {
+        id: "P6b",
+        statement: "all records of an epoch were first appended by one broker",
+        assumption: "",
+        holds: |_, state| one_writer_per_epoch(state),
+        applies: |_, state| state.actors.brokers().iter().any(|broker| broker.log.end > broker.log.start),
+    },
+    Claim {
+        id: "P6c",
+        statement: "a running broker's epochs never decrease, and a new leader epoch comes with a new partition epoch",
+        assumption: "",
+        holds: |_, state| state.violated & bit_of::P6C == 0,
+        applies: |_, state| state.actors.controller.now.partition_epoch > 0,
+    },
+    Claim {
+        id: "P7a",
+        statement: "in a quiescent state, every live and unfenced replica is in sync",
+        assumption: "the leader is running",
+        holds: |world, state| !(is_quiescent(world, state) && is_led(state)) || everybody_is_in_sync(state),
+        applies: |world, state| is_quiescent(world, state) && is_led(state),
+    },
+    Claim {
+        id: "P7b",
+        statement: "a follower with N leader epochs receives at most N + 1 diverging or out-of-range responses in a row",
+        assumption: "",
+        holds: |_, state| right(state, wrong::P7B),
+        applies: always,
+    },
+    Claim {
+        id: "P7c",
+        statement: "in a quiescent state, the high watermark is at the log's end",
+        assumption: "the leader and all unfenced ISR members are running, and they satisfy min.insync.replicas",
+        holds: |world, state| !(is_quiescent(world, state) && may_commit(world, state)) || all_is_committed(state),
+        applies: |world, state| is_quiescent(world, state) && may_commit(world, state),
+    },
+];
