@@ -436,7 +436,7 @@ impl Life {
                 if let Some(cleaned_to) = round(&self.oracle, partition, &mut NoHook, RoundEnd::Checkpointed)? {
                     breach(self.oracle.check_round(partition, &self.oracle.horizons(), cleaned_to))?;
                 }
-                let before = partition.dump()?;
+                let before = promises::without_forgotten_markers(partition)?;
                 let first_dirty = partition.first_dirty()?;
                 let fs = self.files.shared();
                 remove_if_exists(&*fs, &self.files.log_dir().join("cleaner-offset-checkpoint"))?;
@@ -446,7 +446,8 @@ impl Life {
                 partition.set_clock(self.now)?;
                 round(&self.oracle, partition, &mut NoHook, RoundEnd::Checkpointed)?;
                 let whole = first_dirty == Some(partition.log().end_offset());
-                if whole { breach(promises::s18(&before, &partition.dump()?, self.now)) } else { Ok(()) }
+                let after = promises::without_forgotten_markers(partition)?;
+                if whole { breach(promises::s18(&before, &after, self.now)) } else { Ok(()) }
             }
             Op::Clean { map: entries } => {
                 partition.set_map_entries(map(*entries));

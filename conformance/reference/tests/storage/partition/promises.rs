@@ -58,6 +58,18 @@ pub(crate) fn s15(before: &[Vec<u8>], crashed: &[Vec<u8>], whole: &[Vec<u8>]) ->
     Err(format!("S15: {:?}, then {:?}; whole: {:?}", offsets(before), offsets(crashed), offsets(whole)))
 }
 
+/// The log without the emptied markers whose epoch the partition has forgotten in a recovery (N5). Any round may remove those.
+pub(crate) fn without_forgotten_markers(partition: &Partition) -> Result<Vec<DumpedSegment>, LogError> {
+    let producers = partition.log().producers().producers();
+    let forgotten =
+        |batch: &DumpedBatch| producers.get(&batch.producer).is_some_and(|known| known.epoch < batch.producer_epoch);
+    let mut segments = partition.dump()?;
+    for segment in &mut segments {
+        segment.batches.retain(|batch| !(batch.control && batch.records.is_empty() && forgotten(batch)));
+    }
+    Ok(segments)
+}
+
 /// S18: a round that has nothing new to map, before any horizon, changes nothing; but what the round before had still to see
 /// clean or without data is stamped by now.
 pub(crate) fn s18(before: &[DumpedSegment], after: &[DumpedSegment], now: Millis) -> Result<(), String> {

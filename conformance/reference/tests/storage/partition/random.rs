@@ -208,6 +208,21 @@ fn recovery_from_an_old_recovery_point_reopens_a_cleaned_transaction_only_in_kaf
     assert_eq!(under(LogRules::repaired()), Ok(()));
 }
 
+#[test]
+fn an_idle_round_may_remove_the_emptied_marker_of_a_forgotten_epoch() {
+    let life = [
+        Op::End { producer: 0, commit: false },
+        Op::RollAndClean { map: 1 },
+        Op::Clock { add: 99 },
+        Op::Put { key: 0, tombstone: false },
+        Op::CleanTwice { map: 1 },
+        Op::Stop { loss: Loss::Nothing },
+        Op::CleanTwice { map: 1 },
+    ];
+    let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+    assert_eq!(live(mode, &life), Ok(()));
+}
+
 /// KAFKA-17076: the tombstone at the end goes, and nothing is left that tells how long the log was.
 #[test]
 fn the_end_of_the_log_is_lost_with_its_last_batch_if_no_header_stays() {
