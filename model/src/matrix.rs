@@ -13,12 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::protocol::Walks;
 
-/// The configurations that release 0.1.0 did not have. A matrix that was stored with it lacks their rows. All of them need
-/// `--all`, so that the labels of the default run stay as that matrix records them.
-const ADDED_LATER: &[&str] = &[
-    "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone",
-    "compaction/repaired-n2/crash-inside-merged-protocol-1-tombstone",
-];
+/// The configurations of release 0.1.0, one per line. A matrix that was stored with it lacks the rows of all others.
+const RELEASED: &str = include_str!("../matrix/released.txt");
 
 /// The matrix of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,11 +100,12 @@ impl Matrix {
     }
 
     /// Completes a matrix from an earlier release with the built-in rows of the configurations that were added since.
-    pub(crate) fn with_later_rows(mut self, protocol: &str) -> Self {
-        for name in ADDED_LATER.iter().filter(|name| name.starts_with(protocol)) {
-            if !self.rows.is_empty() && self.row(name).is_none() {
-                self.rows.extend(Self::embedded(protocol).row(name).cloned());
-            }
+    pub(crate) fn with_later_rows<'a>(mut self, protocol: &str, configurations: impl Iterator<Item = &'a str>) -> Self {
+        let is_later = |name: &&str| self.row(name).is_none() && !RELEASED.lines().any(|released| released == *name);
+        let later: Vec<_> = configurations.filter(is_later).collect();
+        if !self.rows.is_empty() && !later.is_empty() {
+            let rows = Self::embedded(protocol).rows.into_iter();
+            self.rows.extend(rows.filter(|row| later.contains(&row.configuration.as_str())));
         }
         self
     }
@@ -139,5 +136,20 @@ impl Matrix {
     #[must_use]
     pub fn row(&self, configuration: &str) -> Option<&Row> {
         self.rows.iter().find(|row| row.configuration == configuration)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_rows_of_later_configurations_come_from_the_built_in_matrix() {
+        let released = "compaction/kafka-4.4/lost-end";
+        let later = "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone";
+        let mut stored = Matrix::embedded("compaction");
+        stored.rows.retain(|row| ![released, later].contains(&row.configuration.as_str()));
+        let completed = stored.with_later_rows("compaction", [released, later].into_iter());
+        assert!(completed.row(released).is_none() && completed.row(later).is_some());
     }
 }

@@ -109,7 +109,10 @@ pub(crate) fn against(
     let matrices: Vec<Matrix> = registry
         .protocols
         .iter()
-        .map(|entry| Ok::<_, MatrixError>(matrix_of(entry.name)?.with_later_rows(entry.name)))
+        .map(|entry| {
+            let names = entry.subjects.iter().map(|subject| subject.name());
+            Ok::<_, MatrixError>(matrix_of(entry.name)?.with_later_rows(entry.name, names))
+        })
         .collect::<Result<_, _>>()?;
     if options.bless {
         registry.protocols.iter().try_for_each(|entry| Matrix::prepare_write(&options.matrix, entry.name))?;
