@@ -61,7 +61,7 @@ def main() -> int:
     stale = [] if args.globs else sorted(set(exceptions()) - set(excused.values()))
     for pattern in stale:
         print(f"STALE {pattern}: no such configuration gave its error. Remove it from {WITHOUT_TRACES.name}.")
-    print(f"{len(names)} configurations, {len(excused)} of them excused by {WITHOUT_TRACES.name}: {len(problems)} disagree")
+    print(f"{len(names)} configurations, {len(excused)} of them excused: {len(problems)} disagree")
     return 1 if problems or stale or not names else 0
 
 
