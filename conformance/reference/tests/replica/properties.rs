@@ -72,6 +72,11 @@ impl World {
         let Some((id, state)) = leader.filter(|(_, state)| state.leader_epoch == controller.leader_epoch) else {
             return Ok(());
         };
+        for (offset, value) in &self.acknowledged_unobserved {
+            if !state.log.iter().any(|record| record.offset.0 == *offset && record.value == *value) {
+                return Err(format!("P1d: {offset} was acknowledged as {value:?}, and the leader {id} lacks it"));
+            }
+        }
         self.has_committed(state).map_err(|e| format!("P1b: the leader {id}: {e}"))
     }
 

@@ -71,6 +71,14 @@ proptest! {
     }
 }
 
+/// The leader's last file operation succeeds, it acknowledges the record, and then nobody can read its state.
+#[test]
+fn a_record_that_is_acknowledged_just_before_a_power_cut_survives() {
+    let ops =
+        [Op::Apply(0, 0), Op::Elect(215), Op::PowerOff(0, 6), Op::Produce(0, true), Op::Fence(1), Op::Apply(0, 1)];
+    assert_eq!(run(&Setting::new(2, 1, oracle()), &ops), Ok(()));
+}
+
 #[test]
 fn so_they_do_in_a_real_directory() {
     let mut runner =

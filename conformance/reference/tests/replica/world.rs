@@ -99,6 +99,8 @@ pub(crate) struct World {
     pub(crate) committed: BTreeMap<i64, LogRecord>,
     produced: BTreeMap<u64, Vec<u8>>,
     pub(crate) acknowledged: Vec<(i64, Vec<u8>)>,
+    /// Acknowledged by a broker that lost its power before its high watermark could be read.
+    pub(crate) acknowledged_unobserved: Vec<(i64, Vec<u8>)>,
     pub(crate) leaders: BTreeMap<i32, BrokerId>,
     pub(crate) writers: BTreeMap<i32, BrokerId>,
     pub(crate) high_watermarks: BTreeMap<(BrokerId, i64, i32), i64>,
@@ -141,6 +143,7 @@ impl World {
             committed: BTreeMap::new(),
             produced: BTreeMap::new(),
             acknowledged: Vec::new(),
+            acknowledged_unobserved: Vec::new(),
             leaders: BTreeMap::new(),
             writers: BTreeMap::new(),
             high_watermarks: BTreeMap::new(),
@@ -194,7 +197,7 @@ impl World {
         self.mail.extend(effects.completed_fetches.iter().cloned());
         for (produce, answer) in &effects.completed_produces {
             if let Ok(offset) = answer {
-                self.acknowledge(*produce, offset.0);
+                self.acknowledge(id, *produce, offset.0);
             }
         }
         let below = effects.truncated_below_high_watermark.first();
@@ -204,8 +207,9 @@ impl World {
         Ok(Some(effects))
     }
 
-    fn acknowledge(&mut self, produce: ProduceId, offset: i64) {
-        self.acknowledged.push((offset, self.produced[&produce.0].clone()));
+    fn acknowledge(&mut self, by: BrokerId, produce: ProduceId, offset: i64) {
+        let records = if self.state(by).is_some() { &mut self.acknowledged } else { &mut self.acknowledged_unobserved };
+        records.push((offset, self.produced[&produce.0].clone()));
     }
 
     pub(crate) fn step(&mut self, op: &Op) -> Verdict {
@@ -322,7 +326,7 @@ impl World {
         let acks = if all { Acks::All } else { Acks::Leader };
         let effects = self.input(id, Input::Produce { id: produce, records: vec![value], acks })?;
         if let Some(Answer::Produced(offset)) = effects.and_then(|effects| effects.answer).filter(|_| all) {
-            self.acknowledge(produce, offset.0);
+            self.acknowledge(id, produce, offset.0);
         }
         Ok(())
     }
