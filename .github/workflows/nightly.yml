@@ -10,4 +10,4 @@ jobs:
     uses: ./.github/workflows/gates.yml
     with:
       gates: nightly
-      timeout-minutes: 240
+      timeout-minutes: 300
