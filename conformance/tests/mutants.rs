@@ -91,7 +91,9 @@ fn main() -> std::io::Result<ExitCode> {
             is_caught(row.slip, row.caught.get_or_init(|| caught_by(row.slip, &documents, limit)))
         })
     });
-    let conclusion = libtest_mimic::run(&Arguments::from_args(), tests.collect());
+    let all = Arc::clone(&documents);
+    let endless = Trial::test("an_endless_setup_breaks_its_trace", move || endless_setup_breaks(&all));
+    let conclusion = libtest_mimic::run(&Arguments::from_args(), tests.chain([endless]).collect());
     if write_table && let Some(table) = table(&rows) {
         let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("tables");
         std::fs::create_dir_all(&directory)?;
@@ -120,6 +122,19 @@ fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
         .collect();
     caught.sort();
     caught.into_iter().map(|(_, id)| id).collect()
+}
+
+/// Under this mutant, a follower in some setups never finishes truncating.
+fn endless_setup_breaks(documents: &[Document]) -> Result<(), Failed> {
+    let settings = Settings { slip: Some(replica::slip::Slip::OwnEpochsIgnored.name()), ..Settings::default() };
+    let breaks = |document: &Document| {
+        let mut reference = Reference::default();
+        let hello = reference.hello().expect("the reference starts");
+        let verdict = replay_document(document, &hello, &mut reference, settings).verdict;
+        matches!(verdict, Verdict::Broken(_)) && format!("{verdict:?}").contains("fetch without an end")
+    };
+    let mut traces = documents.iter().filter(|document| document.header().protocol == Protocol::Replication);
+    if traces.any(breaks) { Ok(()) } else { Err("no setup was reported as endless".into()) }
 }
 
 fn why_out_of_reach(slip: Slip) -> Option<&'static str> {

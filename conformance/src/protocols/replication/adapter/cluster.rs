@@ -33,6 +33,8 @@ const SCRIPTED: u64 = 1 << 40;
 
 /// How often followers may fetch until nothing is left: more than any setup has records.
 const ROUNDS: usize = 10_000;
+/// Messages per follower of a setup, besides those that carry records.
+const SPARE_MESSAGES: usize = 1000;
 
 /// The brokers, the controller, and what the trace's names stand for.
 #[derive(Debug)]
@@ -153,14 +155,19 @@ impl Cluster {
         for follower in &followers {
             in_flight.extend(self.broker(*follower)?.handle(Input::Poll).map_err(|error| broken(&error))?.sends);
         }
+        let level = |cluster: &mut Self, id| -> Result<(Offset, Offset), Fault> {
+            let state = cluster.broker(id)?.observe().map_err(|error| Fault::broken(error.to_string()))?;
+            Ok(state.map_or((Offset(-1), Offset(-1)), |state| (state.log_end, state.high_watermark)))
+        };
+        let endless = || Fault::broken("the followers of the setup fetch without an end");
+        // Under a mutant, a follower can repeat one request forever. Each record needs at most a request and a response.
+        let records = usize::try_from(level(self, leader)?.0.0).unwrap_or(0);
+        let mut deliveries = 0..followers.len() * (2 * records + SPARE_MESSAGES);
         for _ in 0..ROUNDS {
             while let Some(message) = in_flight.pop() {
+                deliveries.next().ok_or_else(endless)?;
                 in_flight.extend(self.relay(message)?);
             }
-            let level = |cluster: &mut Self, id| -> Result<(Offset, Offset), Fault> {
-                let state = cluster.broker(id)?.observe().map_err(|error| Fault::broken(error.to_string()))?;
-                Ok(state.map_or((Offset(-1), Offset(-1)), |state| (state.log_end, state.high_watermark)))
-            };
             let wanted = level(self, leader)?;
             let mut reached = true;
             for follower in &followers {
@@ -178,7 +185,7 @@ impl Cluster {
                 in_flight.extend(effects.map_err(|error| broken(&error))?.completed_fetches);
             }
         }
-        Err(Fault::broken("the followers of the setup fetch without an end"))
+        Err(endless())
     }
 
     /// Hands a message over, and returns what comes of it.
