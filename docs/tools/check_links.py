@@ -4,6 +4,8 @@
 Links and anchors must resolve, and every page must be linked from another.
 Traces and configurations that a page names must exist. So must the pages and
 numbered sections that code and traces cite, as in `docs/fencing.md 3.3`.
+A cited section may be on a page that the cited one links to in a paragraph
+that starts with "The numbering continues". No page may exceed 5,000 words.
 """
 
 import re
@@ -18,6 +20,8 @@ CODE_BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)")
 NAME = re.compile(r"[` ]((?:fencing|compaction|replication|consumer)/[a-z0-9][a-z0-9/.+-]*)(?=[`\s])")
 CITATION = re.compile(r"\b(docs/[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?")
+CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
+MAX_WORDS = 5000
 
 
 def read(path: Path) -> str:
@@ -29,6 +33,14 @@ def read(path: Path) -> str:
 def headings(page: Path) -> list[str]:
     """Return a page's headings."""
     return re.findall(r"^#+ (.+)$", CODE_BLOCK.sub("", read(page)), re.MULTILINE)
+
+
+@cache
+def sections(page: Path) -> set[str]:
+    """Return the section numbers of a page and of the pages that continue it."""
+    links = LINK.findall("".join(CONTINUATION.findall(read(page))))
+    parts = [page, *(page.parent / path for path, _ in links)]
+    return {heading.split()[0] for part in parts if part.is_file() for heading in headings(part)}
 
 
 def anchor(heading: str) -> str:
@@ -80,8 +92,15 @@ def citation_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
         for page, section in CITATION.findall(read(file)):
             if not (ROOT / page).exists():
                 yield file, f"no such page: {page}"
-            elif section and section not in (heading.split()[0] for heading in headings(ROOT / page)):
+            elif section and section not in sections(ROOT / page):
                 yield file, f"no such section: {page} {section}"
+
+
+def length_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find pages that are too long. Words are counted as by `wc -w`."""
+    for page in pages:
+        if (words := len(read(page).split())) > MAX_WORDS:
+            yield page, f"{words:,} words; shorten or split the page to at most {MAX_WORDS:,}"
 
 
 def main() -> int:
@@ -90,7 +109,7 @@ def main() -> int:
     names = subprocess.check_output(command, cwd=ROOT, text=True).split("\0")
     files = [ROOT / name for name in names if (ROOT / name).is_file()]
     pages = [file for file in files if file.suffix == ".md"]
-    errors = [*link_errors(pages), *name_errors(pages), *citation_errors(files)]
+    errors = [*link_errors(pages), *name_errors(pages), *citation_errors(files), *length_errors(pages)]
     for file, error in errors:
         print(f"{file.relative_to(ROOT)}: {error}")
     print(f"{len(pages)} pages checked, {len(errors)} errors")
