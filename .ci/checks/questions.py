@@ -1,0 +1,198 @@
+"""Asks the checker random questions, and checks its answers.
+
+A question is a registered configuration with another variant, changed rules, and a few or many changed bounds. The keys
+come from `check --print-schema`, so a new key is covered without a change here. The gate fails on a panic, a hang, an
+invalid trace, a trace that fails on the reference, or a violation of a fixed variant that causes/ does not explain.
+"""
+
+import argparse
+import fnmatch
+import json
+import os
+import random
+import re
+import secrets
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+PROTOCOLS = ["fencing", "compaction", "replication", "consumer"]
+CAUSES = Path(__file__).with_name("causes")
+HANG_SECONDS = 120
+Json = dict[str, Any]
+
+
+class WrongAnswerError(Exception):
+    """The arguments are the kind of failure and the evidence."""
+
+
+def run(*command: str, text: str | None = None, codes: tuple[int, ...] = (0, 1, 2)) -> subprocess.CompletedProcess[str]:
+    try:
+        done = subprocess.run(command, input=text, capture_output=True, text=True, check=False, timeout=HANG_SECONDS)
+    except subprocess.TimeoutExpired:
+        raise WrongAnswerError("HANG", " ".join(command)) from None
+    if done.returncode not in codes or "panicked" in done.stderr:
+        raise WrongAnswerError("CRASH", f"{' '.join(command)}\nexit {done.returncode}\n{done.stderr[-600:]}")
+    return done
+
+
+def value(schema: Json, rng: random.Random, *, small: bool) -> str:
+    """Draws a value. Large budgets for many keys at once exceed the model's limits, so `small` avoids them."""
+    if "anyOf" in schema:
+        return value(rng.choice(schema["anyOf"]), rng, small=small)
+    if "enum" in schema:
+        chosen = rng.choice([option for option in schema["enum"] if option is not None])
+        return chosen if isinstance(chosen, str) else json.dumps(chosen)
+    if schema["type"] == "array":
+        length = rng.randint(schema.get("minItems", 0), min(3, schema.get("maxItems", 3)))
+        return ",".join(value(schema["items"], rng, small=small) for _ in range(length)) or "none"
+    low, high = schema["minimum"], schema["maximum"]
+    wide = [low + 1, rng.randint(low, min(high, 8))] if small else [high, rng.randint(low, high)]
+    return str(min(high, rng.choice([low, low + 1, low + 2, *wide])))
+
+
+@dataclass
+class Protocol:
+    """The parts of which a protocol's questions are made."""
+
+    name: str
+    configurations: list[list[str]]
+    variants: list[str]
+    fixed: str
+    keys: dict[str, Json]
+    rules: dict[str, Json]
+
+    @staticmethod
+    def read(model: str, name: str) -> "Protocol":
+        listing = run(model, "check", "--list", name, codes=(0,)).stdout.splitlines()
+        configurations = [line.split()[1].split("/") for line in listing if "/tla-parity/" not in line]
+        variants = [line.split()[0] for line in run(model, "variants", name, codes=(0,)).stdout.splitlines()[1:]]
+        fixed = run(model, "check", "--list", f"{name}/fixed/{configurations[0][2]}", codes=(0,)).stdout.split("/")[1]
+        schemas = json.loads(run(model, "check", "--print-schema", codes=(0,)).stdout)["anyOf"]
+        sections = next(schema["properties"] for schema in schemas if schema["title"] == name)
+        # Kafka's names for the keys have only a description.
+        keys, rules = (
+            {key: schema for key, schema in sections[section]["properties"].items() if len(schema) > 1}
+            for section in ("set", "rules")
+        )
+        return Protocol(name, configurations, variants, fixed, keys, rules)
+
+    def draw(self, model: str, rng: random.Random) -> str:
+        """Returns a question that the checker accepts. After a refusal it takes back one change, and tries again."""
+        _, own, bounds = rng.choice(self.configurations)
+        variant = rng.choice([self.fixed, self.fixed, own.split("+")[0], rng.choice(self.variants)])
+        many = rng.choice([False, True])
+        keys = rng.sample(list(self.keys), len(self.keys) // 2 if many else rng.randint(1, 4))
+        changes = {key: value(self.keys[key], rng, small=many) for key in keys}
+        for rule in rng.sample(list(self.rules), rng.choice([0, 0, 0, 0, 0, 0, 1, 2])):
+            changes[f"rule.{rule}"] = value(self.rules[rule], rng, small=False)
+        while True:
+            question = ":".join([f"{self.name}/{variant}/{bounds}", *(f"{key}={new}" for key, new in changes.items())])
+            refusal = run(model, "check", "--list", question, codes=(0, 2)).stderr
+            if not refusal:
+                return question
+            if not changes:
+                return self.draw(model, rng)
+            named = [key for key in changes if key.removeprefix("rule.") in re.findall(r"[\w.]*\w", refusal)]
+            del changes[rng.choice(named or list(changes))]
+
+
+def meets(term: str, bounds: Json) -> bool:
+    """Evaluates one term of a cause; causes/README.md gives the syntax."""
+    if "|" in term:
+        return any(meets(option, bounds) for option in term.split("|"))
+    if term.startswith("!"):
+        return not meets(term[1:], bounds)
+    key, operator, wanted = [*re.split(r"([=>])", term, maxsplit=1), "", ""][:3]
+    found = bounds[key]
+    if operator == ">":
+        return isinstance(found, int) and found > int(bounds.get(wanted, wanted))
+    words = [str(item).lower() for item in (found if isinstance(found, list) else [found])]
+    if operator == "=":
+        return any(fnmatch.fnmatchcase(word, wanted.lower()) for word in words)
+    return any(word not in ("0", "false", "none") for word in words)
+
+
+def has_cause(protocol: str, violated: str, bounds: Json) -> bool:
+    for line in (CAUSES / f"{protocol}.txt").read_text().splitlines():
+        if line and not line.startswith("#"):
+            properties, *terms = line.split()
+            if violated in properties.split(",") and all(meets(term, bounds) for term in terms):
+                return True
+    return False
+
+
+def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple[str, str]:
+    """Returns the kind of a right answer with a remark, or raises `WrongAnswerError`."""
+    walks = f"{question}:walks={args.walks},{args.seed},80"
+    with tempfile.TemporaryDirectory() as folder:
+        run(args.model, "check", walks, "--threads=1", f"--report={folder}/report.json", codes=(0, 1))
+        summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
+    if summary["differences"]:
+        raise WrongAnswerError("BROKEN MODEL", "\n".join(summary["differences"]))
+
+    exports = [["simulate", question, f"--seed={args.seed}", f"--count={args.traces}", "--depth=60"]]
+    exports += [["show", walks, f"--violates={violation['name']}", "--format=yaml"] for violation in violations[:2]]
+    result = ("agrees", "")
+    for export in exports:
+        traces = run(args.model, *export, codes=(0, 2))
+        if traces.returncode:
+            result = ("no trace", traces.stderr.strip())
+        if traces.stdout:
+            replayed = run(args.conformance, "replay", "-", text=traces.stdout)
+            evidence = f"{' '.join(export)} | replay -\n{replayed.stdout[:1500]}{replayed.stderr[:600]}"
+            if replayed.returncode == 2 and "Nothing was compared" in replayed.stdout and not replayed.stderr:
+                result = ("inconclusive", evidence)
+            elif replayed.returncode:
+                raise WrongAnswerError("DISAGREES" if replayed.returncode == 1 else "INVALID TRACE", evidence)
+
+    _, variant, rest = summary["configuration"].split("/", 2)
+    if variant == protocol.fixed and ":rule." not in rest:
+        bounds = summary["bounds"] | {"bounds": rest.split(":")[0]}
+        unexplained = [found["name"] for found in violations if not has_cause(protocol.name, found["name"], bounds)]
+        if unexplained:
+            raise WrongAnswerError("NO CAUSE", "\n".join(f"show {walks} --violates {name}" for name in unexplained))
+    return result
+
+
+def ask(number: int, protocols: list[Protocol], args: argparse.Namespace) -> str:
+    # A question depends only on the seed and its number, so that threads cannot change it.
+    rng = random.Random(f"{args.seed}/{number}")
+    protocol, question = protocols[number % len(protocols)], "while drawing a question"
+    try:
+        question = protocol.draw(args.model, rng)
+        kind, detail = answer(question, protocol, args)
+    except WrongAnswerError as error:
+        kind, detail = error.args
+    if kind.isupper() or (args.verbose and detail):
+        print(f"{kind}: {question}\n    " + detail.strip().replace("\n", "\n    ") + "\n", end="", flush=True)
+    return kind
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("protocols", nargs="*", default=PROTOCOLS)
+    parser.add_argument("--model", default="target/release/fencepost-model")
+    parser.add_argument("--conformance", default="target/release/fencepost-conformance")
+    parser.add_argument("--seed", type=int, default=secrets.randbits(32), help="default: a fresh one")
+    parser.add_argument("--count", type=int, default=200, help="questions")
+    parser.add_argument("--walks", type=int, default=200, help="random walks per question, to find violations")
+    parser.add_argument("--traces", type=int, default=8, help="random traces per question, to replay")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
+    args = parser.parse_args()
+    print(f"seed {args.seed}, {args.count} questions", flush=True)
+    protocols = [Protocol.read(args.model, name) for name in args.protocols]
+    with ThreadPoolExecutor(args.jobs) as pool:
+        totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(args.count)))
+    print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
+    return 1 if any(kind.isupper() for kind in totals) or not totals["agrees"] else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
