@@ -19,6 +19,9 @@ pub(super) struct Overrides {
     /// Change one of the variant's rules
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
     rule: Vec<(String, String)>,
+    /// Check every property in every state, even after an event that it excludes, such as an unclean election
+    #[arg(long)]
+    unconditional: bool,
     /// Read the configuration from a YAML file; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -31,7 +34,7 @@ pub(super) fn optional_with_file(name: Arg) -> Arg {
 
 impl Overrides {
     pub(super) fn change_keys(&self) -> bool {
-        !self.set.is_empty() || !self.rule.is_empty()
+        !self.set.is_empty() || !self.rule.is_empty() || self.unconditional
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -49,6 +52,7 @@ impl Overrides {
             question.bounds.extend_from_slice(&self.set);
             question.rules.extend_from_slice(&self.rule);
             question.walks = walks.or(question.walks);
+            question.unconditional |= self.unconditional;
             registry.customize(&question)
         };
         let mut checks = Vec::new();

@@ -2,6 +2,7 @@
 //!
 //! Nothing here knows a particular protocol.
 
+pub mod condition;
 pub mod distributed;
 pub mod goals;
 pub mod limits;

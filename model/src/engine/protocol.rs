@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
 
+use crate::engine::condition::Condition;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
 
@@ -58,6 +59,19 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
 
     /// The properties, in the order of the specification. The bit of a property about steps is its place in this list.
     fn properties(&self) -> &'static [Claim<Self>];
+    /// The events after which some properties are not claimed. Empty once [`Self::without_conditions`] has dropped them.
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        &[]
+    }
+    /// This configuration with every property claimed in every state.
+    #[must_use]
+    fn without_conditions(&self) -> Self {
+        self.clone()
+    }
+    /// The faults that the bounds rule out, in words, such as "broker crashes".
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
     /// The properties about steps that this step violates, one bit each.
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
         let _ = (before, action, after);
@@ -66,6 +80,12 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     /// Whether nothing is in flight, no fault or environment step is left, and each periodic action, taken and answered,
     /// leads back to the same state. Liveness is claimed of such states.
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool;
+
+    /// True if the system may stay in this state's cycle forever without becoming quiescent. `audit` accepts such a cycle.
+    fn may_never_rest(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        let _ = (world, state);
+        false
+    }
 
     /// The names of the labels that steps can have: handler, row of a table, what changed. Every label of every
     /// configuration, so that a dead one shows. At most 256.

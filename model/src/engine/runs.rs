@@ -38,7 +38,8 @@ pub struct Counted {
     pub progress: Progress,
     /// The properties that some state violates, one bit each.
     pub failed: u64,
-    /// The properties whose antecedent some state meets, one bit each.
+    /// The properties whose antecedent some state meets, one bit each. The bits after those of the properties stand for the
+    /// protocol's [conditions](Protocol::conditions) that some state has left.
     pub applied: u64,
     /// An event that its handler ignored.
     pub ignored: Option<String>,

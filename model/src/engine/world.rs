@@ -25,6 +25,7 @@ use smallvec::SmallVec;
 use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
+use crate::engine::condition::observation;
 use crate::engine::protocol::{Claim, Protocol};
 
 /// Stateright's id for the actor with this index.
@@ -160,8 +161,10 @@ impl<P: Protocol> World<P> {
             if failed & bit == 0 && !(claim.holds)(self, state) {
                 self.control.failed.fetch_or(bit, Ordering::Relaxed);
             }
-            if applied & bit == 0 && (claim.applies)(self, state) {
-                self.control.applied.fetch_or(bit, Ordering::Relaxed);
+        }
+        for (index, test) in (0..).map_while(|index| Some((index, observation(&self.protocol, index)?))) {
+            if applied >> index & 1 == 0 && test(self, state) {
+                self.control.applied.fetch_or(1 << index, Ordering::Relaxed);
             }
         }
     }

@@ -15,6 +15,7 @@
 pub mod compaction;
 pub mod consumer;
 mod exporter;
+mod faults;
 pub mod fencing;
 mod goal_list;
 pub(crate) mod keys;

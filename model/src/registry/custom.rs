@@ -1,7 +1,7 @@
 //! Configurations that users put together.
 //!
 //! A name says everything about such a configuration, so it can travel in a trace or to another machine:
-//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:walks=NUMBER,SEED,STEPS]`.
+//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:unconditional=true][:walks=NUMBER,SEED,STEPS]`.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -25,7 +25,12 @@ pub(crate) struct Question {
     pub(crate) rules: Vec<(String, String)>,
     /// Zero walks ask for an exhaustive search.
     pub(crate) walks: Option<Walks>,
+    /// Drops the conditions of the properties.
+    pub(crate) unconditional: bool,
 }
+
+/// The longest walk. Each step of a counterexample is kept in memory.
+pub(crate) const MAX_WALK_STEPS: u64 = 100_000;
 
 /// The configuration that a question describes.
 pub(crate) struct Custom<S = Arc<dyn Subject>> {
@@ -61,6 +66,9 @@ impl Question {
                     return Err(QuestionError::Invalid(format!("`{part}` is not walks=NUMBER,SEED,STEPS")));
                 };
                 question.walks = Some(Walks { seed, number, steps });
+            } else if key == "unconditional" {
+                let invalid = |_| QuestionError::Invalid(format!("`{part}` is not unconditional=true or false"));
+                question.unconditional = value.parse().map_err(invalid)?;
             } else {
                 question.bounds.push((key, value));
             }
@@ -82,7 +90,15 @@ impl Registry {
         if question.walks.is_some_and(|walks| walks.number > 0 && walks.steps == 0) {
             return Err(QuestionError::Invalid("a walk needs at least 1 step".to_owned()));
         }
+        if let Some(Walks { steps, .. }) = question.walks.filter(|walks| walks.steps > MAX_WALK_STEPS) {
+            return Err(QuestionError::Invalid(format!("a walk has at most {MAX_WALK_STEPS} steps, not {steps}")));
+        }
         let mut custom = self.with_changes(question)?;
+        if question.unconditional && !custom.subject.conditions().is_empty() {
+            let name = format!("{}:unconditional=true", custom.subject.name());
+            let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
+            custom.subject = custom.subject.without_conditions(name).ok_or_else(refused)?;
+        }
         if let Some(walks @ Walks { seed, number, steps }) = question.walks
             && let wanted = (number > 0).then_some(walks)
             && wanted != custom.subject.walks()

@@ -7,6 +7,7 @@ use fencepost_fixtures::Document;
 use timely::worker::Worker;
 
 use super::UnknownName;
+use crate::engine::condition::ConditionScope;
 use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::Explored;
@@ -108,6 +109,19 @@ pub trait Subject: Send + Sync {
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
         let _ = (name, walks);
         None
+    }
+    /// The conditions of its properties, in the order of their bits in [`Counted::applied`].
+    fn conditions(&self) -> Vec<ConditionScope> {
+        Vec::new()
+    }
+    /// The same configuration under another name, with every property claimed in every state.
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
+        let _ = name;
+        None
+    }
+    /// The faults that its bounds rule out, in words.
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        Vec::new()
     }
 }
 

@@ -10,6 +10,7 @@ use timely::worker::Worker;
 
 use super::names::trace_id_prefix;
 use super::subject::{Property, RenderError, Subject};
+use crate::engine::condition::ConditionScope;
 use crate::engine::distributed;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
@@ -83,6 +84,20 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
         Some(Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1)))
+    }
+
+    fn conditions(&self) -> Vec<ConditionScope> {
+        self.0.protocol.conditions().iter().map(|condition| condition.scope).collect()
+    }
+
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
+        let protocol = self.0.protocol.without_conditions();
+        let dropped = protocol.conditions().is_empty();
+        dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1)) as _)
+    }
+
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        self.0.protocol.impossible_faults()
     }
 
     fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
@@ -193,7 +208,8 @@ impl<P: Exported> Subject for Typed<P> {
         // First what must hold always, then the antecedents: each must hold somewhere.
         let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
         let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
-        world.properties = hold.chain(apply).collect();
+        let leave = self.0.protocol.conditions().iter().map(|one| Always::sometimes(one.scope.outside, one.is_left));
+        world.properties = hold.chain(apply).chain(leave).collect();
         let control = Arc::clone(&world.control);
         distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())
     }

@@ -4,6 +4,8 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
+use super::tree::ones;
+use crate::engine::condition::observation;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{World, WorldState};
 
@@ -107,10 +109,11 @@ impl Facts {
     /// Those of these facts that are true of a state.
     pub(super) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
         let claims = world.protocol.properties();
-        let open = |bits| super::tree::ones(bits).map_while(|index| Some((index, claims.get(index)?)));
+        let unviolated = ones(self.failed).map_while(|index| Some((index, claims.get(index)?)));
+        let unmet = ones(self.applied).map_while(|index| Some((index, observation(&world.protocol, index)?)));
         Self {
-            failed: open(self.failed).map(|(index, claim)| u64::from(!(claim.holds)(world, state)) << index).sum(),
-            applied: open(self.applied).map(|(index, claim)| u64::from((claim.applies)(world, state)) << index).sum(),
+            failed: unviolated.map(|(index, claim)| u64::from(!(claim.holds)(world, state)) << index).sum(),
+            applied: unmet.map(|(index, test)| u64::from(test(world, state)) << index).sum(),
         }
     }
 }

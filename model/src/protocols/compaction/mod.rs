@@ -106,6 +106,7 @@ pub struct Compaction {
     /// The configuration.
     pub setting: Setting,
     actors: Arc<[Actor]>,
+    unconditional: bool,
 }
 
 impl Compaction {
@@ -117,7 +118,7 @@ impl Compaction {
             parts.push(Part::Reader);
         }
         let actors = parts.into_iter().map(|part| Actor { part, setting }).collect();
-        Self { setting, actors }
+        Self { setting, actors, unconditional: false }
     }
 
     /// Which actor has the index `id`.

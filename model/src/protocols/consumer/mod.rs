@@ -80,6 +80,7 @@ pub struct Consumer {
     /// The configuration.
     pub setting: Setting,
     actors: Arc<[Actor; 2]>,
+    unconditional: bool,
 }
 
 /// What a step made an actor do.
@@ -95,7 +96,7 @@ impl Consumer {
     /// The protocol under `setting`.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
-        Self { setting, actors: Arc::new([false, true].map(|reads| Actor { reads, setting })) }
+        Self { setting, actors: Arc::new([false, true].map(|reads| Actor { reads, setting })), unconditional: false }
     }
 
     /// What a step made an actor do: the step is taken again. `None` where none takes part.

@@ -7,6 +7,7 @@ use super::client::State as PositionState;
 use super::log::{Kind, UNDEFINED};
 use super::message::NOBODY;
 use super::monitor::fault;
+use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 
@@ -66,6 +67,9 @@ fn is_stuck(state: &State) -> bool {
         && !client.waits
         && !client.idle
 }
+
+/// The events after which some properties are not claimed.
+pub(super) static CONDITIONS: &[Condition<Consumer>] = &[];
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[

@@ -91,6 +91,7 @@ pub struct Fencing {
     /// The configuration.
     pub setting: Setting,
     actors: Arc<[Actor]>,
+    unconditional: bool,
 }
 
 impl Fencing {
@@ -105,7 +106,7 @@ impl Fencing {
             roles.push(Role::Producer);
         }
         let actors = roles.into_iter().map(|role| Actor { role, setting, start }).collect();
-        Self { setting, actors }
+        Self { setting, actors, unconditional: false }
     }
 
     /// Which actor has the index `id`.

@@ -97,6 +97,7 @@ pub struct Replication {
     /// The configuration.
     pub setting: Setting,
     actors: Arc<[Actor]>,
+    unconditional: bool,
 }
 
 /// What a step made an actor do.
@@ -113,7 +114,7 @@ impl Replication {
     #[must_use]
     pub fn new(setting: Setting) -> Self {
         let parts = (0..setting.bounds.brokers).map(Part::Broker).chain([Part::Controller]);
-        Self { setting, actors: parts.map(|part| Actor { part, setting }).collect() }
+        Self { setting, actors: parts.map(|part| Actor { part, setting }).collect(), unconditional: false }
     }
 
     /// Which actor has the index `id`.

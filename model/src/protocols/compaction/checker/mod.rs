@@ -12,6 +12,7 @@ use super::broker::Broker;
 use super::message::{Msg, Timer};
 use super::reader::Reader;
 use super::{Compaction, display, enabled, properties};
+use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -65,6 +66,18 @@ impl Protocol for Compaction {
 
     fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { unconditional: true, ..self.clone() }
+    }
+
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        crate::protocols::faults::compaction(&self.setting.bounds)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> u32 {

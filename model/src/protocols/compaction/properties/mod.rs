@@ -21,6 +21,7 @@ use super::labels::Trail;
 use super::monitor::bit;
 use super::round::{self, Round};
 use super::{Compaction, log_selection};
+use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 
@@ -45,6 +46,9 @@ fn has_aborted(_: &World<Compaction>, state: &State) -> bool {
 fn stamped(_: &World<Compaction>, state: &State) -> bool {
     any_batch(state, |_, batch| batch.due != 0)
 }
+
+/// The events after which some properties are not claimed.
+pub(super) static CONDITIONS: &[Condition<Compaction>] = &[];
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[

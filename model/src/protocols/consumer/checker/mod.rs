@@ -11,6 +11,7 @@ use super::actors::{Actor, ActorState, Actors};
 use super::enabled::at_consumer;
 use super::message::{CONSUMER, Msg, Timer};
 use super::{Consumer, client, cluster, display, properties};
+use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -64,6 +65,18 @@ impl Protocol for Consumer {
 
     fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { unconditional: true, ..self.clone() }
+    }
+
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        crate::protocols::faults::consumer(&self.setting.bounds)
     }
 
     fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {

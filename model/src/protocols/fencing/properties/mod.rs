@@ -16,6 +16,7 @@ use super::consumer::{Consumer, Life};
 use super::coordinator::{Coordinator, Member, Phase};
 use super::fail_over::MISSING;
 use super::partitions::Partitions;
+use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Protocol};
 use crate::engine::world::WorldState;
 
@@ -42,6 +43,9 @@ pub mod bit {
 }
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
+
+/// The events after which some properties are not claimed.
+pub(super) static CONDITIONS: &[Condition<Fencing>] = &[];
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[

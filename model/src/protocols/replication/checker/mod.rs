@@ -12,6 +12,7 @@ use super::broker::Broker;
 use super::controller::Controller;
 use super::message::{Msg, Timer};
 use super::{Replication, display, enabled, properties};
+use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -75,6 +76,18 @@ impl Protocol for Replication {
 
     fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { unconditional: true, ..self.clone() }
+    }
+
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        crate::protocols::faults::replication(&self.setting.bounds)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {

@@ -1,4 +1,8 @@
-//! Quiescent states, and what must be true in them: P7a and P7c.
+//! Quiescent states, and what must be true in them: `replicas-catch-up` (P7a) and `watermark-reaches-end` (P7c).
+//!
+//! In Kafka, delayed fetches expire, lost requests time out and the lag time passes without end. The bounds limit these
+//! timers, so a run can stop before they have done their work. The properties therefore judge a quiescent state only
+//! after the timers have run a few more times.
 
 use smallvec::SmallVec;
 use stateright::Model;
@@ -10,60 +14,101 @@ use crate::engine::world::{Action, ActionOf, World};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::{bit, members};
+use crate::protocols::replication::log::UNDEFINED;
 use crate::protocols::replication::message::Timer;
 use crate::protocols::replication::replica_state::Parked;
 
-/// Whether nothing is in flight, no fault and no step of the environment is left, and each thing that recurs (a fetch, the
-/// end of a fetch's wait, the lag time), taken and answered, leads back to the same state.
+/// More steps than any exchange that ends has.
+const EXCHANGE_STEPS: usize = 64;
+/// Enough for a follower to time out, back off, catch up and join the ISR, and for the leader to shrink the ISR.
+const TIMER_ROUNDS: usize = 6;
+
+type Actions = SmallVec<[ActionOf<Replication>; 8]>;
+
+/// True if nothing is in flight, no fault or write is left, and each periodic step leads back to the same state.
 #[must_use]
 pub fn is_quiescent(world: &World<Replication>, state: &State) -> bool {
-    if !state.network.is_empty() || !state.actors.controller.log.is_empty() {
+    if !state.network.is_empty() {
         return false;
     }
-    let protocol = &world.protocol;
-    let mut left = false;
-    let mut recurs: SmallVec<[ActionOf<Replication>; 8]> = SmallVec::new();
-    for id in 0..=state.actors.count {
-        protocol.timers(&state.actors, id, &mut |timer| match timer {
-            Timer::Poll => recurs.push(Action::Timeout(id, timer)),
-            Timer::Expire { .. } | Timer::Checkpoint | Timer::ShrinkIsr => {}
-            _ => left = true,
-        });
-    }
-    for (id, broker) in state.actors.numbered() {
-        let parked = (0..).zip(&broker.parked).filter(|(_, parked)| **parked != Parked::NONE);
-        recurs.extend(parked.map(|(place, _)| Action::Timeout(id, Timer::Expire { place })));
-        if broker.leads() {
-            recurs.push(Action::Timeout(id, Timer::ShrinkIsr));
-        }
-    }
-    !left
-        && state.actors.numbered().all(|(id, _)| is_answered(state, id))
-        && recurs.into_iter().all(|action| leads_back(world, state, action))
+    let periodic = |timer| {
+        matches!(timer, Timer::Poll | Timer::Copy | Timer::Expire { .. } | Timer::ShrinkIsr | Timer::Checkpoint)
+    };
+    let leads_back = |action| observable(exchange(world, state, action)) == observable(state.clone());
+    enabled(world, state, |timer| !periodic(timer)).is_empty()
+        && enabled(world, state, |timer| timer != Timer::Checkpoint).into_iter().all(leads_back)
 }
 
-/// Whether each request that a broker waits for waits itself, at who was asked. One that was lost is given up in time.
-fn is_answered(state: &State, id: u8) -> bool {
+/// If `state` is quiescent, returns what becomes of it once the timers that the bounds leave out have run too.
+pub(super) fn at_rest(world: &World<Replication>, state: &State) -> Option<State> {
+    let mut rest = is_quiescent(world, state).then(|| state.clone())?;
+    for _ in 0..TIMER_ROUNDS {
+        let before = observable(rest.clone());
+        for action in enabled(world, &rest, |timer| matches!(timer, Timer::Poll | Timer::Copy)) {
+            if enabled(world, &rest, |_| true).contains(&action) {
+                rest = exchange(world, &rest, action);
+            }
+        }
+        let pairs = (0..rest.actors.count).flat_map(|id| (0..state.actors.count).map(move |peer| (id, peer)));
+        for (id, peer) in pairs {
+            if let Some(action) = timeout(&rest, id, peer) {
+                rest = exchange(world, &rest, action);
+            }
+        }
+        for id in 0..rest.actors.count {
+            if rest.actors.brokers()[usize::from(id)].leads() {
+                rest = exchange(world, &rest, Action::Timeout(id, Timer::ShrinkIsr));
+            }
+        }
+        if observable(rest.clone()) == before {
+            break;
+        }
+    }
+    Some(rest)
+}
+
+fn enabled(world: &World<Replication>, state: &State, wanted: impl Fn(Timer) -> bool) -> Actions {
+    let mut actions = Actions::new();
+    for id in 0..=state.actors.count {
+        world.protocol.timers(&state.actors, id, &mut |timer| {
+            actions.extend(wanted(timer).then_some(Action::Timeout(id, timer)));
+        });
+    }
+    actions
+}
+
+/// The timeout that ends the wait of broker `id` for `peer`: its delayed fetch expires, or it gives up a lost request.
+fn timeout(state: &State, id: u8, peer: u8) -> Option<ActionOf<Replication>> {
     let brokers = state.actors.brokers();
-    brokers[usize::from(id)].outstanding.iter().zip(brokers).all(|(owed, peer)| {
-        *owed == 0 || peer.parked.iter().any(|parked| parked.from == id && parked.sent.round + 1 == *owed)
+    let round = brokers[usize::from(id)].outstanding[usize::from(peer)].checked_sub(1)?;
+    let is_request = |parked: &Parked| parked.from == id && parked.sent.round == round;
+    let delayed = (0..).zip(&brokers[usize::from(peer)].parked).find(|(_, parked)| is_request(parked));
+    Some(match delayed {
+        Some((place, _)) => Action::Timeout(peer, Timer::Expire { place }),
+        None => Action::Timeout(id, Timer::Fail { peer }),
     })
 }
 
-fn leads_back(world: &World<Replication>, state: &State, action: ActionOf<Replication>) -> bool {
-    /// More answers than any exchange has.
-    const ANSWERS: usize = 32;
-    let Some(mut at) = world.next_state(state, action) else { return false };
-    for _ in 0..ANSWERS {
-        let Some(envelope) = at.network.first().copied() else { break };
-        let Some(next) = world.next_state(&at, Action::Deliver(envelope)) else { return false };
-        at = next;
+/// Takes a step, and then delivers messages and applies metadata until neither is left.
+fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replication>) -> State {
+    let mut at = world.next_state(state, action).expect("a timer can always run out");
+    for _ in 0..EXCHANGE_STEPS {
+        let apply = || enabled(world, &at, |timer| matches!(timer, Timer::Apply(_))).pop();
+        let Some(next) = at.network.first().copied().map(Action::Deliver).or_else(apply) else { break };
+        at = world.next_state(&at, next).expect("a listed action can be taken");
     }
-    // How often the lag time has passed is a matter of the bounds.
-    for (broker, before) in at.actors.all.iter_mut().zip(&state.actors.all) {
-        broker.lags = before.lags;
+    at
+}
+
+/// Removes the lag bookkeeping. The lag timer clears it and the next fetch sets it, so it never comes to rest.
+fn observable(mut state: State) -> State {
+    for broker in &mut state.actors.all {
+        broker.lags = 0;
+        for remote in &mut broker.remotes {
+            (remote.caught_up, remote.end_at_fetch) = (false, UNDEFINED);
+        }
     }
-    at.actors == state.actors && at.network.is_empty()
+    state
 }
 
 fn leader(state: &State) -> Option<&Broker> {
@@ -76,12 +121,19 @@ pub(super) fn is_led(state: &State) -> bool {
     leader(state).is_some()
 }
 
-pub(super) fn everybody_is_in_sync(state: &State) -> bool {
+/// The followers that are running, registered and unfenced.
+pub(super) fn live_followers(state: &State) -> impl Iterator<Item = u8> {
     let now = &state.actors.controller.now;
-    state.actors.numbered().all(|(id, broker)| {
-        let stays = broker.up && has_returned(state, id, broker) && now.is_active(id);
-        !stays || now.isr & bit(id) != 0
-    })
+    let is_live = |id: u8, broker: &Broker| broker.up && has_returned(state, id, broker) && now.is_active(id);
+    state.actors.numbered().filter(move |(id, broker)| *id != now.leader && is_live(*id, broker)).map(|(id, _)| id)
+}
+
+pub(super) fn everybody_is_in_sync(state: &State) -> bool {
+    live_followers(state).all(|id| state.actors.controller.now.isr & bit(id) != 0)
+}
+
+pub(super) fn has_records(state: &State) -> bool {
+    leader(state).is_some_and(|leader| leader.log.end > leader.log.start)
 }
 
 pub(super) fn may_commit(world: &World<Replication>, state: &State) -> bool {

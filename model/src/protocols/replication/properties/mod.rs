@@ -12,7 +12,9 @@ mod logs;
 mod steps;
 
 pub use self::convergence::is_quiescent;
-use self::convergence::{all_is_committed, everybody_is_in_sync, is_led, may_commit};
+use self::convergence::{
+    all_is_committed, at_rest, everybody_is_in_sync, has_records, is_led, live_followers, may_commit,
+};
 use self::logs::{
     committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
     leader_is_complete, lies_in, logs_match, one_writer_per_epoch, pairs,
@@ -23,6 +25,7 @@ use super::Replication;
 use super::message::Msg;
 use super::monitor::wrong;
 use super::replica_state::Role;
+use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 
@@ -38,25 +41,37 @@ mod bit_of {
 const CL: &str = "clean elections, and no record lost by a crash";
 const LOSSY: &str = "clean elections; a replica that lost records was out of the in-sync set before it came back";
 
-fn clean(state: &State) -> bool {
-    !state.actors.controller.unclean && state.actors.brokers().iter().all(|broker| !broker.lost)
+const UNCLEAN: Condition<Replication> = Condition::new(
+    "after an unclean election",
+    &["P1a", "P1b", "P1c", "P1d", "P2b", "P4b", "P4d", "P4e"],
+    |_, state| state.actors.controller.unclean,
+);
+const LOST: Condition<Replication> =
+    Condition::new("after a crash that loses records", &["P1a", "P1d", "P2b", "P4b", "P4d", "P4e"], |_, state| {
+        state.actors.brokers().iter().any(|broker| broker.lost)
+    });
+const LOST_IN_SYNC: Condition<Replication> =
+    Condition::new("after an electable replica returns with lost records", &["P1b", "P1c"], |_, state| {
+        state.actors.controller.beyond
+    });
+
+/// The events after which some properties are not claimed.
+pub(super) static CONDITIONS: &[Condition<Replication>] = &[UNCLEAN, LOST, LOST_IN_SYNC];
+
+fn clean(world: &World<Replication>, state: &State) -> bool {
+    !UNCLEAN.excuses(world, state) && !LOST.excuses(world, state)
 }
 
-fn lossy(state: &State) -> bool {
-    let controller = &state.actors.controller;
-    !controller.unclean && !controller.beyond
+fn lossy(world: &World<Replication>, state: &State) -> bool {
+    !UNCLEAN.excuses(world, state) && !LOST_IN_SYNC.excuses(world, state)
 }
 
-fn always(_: &World<Replication>, _: &State) -> bool {
-    true
+fn under_clean(world: &World<Replication>, state: &State) -> bool {
+    clean(world, state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
 }
 
-fn under_clean(_: &World<Replication>, state: &State) -> bool {
-    clean(state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
-}
-
-fn under_lossy(_: &World<Replication>, state: &State) -> bool {
-    lossy(state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
+fn under_lossy(world: &World<Replication>, state: &State) -> bool {
+    lossy(world, state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
 }
 
 fn right(state: &State, fault: u8) -> bool {
@@ -92,29 +107,29 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         id: "P1a",
         statement: "no two records are ever committed at one offset",
         assumption: CL,
-        holds: |_, state| !clean(state) || right(state, wrong::P1A) && committed_agree(state),
+        holds: |world, state| !clean(world, state) || right(state, wrong::P1A) && committed_agree(state),
         applies: under_clean,
     },
     Claim {
         id: "P1b",
         statement: "a live leader that has applied its election holds every committed record",
         assumption: LOSSY,
-        holds: |_, state| !lossy(state) || leader_is_complete(state, |_| u8::MAX),
+        holds: |world, state| !lossy(world, state) || leader_is_complete(state, |_| u8::MAX),
         applies: under_lossy,
     },
     Claim {
         id: "P1c",
         statement: "every in-sync and every eligible replica holds every committed record",
         assumption: LOSSY,
-        holds: |_, state| !lossy(state) || in_sync_is_complete(state),
+        holds: |world, state| !lossy(world, state) || in_sync_is_complete(state),
         applies: under_lossy,
     },
     Claim {
         id: "P1d",
         statement: "a live leader that has applied its election holds every acknowledged record",
         assumption: CL,
-        holds: |_, state| !clean(state) || leader_is_complete(state, |broker| broker.acked),
-        applies: |_, state| clean(state) && state.actors.brokers().iter().any(|broker| broker.acked != 0),
+        holds: |world, state| !clean(world, state) || leader_is_complete(state, |broker| broker.acked),
+        applies: |world, state| clean(world, state) && state.actors.brokers().iter().any(|broker| broker.acked != 0),
     },
     Claim {
         id: "P2a",
@@ -127,7 +142,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         id: "P2b",
         statement: "the logs of in-sync replicas are equal below their high watermarks",
         assumption: CL,
-        holds: |_, state| !clean(state) || in_sync_agree(state),
+        holds: |world, state| !clean(world, state) || in_sync_agree(state),
         applies: under_clean,
     },
     Claim {
@@ -162,7 +177,9 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         id: "P4b",
         statement: "every member of a leader's maximal ISR has the leader's log up to the high watermark",
         assumption: CL,
-        holds: |_, state| !clean(state) || state.actors.brokers().iter().all(|broker| is_covered(state, broker)),
+        holds: |world, state| {
+            !clean(world, state) || state.actors.brokers().iter().all(|broker| is_covered(state, broker))
+        },
         applies: under_clean,
     },
     Claim {
@@ -182,14 +199,14 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         id: "P4d",
         statement: "the latest offset reported to clients never decreases",
         assumption: CL,
-        holds: |world, state| !clean(state) || latest_is_monotone(world, state),
+        holds: |world, state| !clean(world, state) || latest_is_monotone(world, state),
         applies: under_clean,
     },
     Claim {
         id: "P4e",
         statement: "no replica truncates below its own high watermark",
         assumption: CL,
-        holds: |_, state| !clean(state) || right(state, wrong::P4E),
+        holds: |world, state| !clean(world, state) || right(state, wrong::P4E),
         applies: under_clean,
     },
     Claim {
@@ -219,21 +236,27 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         id: "P7a",
         statement: "in a quiescent state, every live and unfenced replica is in sync",
         assumption: "the leader is running",
-        holds: |world, state| !(is_quiescent(world, state) && is_led(state)) || everybody_is_in_sync(state),
-        applies: |world, state| is_quiescent(world, state) && is_led(state),
+        holds: |world, state| at_rest(world, state).is_none_or(|rest| !is_led(&rest) || everybody_is_in_sync(&rest)),
+        applies: |world, state| {
+            at_rest(world, state).is_some_and(|rest| is_led(&rest) && live_followers(&rest).next().is_some())
+        },
     },
     Claim {
         id: "P7b",
         statement: "a follower with N leader epochs receives at most N + 1 diverging or out-of-range responses in a row",
         assumption: "",
         holds: |_, state| right(state, wrong::P7B),
-        applies: always,
+        applies: |_, state| state.network.iter().any(|one| may_truncate(&one.msg)),
     },
     Claim {
         id: "P7c",
         statement: "in a quiescent state, the high watermark is at the log's end",
         assumption: "the leader and all unfenced ISR members are running, and they satisfy min.insync.replicas",
-        holds: |world, state| !(is_quiescent(world, state) && may_commit(world, state)) || all_is_committed(state),
-        applies: |world, state| is_quiescent(world, state) && may_commit(world, state),
+        holds: |world, state| {
+            at_rest(world, state).is_none_or(|rest| !may_commit(world, &rest) || all_is_committed(&rest))
+        },
+        applies: |world, state| {
+            at_rest(world, state).is_some_and(|rest| may_commit(world, &rest) && has_records(&rest))
+        },
     },
 ];

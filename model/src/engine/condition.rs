@@ -1,0 +1,52 @@
+//! Events after which some properties are no longer claimed, such as an unclean election.
+//!
+//! A property is trivially true after such an event. A run records that it happened, so that its reports can say which
+//! properties were not checked throughout.
+
+use super::protocol::Protocol;
+use super::world::{World, WorldState};
+
+/// The condition that an event has not happened.
+#[non_exhaustive]
+pub struct Condition<P: Protocol> {
+    pub(crate) scope: ConditionScope,
+    pub(crate) is_left: fn(&World<P>, &WorldState<P>) -> bool,
+}
+
+/// Where a condition switches properties off, and which ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ConditionScope {
+    /// Completes "not checked ...", for example "after an unclean election".
+    pub outside: &'static str,
+    /// The ids of the properties.
+    pub properties: &'static [&'static str],
+}
+
+impl<P: Protocol> Condition<P> {
+    /// `is_left` is true in the states outside the condition. Like a property, it may read only the views that
+    /// [`Reads`](super::survey::Reads) declares.
+    pub const fn new(
+        outside: &'static str,
+        properties: &'static [&'static str],
+        is_left: fn(&World<P>, &WorldState<P>) -> bool,
+    ) -> Self {
+        Self { scope: ConditionScope { outside, properties }, is_left }
+    }
+
+    /// True if the condition's properties are not claimed in this state. Each of them must call this in both
+    /// [`holds`](super::protocol::Claim::holds) and [`applies`](super::protocol::Claim::applies).
+    #[inline]
+    pub fn excuses(&self, world: &World<P>, state: &WorldState<P>) -> bool {
+        (self.is_left)(world, state) && !world.protocol.conditions().is_empty()
+    }
+}
+
+/// The test behind a bit of [`Counted::applied`](super::runs::Counted::applied): first the properties' antecedents, then
+/// one test per condition for having left it.
+#[inline]
+pub(crate) fn observation<P: Protocol>(protocol: &P, bit: usize) -> Option<fn(&World<P>, &WorldState<P>) -> bool> {
+    let claims = protocol.properties();
+    let left = || protocol.conditions().get(bit - claims.len()).map(|condition| condition.is_left);
+    claims.get(bit).map(|claim| claim.applies).or_else(left)
+}
