@@ -60,20 +60,54 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     pub(super) fn configurations<P: Tunable<Mutant = M>>(
         self,
         model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
-    ) -> Vec<Configuration<P>> {
+    ) -> Vec<Configuration<P>>
+    where
+        B: PartialEq,
+    {
+        let build = |scenario: &Scenario<M, B>, variant, mutant, name: String, tier, reason| {
+            let protocol = model(variant, mutant, scenario)
+                .unwrap_or_else(|| panic!("scenario {} names the unknown variant {variant}", scenario.name));
+            let name = format!("{}/{name}", P::NAME);
+            P::validate(&protocol.bounds(), mutant).unwrap_or_else(|problem| panic!("{name}: {problem}"));
+            Configuration { name, tier, reason, walks: scenario.walks, protocol }
+        };
         let mut configurations = Vec::new();
-        for scenario @ &Scenario { name, tier, reason, walks, .. } in &self.all {
+        for scenario @ &Scenario { name, tier, reason, .. } in &self.all {
             let reason = reason.unwrap_or_else(|| panic!("scenario {name} has no description"));
             assert!(!scenario.runs.is_empty(), "scenario {name} has no variant");
             for &(variant, mutant) in &scenario.runs {
-                let protocol = model(variant, mutant, scenario)
-                    .unwrap_or_else(|| panic!("scenario {name} names the unknown variant {variant}"));
-                let name = format!("{}/{}", P::NAME, scenario.configuration(variant, mutant));
-                P::validate(&protocol.bounds(), mutant).unwrap_or_else(|problem| panic!("{name}: {problem}"));
-                configurations.push(Configuration { name, tier, reason, walks, protocol });
+                let name = scenario.configuration(variant, mutant);
+                configurations.push(build(scenario, variant, mutant, name, tier, reason));
             }
         }
+        for (scenario, variant, name) in self.missing_controls() {
+            configurations.push(build(scenario, variant, M::default(), name, Tier::Full, CONTROL));
+        }
         configurations
+    }
+
+    /// A mutant causes only those violations that its *control*, the same variant and bounds without it, does not have.
+    /// Returns the scenario, variant and name of each control that no scenario lists.
+    fn missing_controls(&self) -> Vec<(&Scenario<M, B>, &'static str, String)>
+    where
+        B: PartialEq,
+    {
+        let runs = || self.all.iter().flat_map(|scenario| scenario.runs.iter().map(move |run| (scenario, *run)));
+        let (listed, mutants): (Vec<_>, Vec<_>) = runs().partition(|(_, (_, mutant))| *mutant == M::default());
+        let mut controls: Vec<(&Scenario<M, B>, _, _)> = Vec::new();
+        for (scenario, (variant, mutant)) in mutants {
+            let is_control = |other, other_variant| other_variant == variant && scenario.has_bounds_of(other);
+            if listed.iter().any(|(other, (variant, _))| is_control(other, *variant))
+                || controls.iter().any(|(other, variant, _)| is_control(other, *variant))
+            {
+                continue;
+            }
+            // Some names stand for several bounds. A control must not change which of them the name selects.
+            let ambiguous = self.all.iter().any(|other| other.name == scenario.name && !scenario.has_bounds_of(other));
+            let suffix = if ambiguous { format!("-without-{mutant}") } else { String::new() };
+            controls.push((scenario, variant, format!("{variant}/{}{suffix}", scenario.name)));
+        }
+        controls
     }
 
     pub(super) fn violations(self) -> Vec<Violation<M>> {
@@ -82,6 +116,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
 }
 
 pub(super) const EXPOSES: &str = "small bounds that expose the mutant";
+const CONTROL: &str = "the bounds of a mutant, checked without it";
 
 impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
     /// Sets the description that `check --list` shows.
@@ -125,6 +160,13 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
     pub(super) fn sampled(&mut self, walks: Walks) -> &mut Self {
         self.walks = Some(walks);
         self
+    }
+
+    fn has_bounds_of(&self, other: &Self) -> bool
+    where
+        B: PartialEq,
+    {
+        (&self.bounds, self.mixed, self.walks) == (&other.bounds, other.mixed, other.walks)
     }
 
     fn configuration(&self, variant: &str, mutant: M) -> String {
