@@ -4,6 +4,7 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Trace, TraceId,
 use fencepost_fixtures::variants::{self, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 
+use super::goal_list;
 use crate::engine::protocol::{Catalogue, Exported, Goal, Walk};
 use crate::engine::repeat::same_kind;
 use crate::engine::world::{ActionOf, World};
@@ -140,12 +141,7 @@ impl<P: Exporter> Exported for P {
         let fixed = World::new(fixed);
         let twin = P::render_twin(goal, world, walk, &fixed)?
             .ok_or("the fixed variant behaves the same, so a twin would show nothing")?;
-        let outcome = if twin.averted {
-            "under the right rules it does not come to that"
-        } else {
-            "the same choices under the right rules"
-        };
-        let title = format!("{}: {outcome}", goal.title);
+        let title = goal_list::title(&id).map_or_else(|| format!("With the fix: {}", goal.title), str::to_owned);
         let bounds = P::twin_bounds(goal.configuration.rsplit('/').next().unwrap_or_default());
         let configuration = format!("{}/{variant}/{bounds}", P::NAME);
         let mut document = twin.document(&fixed.protocol, &configuration, id, title, goal.rests_on.clone());

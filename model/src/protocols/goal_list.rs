@@ -2,6 +2,9 @@
 //!
 //! Trace ids are never renamed, so there are two schemes for the ids of coverage traces.
 
+use std::collections::HashMap;
+use std::sync::LazyLock;
+
 use fencepost_fixtures::TraceId;
 
 use super::scenario::Violation;
@@ -10,8 +13,8 @@ use crate::engine::protocol::{Aim, Goal};
 /// A configuration without its protocol, and the labels to reach in it.
 pub(crate) type Coverage<Label> = [(&'static str, &'static [Label])];
 
-/// A configuration, what happens there, the violated properties, and the sources to cite.
-pub(super) type Broken = (&'static str, &'static str, &'static [&'static str], &'static [&'static str]);
+/// A configuration, the violated properties, and the sources to cite.
+pub(super) type Broken = (&'static str, &'static [&'static str], &'static [&'static str]);
 
 /// The goals of one protocol. Ids and configurations are given without the protocol's name.
 pub(crate) struct GoalList {
@@ -25,22 +28,14 @@ impl GoalList {
     }
 
     /// Adds a goal. If `twin` is given, the twin's id is `id` with that suffix.
-    pub(crate) fn add(
-        &mut self,
-        id: &str,
-        title: &str,
-        configuration: &str,
-        aim: Aim,
-        rests_on: &[&str],
-        twin: Option<&str>,
-    ) {
+    pub(crate) fn add(&mut self, id: &str, configuration: &str, aim: Aim, rests_on: &[&str], twin: Option<&str>) {
         let protocol = self.protocol;
         let trace_id = |suffix| -> TraceId {
             format!("{protocol}/{id}{suffix}").parse().unwrap_or_else(|error| panic!("invalid goal {id}: {error}"))
         };
         self.goals.push(Goal {
             id: trace_id(""),
-            title: title.to_owned(),
+            title: title(&trace_id("")).map_or_else(|| default_title(&aim, configuration), str::to_owned),
             configuration: format!("{protocol}/{configuration}"),
             aim,
             rests_on: rests_on.iter().map(ToString::to_string).collect(),
@@ -48,23 +43,20 @@ impl GoalList {
         });
     }
 
-    /// Adds the goals `BOUNDS/VARIANT/violates-PROPERTY`, with twins unless `unrepaired`. `harm` completes the titles.
+    /// Adds the goals `BOUNDS/VARIANT/violates-PROPERTY`, with twins unless `unrepaired`.
     pub(super) fn scenario_violations<M>(
         &mut self,
         repaired: &[Broken],
         unrepaired: &[Broken],
         mutants: &[Violation<M>],
-        harm: fn(&str) -> &'static str,
     ) {
-        let mutants: Vec<_> =
-            mutants.iter().map(|one| (&*one.configuration, one.title, one.properties, one.sources)).collect();
+        let mutants: Vec<_> = mutants.iter().map(|one| (&*one.configuration, one.properties, one.sources)).collect();
         for (table, twin) in [(&mutants[..], Some("-twin")), (repaired, Some("-twin")), (unrepaired, None)] {
-            for (configuration, what, properties, sources) in table {
+            for (configuration, properties, sources) in table {
                 for property in *properties {
                     let name = property.to_lowercase().replace('\'', "-exactly");
                     let id = format!("{}/violates-{name}", folder(configuration));
-                    let title = format!("{what}: {}", harm(property));
-                    self.add(&id, &title, configuration, Aim::Violation(property), sources, twin);
+                    self.add(&id, configuration, Aim::Violation(property), sources, twin);
                 }
             }
         }
@@ -79,7 +71,7 @@ impl GoalList {
     ) {
         for label in labels.iter().map(|label| (*label).into()) {
             let id = format!("row/{}", slug(label, &['\'']));
-            self.add(&id, label, configuration, Aim::Label(vec![label]), rests_on, None);
+            self.add(&id, configuration, Aim::Label(vec![label]), rests_on, None);
         }
     }
 
@@ -87,12 +79,37 @@ impl GoalList {
     pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(&mut self, table: &Coverage<L>, page: &str) {
         for (configuration, labels) in table {
             for label in labels.iter().map(|label| (*label).into()) {
-                let (section, text) = label.split_once(' ').expect("a label starts with its section");
+                let (section, _) = label.split_once(' ').expect("a label starts with its section");
                 let id = format!("{}/{}", folder(configuration), slug(label, &['\'', '-']));
-                let title = text[..1].to_uppercase() + &text[1..];
-                self.add(&id, &title, configuration, Aim::Label(vec![label]), &[&format!("{page} {section}")], None);
+                self.add(&id, configuration, Aim::Label(vec![label]), &[&format!("{page} {section}")], None);
             }
         }
+    }
+}
+
+/// The title of a generated trace. Each protocol's `export/titles.txt` has one `ID TITLE` per line.
+pub(super) fn title(id: &TraceId) -> Option<&'static str> {
+    const FILES: [(&str, &str); 4] = [
+        ("fencing", include_str!("fencing/export/titles.txt")),
+        ("compaction", include_str!("compaction/export/titles.txt")),
+        ("replication", include_str!("replication/export/titles.txt")),
+        ("consumer", include_str!("consumer/export/titles.txt")),
+    ];
+    static TITLES: LazyLock<HashMap<(&str, &str), &str>> = LazyLock::new(|| {
+        let lines = FILES.iter().flat_map(|(protocol, file)| file.lines().map(move |line| (*protocol, line)));
+        let entry =
+            |(protocol, line): (_, &'static str)| line.split_once(' ').map(|(id, title)| ((protocol, id), title));
+        lines.filter_map(entry).collect()
+    });
+    let titles: &HashMap<(&str, &str), &'static str> = &TITLES;
+    titles.get(&id.as_str().split_once('/')?).copied()
+}
+
+/// A goal that another trace covers has no trace in the corpus, and needs no written title.
+fn default_title(aim: &Aim, configuration: &str) -> String {
+    match aim {
+        Aim::Violation(property) => format!("Counterexample to {property} in {configuration}"),
+        Aim::Label(labels) => format!("Reaches the rule {}", labels.join(" + ")),
     }
 }
 

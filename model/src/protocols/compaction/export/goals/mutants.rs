@@ -12,13 +12,12 @@ use crate::protocols::scenario::{Scenarios, Violation};
 const ALIKE: &[(Mutant, &str)] = &[(Mutant::StaysAtHorizon, "L6")];
 
 pub(super) fn goals(list: &mut GoalList) {
-    for Violation { mutant, configuration, properties, title, sources } in
-        Scenarios::of(ORACLE, &[scenarios]).violations()
+    for Violation { mutant, configuration, properties, sources, .. } in Scenarios::of(ORACLE, &[scenarios]).violations()
     {
         for &property in properties {
             let id = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
             let twin = (!ALIKE.contains(&(mutant, property))).then_some("/repaired");
-            list.add(&id, title, &configuration, Aim::Violation(property), &[&["KIP-534"], sources].concat(), twin);
+            list.add(&id, &configuration, Aim::Violation(property), &[&["KIP-534"], sources].concat(), twin);
         }
     }
 }

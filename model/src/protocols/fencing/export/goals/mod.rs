@@ -15,21 +15,14 @@ use crate::protocols::goal_list::{Coverage, GoalList};
 
 const BASE: &str = "two-members-two-targets";
 
-fn violation(
-    list: &mut GoalList,
-    configuration: &str,
-    property: &'static str,
-    id: &str,
-    title: &str,
-    rests_on: &[&str],
-) {
+fn violation(list: &mut GoalList, configuration: &str, property: &'static str, id: &str, rests_on: &[&str]) {
     let twin = match property {
         // A twin would show nothing if the fixed variant behaves the same.
         _ if SHARED.contains(&id) => None,
         "S3" => Some("-refused"),
         _ => Some("-under-the-oracle"),
     };
-    list.add(id, title, configuration, Aim::Violation(property), rests_on, twin);
+    list.add(id, configuration, Aim::Violation(property), rests_on, twin);
 }
 
 /// The violations that the oracle has as well.
@@ -52,7 +45,6 @@ pub fn goals() -> Vec<Goal> {
         &base("kafka-4.3"),
         "S3",
         "late-commit-after-second-revocation",
-        "A late commit of the previous owner is accepted, though the partition is another's by now",
         &["KIP-1251", "KAFKA-19974", "ConsumerGroup#validateOffsetCommit"],
     );
     violation(
@@ -60,7 +52,6 @@ pub fn goals() -> Vec<Goal> {
         "kafka-4.4/smaller-subscription",
         "S3",
         "late-commit-after-smaller-subscription",
-        "A late commit is accepted after a subscription shrank while the target waited, though the partition is another's",
         &["KIP-1251", "KIP-1263", "KAFKA-19431", "ConsumerGroup#validateOffsetCommit"],
     );
     violation(
@@ -68,7 +59,6 @@ pub fn goals() -> Vec<Goal> {
         &base("kafka-4.2"),
         "S3",
         "late-commit-after-second-revocation-under-the-strict-check",
-        "The strict check does not refuse the late commit either, since the member epoch is kept",
         &["KIP-848", "KAFKA-19974", "ConsumerGroup#validateOffsetCommit"],
     );
     violation(
@@ -76,44 +66,22 @@ pub fn goals() -> Vec<Goal> {
         &base("revocation-epoch-kept"),
         "S3",
         "late-commit-after-second-revocation-under-a-revocation-epoch",
-        "One revocation epoch a member does not refuse the late commit either",
         &["KIP-1251"],
     );
-    violation(
-        &mut list,
-        &base("no-fencing"),
-        "S3",
-        "late-commit-without-fencing",
-        "Without a fence the previous owner's late commit is accepted, though the partition is another's by now",
-        &["KIP-1251"],
-    );
+    violation(&mut list, &base("no-fencing"), "S3", "late-commit-without-fencing", &["KIP-1251"]);
     for (variant, id) in
         [("kafka-4.0", "owner-refused-by-the-strict-check"), ("kafka-4.2", "owner-refused-by-the-strict-check-of-4.2")]
     {
-        violation(
-            &mut list,
-            &base(variant),
-            "S4",
-            id,
-            "The owner's commit is refused, because its member epoch rose while the commit was on its way",
-            &["KIP-1251", "KAFKA-20066"],
-        );
+        violation(&mut list, &base(variant), "S4", id, &["KIP-1251", "KAFKA-20066"]);
     }
     for (variant, id) in [
         ("revocation-epoch-bumped", "owner-refused-by-a-revocation-epoch"),
         ("revocation-epoch-kept", "owner-refused-by-a-revocation-epoch-of-kept-epochs"),
     ] {
-        violation(
-            &mut list,
-            &base(variant),
-            "S4",
-            id,
-            "One revocation epoch a member refuses the commit of a partition that the member never gave up",
-            &["KIP-1251"],
-        );
+        violation(&mut list, &base(variant), "S4", id, &["KIP-1251"]);
     }
-    for (configuration, property, id, title) in FURTHER {
-        violation(&mut list, configuration, property, id, title, &["KIP-848", "KIP-1251"]);
+    for (configuration, property, id) in FURTHER {
+        violation(&mut list, configuration, property, id, &["KIP-848", "KIP-1251"]);
     }
     mutants::goals(&mut list);
     for (bounds, labels) in COVERAGE {
@@ -123,79 +91,19 @@ pub fn goals() -> Vec<Goal> {
 }
 
 /// Expected violations beside those of the eight rows.
-const FURTHER: &[(&str, &str, &str, &str)] = &[
-    (
-        "kafka-4.4/transaction-two-targets",
-        "S3",
-        "late-transactional-commit-after-second-revocation",
-        "A producer's late commit of the previous owner is staged, though another owns the partition",
-    ),
-    (
-        "kafka-4.4/one-lost-answer",
-        "L1",
-        "late-heartbeat-takes-the-revocation-with-it",
-        "A heartbeat that is handled after its retry is answered the revocation, and nobody hears it",
-    ),
-    (
-        "kafka-4.4/one-lost-answer",
-        "L2",
-        "revocation-that-nobody-hears-lasts",
-        "A revocation that was answered to an older heartbeat alone is never acknowledged",
-    ),
-    (
-        "kafka-4.4/one-lost-answer",
-        "L3",
-        "revocation-that-nobody-hears-makes-others-wait",
-        "A member waits for ever for a partition whose owner never heard that it is to give it up",
-    ),
-    (
-        "no-fencing/two-members-two-targets",
-        "S3'",
-        "late-commit-with-an-older-epoch-without-fencing",
-        "Without a fence a late commit with an older epoch is accepted, though the partition is another's by now",
-    ),
-    (
-        "no-fencing/two-members-two-targets",
-        "S7",
-        "commit-from-before-the-grant-without-fencing",
-        "Without a fence a commit from before a partition was granted anew is accepted",
-    ),
-    (
-        "kafka-4.0/session-timer-and-lost-answer",
-        "L1",
-        "rejoining-member-holds-the-target-up",
-        "Before 4.2 a removed member that lost an answer is fenced again and again, and the target is never reached",
-    ),
-    (
-        "kafka-4.4/static-restart",
-        "L5",
-        "restarted-static-member-is-turned-away",
-        "A static member that starts again without having left is refused while its session lasts",
-    ),
-    (
-        "kafka-4.4/rollback",
-        "S4",
-        "owner-refused-after-a-rollback",
-        "After a fail-over to an older broker the owner's commit is refused, as the older broker always did",
-    ),
-    (
-        "kafka-4.0/session-timer-and-lost-answer",
-        "L5",
-        "rejoining-member-is-fenced-again",
-        "Before 4.2 a removed member that lost an answer does not get back in while the coordinator knows it",
-    ),
-    (
-        "client-exclusion/one-commit-answer-lost",
-        "S4",
-        "owner-refused-although-its-client-excludes",
-        "A client that keeps commits and heartbeats apart is still refused once it gave up an answer",
-    ),
-    (
-        "assignment-epoch-owned/two-subscriptions-and-interval",
-        "S6",
-        "partition-granted-again-at-the-same-epoch",
-        "While a target waits for the interval a partition is released and granted again at the same assignment epoch",
-    ),
+const FURTHER: &[(&str, &str, &str)] = &[
+    ("kafka-4.4/transaction-two-targets", "S3", "late-transactional-commit-after-second-revocation"),
+    ("kafka-4.4/one-lost-answer", "L1", "late-heartbeat-takes-the-revocation-with-it"),
+    ("kafka-4.4/one-lost-answer", "L2", "revocation-that-nobody-hears-lasts"),
+    ("kafka-4.4/one-lost-answer", "L3", "revocation-that-nobody-hears-makes-others-wait"),
+    ("no-fencing/two-members-two-targets", "S3'", "late-commit-with-an-older-epoch-without-fencing"),
+    ("no-fencing/two-members-two-targets", "S7", "commit-from-before-the-grant-without-fencing"),
+    ("kafka-4.0/session-timer-and-lost-answer", "L1", "rejoining-member-holds-the-target-up"),
+    ("kafka-4.4/static-restart", "L5", "restarted-static-member-is-turned-away"),
+    ("kafka-4.4/rollback", "S4", "owner-refused-after-a-rollback"),
+    ("kafka-4.0/session-timer-and-lost-answer", "L5", "rejoining-member-is-fenced-again"),
+    ("client-exclusion/one-commit-answer-lost", "S4", "owner-refused-although-its-client-excludes"),
+    ("assignment-epoch-owned/two-subscriptions-and-interval", "S6", "partition-granted-again-at-the-same-epoch"),
 ];
 
 /// Which rows of the tables are looked for in which bounds of the oracle.

@@ -9,14 +9,14 @@ use crate::protocols::scenario::{Scenarios, Violation};
 pub(super) fn goals(list: &mut GoalList) {
     let mut violations = Scenarios::of(ORACLE, &[mutant::scenarios]).violations();
     violations.sort_by_key(|violation| violation.mutant as usize);
-    for Violation { mutant, configuration, properties, title, sources } in violations {
+    for Violation { mutant, configuration, properties, sources, .. } in violations {
         for property in properties {
             let name = match *property {
                 "S3'" => "s3-with-an-older-epoch".to_owned(),
                 other => other.to_lowercase(),
             };
             let id = format!("slip/{mutant}/{name}");
-            super::violation(list, &configuration, property, &id, title, &[&rests_on(mutant), sources].concat());
+            super::violation(list, &configuration, property, &id, &[&rests_on(mutant), sources].concat());
         }
     }
 }
