@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::error::Place;
-use fencepost_fixtures::program::{check_writable, write_file};
+use fencepost_fixtures::program::{Outputs, write_file};
 use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
 
@@ -113,7 +113,7 @@ impl Matrix {
     /// Creates the directory and checks that [`Self::write`] can succeed.
     pub(crate) fn prepare_write(directory: &Path, protocol: &str) -> Result<(), MatrixError> {
         let path = Self::file(directory, protocol);
-        let checked = std::fs::create_dir_all(directory).and_then(|()| check_writable(&path));
+        let checked = Outputs::default().claim_update(&path);
         checked.map_err(|source| MatrixError::File { path, source })
     }
 

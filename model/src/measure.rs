@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, io};
 
-use fencepost_fixtures::program::{check_writable, write_file};
+use fencepost_fixtures::program::{Outputs, write_file};
 use serde::{Deserialize, Serialize};
 
 use crate::check::report::grouped;
@@ -71,7 +71,7 @@ const END: &str = "<!-- end of what was measured -->";
 /// Returns the table.
 pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureError> {
     let in_page = |source| MeasureError::Page { path: page.to_owned(), source };
-    check_writable(page).map_err(in_page)?;
+    Outputs::default().claim_update(page).map_err(in_page)?;
     let program = std::env::current_exe().map_err(MeasureError::Start)?;
     let mut rows = Vec::new();
     for configuration in configurations {

@@ -173,9 +173,7 @@ pub(crate) fn against(
         let first = runs.last().map_or(0, |run| run.verdicts.end);
         let verdicts = first..first + 1 + results.shortest.len();
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
-        if let Some(own) = own {
-            own.judge(results, &mut report.verdicts[verdicts.clone()]);
-        }
+        let warnings = own.map(|own| own.judge(results, &mut report.verdicts[verdicts.clone()]));
         // Workers also count the level that they are expanding and the one that they are filling.
         let open_levels = if options.spread.is_some() { 2 } else { 0 };
         let by_levels = counted.cut.is_some() && engine == Engine::Fencepost && item.subject.state_space().is_some();
@@ -183,10 +181,11 @@ pub(crate) fn against(
             subject: Arc::clone(&item.subject),
             protocol: item.protocol,
             verdicts,
-            unviolated: Unviolated::of(&item.subject.properties(), counted),
+            unviolated: Unviolated::of(item.subject.as_ref(), counted),
             complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),
             own: own.is_some(),
             bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
+            warnings: warnings.unwrap_or_default(),
         });
     }
     Ok(Outcome { report, runs, not_run })

@@ -3,12 +3,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use serde::Serialize;
 use serde_json::json;
 
 use super::verdict::{Report, Verdict};
 use crate::engine::runs::Counted;
 use crate::protocols::keys::About;
-use crate::registry::{Property, Subject};
+use crate::registry::Subject;
 
 /// The properties of one configuration that no state violated.
 pub(crate) struct Unviolated {
@@ -16,25 +17,65 @@ pub(crate) struct Unviolated {
     pub(crate) exercised: Vec<&'static str>,
     /// No state met the antecedent, so the run says nothing about them.
     pub(crate) not_exercised: Vec<&'static str>,
+    /// The conditions that the run left.
+    pub(crate) unchecked: Vec<Unchecked>,
+    /// True if the run took random walks, so that no property is known to hold.
+    pub(crate) sampled: bool,
+}
+
+/// Properties that were not checked in some reachable states.
+#[derive(Serialize)]
+pub(crate) struct Unchecked {
+    /// For example "after an unclean election".
+    pub(crate) when: &'static str,
+    pub(crate) properties: Vec<&'static str>,
 }
 
 impl Unviolated {
     /// Returns `None` for a run that was cut short.
-    pub(crate) fn of(properties: &[Property], counted: &Counted) -> Option<Self> {
-        let ids = |bits: u64| {
+    pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
+        let properties = subject.properties();
+        let ids = |bits: u64| -> Vec<_> {
             let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !counted.failed & (1 << index) != 0);
             chosen.map(|(_, property)| property.id).collect()
         };
-        counted.cut.is_none().then(|| Self { exercised: ids(counted.applied), not_exercised: ids(!counted.applied) })
+        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| counted.applied >> bit & 1 == 1);
+        let unchecked = left.map(|(_, condition)| Unchecked {
+            when: condition.outside,
+            properties: ids(u64::MAX).into_iter().filter(|id| condition.properties.contains(id)).collect(),
+        });
+        counted.cut.is_none().then(|| Self {
+            exercised: ids(counted.applied),
+            not_exercised: ids(!counted.applied),
+            unchecked: unchecked.filter(|unchecked| !unchecked.properties.is_empty()).collect(),
+            sampled: subject.walks().is_some(),
+        })
     }
 
-    /// For example `9 hold, 12 not exercised`. Empty if all were exercised.
+    /// Where this property was not checked, such as "after an unclean election". `None` if it was checked in every state.
+    pub(crate) fn unchecked_when(&self, id: &str) -> Option<String> {
+        let left = self.unchecked.iter().filter(|unchecked| unchecked.properties.contains(&id));
+        Some(left.map(|unchecked| unchecked.when).collect::<Vec<_>>().join(" or ")).filter(|when| !when.is_empty())
+    }
+
+    /// The exercised properties that were checked in every state.
+    pub(crate) fn throughout(&self) -> impl Iterator<Item = &'static str> {
+        self.exercised.iter().copied().filter(|id| self.unchecked_when(id).is_none())
+    }
+
+    /// For example `9 hold, 12 not exercised`. Empty if all were exercised and checked in every state.
     pub(crate) fn caveat(&self) -> String {
-        match (self.exercised.len(), self.not_exercised.len()) {
-            (_, 0) => String::new(),
-            (1, rest) => format!("1 holds, {rest} not exercised"),
-            (hold, rest) => format!("{hold} hold, {rest} not exercised"),
-        }
+        let hold = self.throughout().count();
+        let rest =
+            [(self.exercised.len() - hold, "only under a condition"), (self.not_exercised.len(), "not exercised")];
+        let rest = rest.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
+        let verdict = match hold {
+            _ if self.sampled => "not violated",
+            1 => "holds",
+            _ => "hold",
+        };
+        let rest = rest.collect::<Vec<_>>().join(", ");
+        if rest.is_empty() { rest } else { format!("{hold} {verdict}, {rest}") }
     }
 }
 
@@ -51,6 +92,8 @@ pub(crate) struct Run {
     /// True for a user's own configuration, which also has `bounds`.
     pub(crate) own: bool,
     pub(crate) bounds: Vec<About>,
+    /// Expectations that were met, but that claim more than the run showed.
+    pub(crate) warnings: Vec<String>,
 }
 
 impl Run {
@@ -87,6 +130,12 @@ impl Outcome {
             if let Some(properties) = &run.unviolated {
                 summary["exercised"] = json!(properties.exercised);
                 summary["not_exercised"] = json!(properties.not_exercised);
+                summary["not_checked"] = json!(properties.unchecked);
+                summary["conclusion"] = json!(if properties.sampled { "not violated" } else { "holds" });
+                summary["impossible_faults"] = json!(run.subject.impossible_faults());
+            }
+            if !run.warnings.is_empty() {
+                summary["warnings"] = json!(run.warnings);
             }
             if let Some(depth) = run.complete_depth {
                 summary["complete_depth"] = json!(depth);

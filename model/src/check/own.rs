@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use super::outcome::Unviolated;
 use super::plan::Results;
 use super::verdict::{Answer, Verdict};
 use crate::registry::custom::Custom;
@@ -22,7 +23,11 @@ pub(crate) struct Expected {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ExpectedVerdict {
+    /// Exercised and not violated. It is also met, with a warning, by a sample or under a condition that the run left.
     Holds,
+    /// Exercised, and true in every reachable state.
+    HoldsUnconditionally,
+    NotViolated,
     NotExercised,
     Fails,
     FailsIn(u64),
@@ -31,8 +36,8 @@ pub(crate) enum ExpectedVerdict {
 impl ExpectedVerdict {
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let text = text.to_ascii_lowercase();
-        let plain =
-            [Self::Holds, Self::NotExercised, Self::Fails].into_iter().find(|verdict| verdict.to_string() == text);
+        let plain = [Self::Holds, Self::HoldsUnconditionally, Self::NotViolated, Self::NotExercised, Self::Fails];
+        let plain = plain.into_iter().find(|verdict| verdict.to_string() == text);
         plain.or_else(|| text.strip_prefix("fails in ")?.parse().ok().map(Self::FailsIn))
     }
 }
@@ -41,6 +46,8 @@ impl fmt::Display for ExpectedVerdict {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Holds => formatter.write_str("holds"),
+            Self::HoldsUnconditionally => formatter.write_str("holds unconditionally"),
+            Self::NotViolated => formatter.write_str("not violated"),
             Self::NotExercised => formatter.write_str("not exercised"),
             Self::Fails => formatter.write_str("fails"),
             Self::FailsIn(steps) => write!(formatter, "fails in {steps}"),
@@ -49,11 +56,11 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
-    /// Fills in what the user expects, in verdicts that were made without a matrix row.
-    pub(super) fn judge(&self, results: &Results, verdicts: &mut [Verdict]) {
+    /// Fills in what the user expects, in verdicts that were made without a matrix row. Returns the warnings.
+    pub(super) fn judge(&self, results: &Results, verdicts: &mut [Verdict]) -> Vec<String> {
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
         summary.expected = Answer::Holds;
-        summary.differences.extend(self.differences(results));
+        let warnings = self.compare(results, &mut summary.differences);
         summary.as_expected = summary.found == Answer::Holds && summary.differences.is_empty();
         for (verdict, property) in violations.iter_mut().zip(results.shortest.keys()) {
             verdict.expected = match (self.expected.verdicts.get(property), verdict.found) {
@@ -66,23 +73,41 @@ impl OwnCheck {
                 verdict.steps.clear();
             }
         }
+        warnings
     }
 
-    fn differences(&self, results: &Results) -> Vec<String> {
-        let Some(counted) = results.counted.as_ref().filter(|counted| counted.cut.is_none()) else { return Vec::new() };
-        let (subject, unique) = (&self.custom.subject, counted.progress.unique);
-        let mut differences = Vec::new();
+    /// Compares the number of states and the unviolated properties with what is expected. Returns the warnings.
+    fn compare(&self, results: &Results, differences: &mut Vec<String>) -> Vec<String> {
+        let (subject, mut warnings) = (self.custom.subject.as_ref(), Vec::new());
+        let counted = results.counted.as_ref().expect("every configuration is counted");
+        let Some(unviolated) = Unviolated::of(subject, counted) else { return warnings };
+        let unique = counted.progress.unique;
         if let Some(expected) = self.expected.states.filter(|expected| *expected != unique) {
             differences.push(format!("{unique} unique states instead of {expected}"));
         }
         for (index, expected) in self.expected.verdicts.iter().filter(|(index, _)| counted.failed >> *index & 1 == 0) {
-            let found =
-                if counted.applied >> index & 1 == 1 { ExpectedVerdict::Holds } else { ExpectedVerdict::NotExercised };
-            if found != *expected {
-                let title = subject.property_title(subject.properties()[*index].id);
-                differences.push(format!("{title}: expected \"{expected}\", found \"{found}\""));
-            }
+            let id = subject.properties()[*index].id;
+            let (title, exercised) = (subject.property_title(id), unviolated.exercised.contains(&id));
+            let doubt = match unviolated.unchecked_when(id) {
+                _ if unviolated.sampled => Some("not violated, but only sampled".to_owned()),
+                when => when.map(|when| format!("holds under a condition; not checked {when}")),
+            };
+            let found = match (expected, doubt) {
+                (ExpectedVerdict::NotViolated, _) => continue,
+                (ExpectedVerdict::NotExercised, _) if !exercised => continue,
+                _ if !exercised => ExpectedVerdict::NotExercised.to_string(),
+                (ExpectedVerdict::Holds | ExpectedVerdict::HoldsUnconditionally, None) => continue,
+                (ExpectedVerdict::Holds, Some(doubt)) => {
+                    warnings.push(format!(
+                        "{title}: expected \"holds\", found \"{doubt}\". Expect `not violated` to accept that, or \
+                         `holds unconditionally` to fail."
+                    ));
+                    continue;
+                }
+                (_, doubt) => doubt.unwrap_or_else(|| ExpectedVerdict::Holds.to_string()),
+            };
+            differences.push(format!("{title}: expected \"{expected}\", found \"{found}\""));
         }
-        differences
+        warnings
     }
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use crate::engine::limits::Progress;
+use crate::engine::limits::{Observer, Progress};
 
 use super::plan::Item;
 
@@ -192,6 +192,16 @@ impl Watcher for Periodic {
     }
 
     fn end(&self) {}
+}
+
+/// The progress of a search that is not part of a check.
+impl Observer for Periodic {
+    fn progress(&self, progress: Progress) {
+        if self.tally().line(Instant::now(), 0, "", progress).is_some() {
+            let (states, depth) = (short(progress.unique), progress.depth);
+            let _ = writeln!(std::io::stderr(), "searching: {states} states, depth {depth}");
+        }
+    }
 }
 
 /// A number of states in few characters: `8.4M`, `612k`, `84`.

@@ -222,7 +222,7 @@ fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
     Some(Verdict {
         configuration: item.subject.name().to_owned(),
         property: if some_fail { "others" } else { "all" }.to_owned(),
-        statement: Unviolated::of(&properties, counted).map(|rest| rest.caveat()).unwrap_or_default(),
+        statement: Unviolated::of(item.subject.as_ref(), counted).map(|rest| rest.caveat()).unwrap_or_default(),
         expected: if item.row.is_some() { Answer::Holds } else { Answer::Unknown },
         found,
         as_expected: item.row.is_some() && found == Answer::Holds && differences.is_empty(),

@@ -31,7 +31,7 @@ impl Arguments {
         let mut states = 0;
         for subject in &subjects {
             let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
-            match space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get)) {
+            match space.audit_with_quiescence(self.states.map_or(usize::MAX, NonZeroUsize::get)) {
                 Ok(compared) => states += compared,
                 Err(difference) => {
                     print(format!("{}: {difference}\n", subject.name()))?;
@@ -41,6 +41,7 @@ impl Arguments {
         }
         let noun = if subjects.len() == 1 { "configuration" } else { "configurations" };
         print(format!("Cached and uncached results agree in {states} states of {} {noun}.\n", subjects.len()))?;
+        print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
         Ok(0)
     }
 }

@@ -1,14 +1,15 @@
 //! `fencepost-model check`.
 
 use std::io::IsTerminal;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_fixtures::program::{check_writable, write_file};
+use fencepost_fixtures::program::Outputs;
 
-use super::limits::{LimitArgs, threads};
+use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::Overrides;
+use super::reports::Reports;
 use super::{CliError, PROGRAM, checkout, config_file, print, warn};
 use crate::check::outcome::Outcome;
 use crate::check::own::OwnCheck;
@@ -23,7 +24,8 @@ use crate::engine::distributed::watch::ENGINE_QUEUE;
 use crate::engine::protocol::{Tier, Walks};
 use crate::matrix::Matrix;
 use crate::registry::Registry;
-use crate::render::check::{ci, summary, table};
+use crate::registry::custom::MAX_WALK_STEPS;
+use crate::render::check::{summary, table};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
@@ -104,7 +106,7 @@ pub(super) struct Flags {
     #[arg(long, value_name = "S", requires = "walks", default_value_t = 0)]
     seed: u64,
     /// Maximum steps per walk
-    #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=100_000))]
+    #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=MAX_WALK_STEPS))]
     depth: u64,
     /// The search to use
     #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"])]
@@ -157,41 +159,68 @@ impl Flags {
     }
 }
 
-const NEEDS_NAME: &str = "--set, --rule, --walks and --print-config need a configuration's full name, or --config FILE";
+const NEEDS_NAME: &str =
+    "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
 
 pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<u8, CliError> {
     if flags.print_schema {
         print(format!("{:#}\n", config_file::schema(registry)?))?;
         return Ok(0);
     }
+    let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
+    let matrices =
+        directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
+    let mut outputs = Outputs::reading(flags.overrides.files.iter().chain(&args.hosts).cloned().chain(matrices));
+    let runs = !args.list && !flags.print_config;
+    let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| path.as_deref().filter(|_| runs));
+    let reports = Reports::claim(paths, &mut outputs)?;
+    let outcome = check(args, flags, registry, directory.as_deref(), &reports);
+    let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
+        return Ok(0);
+    };
+    // The files come first, because a reader of standard output may block.
+    let saved = reports.write(&outcome);
+    let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
+        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),
+        (_, terminal) => table::of_outcome(&outcome, terminal, PROGRAM),
+    });
+    if !args.globs.is_empty() && !outcome.not_run.is_empty() {
+        warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
+    }
+    saved?;
+    printed?;
+    Ok(outcome.report.exit_code())
+}
+
+/// Returns `None` if the flags ask for a listing instead of a check.
+fn check(
+    args: &CheckArgs,
+    flags: &Flags,
+    registry: &Registry,
+    directory: Option<&Path>,
+    reports: &Reports,
+) -> Result<Option<Outcome>, CliError> {
     let (globs, own) = flags.select(&args.globs, registry)?;
     if args.list {
-        return list(&globs, &own, registry);
+        return list(&globs, &own, registry).map(|()| None);
     }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
         print(config_file::print(&check.custom, &check.expected))?;
-        return Ok(0);
+        return Ok(None);
     }
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
-    let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     if args.bless && directory.is_none() {
         return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));
-    }
-    let json: fn(&Outcome, &str) -> String = |outcome, _| outcome.json();
-    let reports = [(&args.report, json), (&flags.junit, ci::junit), (&flags.markdown, ci::markdown)];
-    let reports = reports.iter().filter_map(|(path, render)| Some((path.as_ref()?, render)));
-    for (path, _) in reports.clone() {
-        check_writable(path).map_err(|source| CliError::File { path: path.clone(), source })?;
     }
     let options = Options {
         globs,
         all: args.all,
         threads: threads(args.threads),
         bless: args.bless,
-        matrix: directory.clone().unwrap_or_default(),
+        matrix: directory.map(PathBuf::from).unwrap_or_default(),
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
@@ -200,27 +229,13 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     } else {
         Box::new(Periodic::since(Instant::now()))
     };
-    let outcome =
-        check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &|protocol| match &directory {
-            Some(directory) => Matrix::read(directory, protocol),
-            None => Ok(Matrix::embedded(protocol)),
-        })?;
-    // All outputs are attempted, so that a failure of one does not lose the result of the run.
-    let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
-        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),
-        (_, terminal) => table::of_outcome(&outcome, terminal, PROGRAM),
-    });
-    let mut saved = Ok(());
-    for (path, render) in reports {
-        let written = write_file(path, render(&outcome, PROGRAM));
-        saved = saved.and(written.map_err(|source| CliError::File { path: path.clone(), source }));
-    }
-    if !args.globs.is_empty() && !outcome.not_run.is_empty() {
-        warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
-    }
-    saved?;
-    printed?;
-    Ok(outcome.report.exit_code())
+    let reports = reports.clone();
+    let _watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
+    let matrix = |protocol: &str| match directory {
+        Some(directory) => Matrix::read(directory, protocol),
+        None => Ok(Matrix::embedded(protocol)),
+    };
+    Ok(Some(check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &matrix)?))
 }
 
 /// The workers that the runs are spread over, if they are.
@@ -254,7 +269,7 @@ fn quiet_connections() {
     }));
 }
 
-fn list(globs: &[String], own: &[OwnCheck], registry: &Registry) -> Result<u8, CliError> {
+fn list(globs: &[String], own: &[OwnCheck], registry: &Registry) -> Result<(), CliError> {
     let only_own = globs.is_empty() && !own.is_empty();
     let registered = if only_own { Vec::new() } else { registry.select(globs).map_err(CheckError::from)? };
     for subject in registered.iter().chain(own.iter().map(|check| &check.custom.subject)) {
@@ -265,5 +280,5 @@ fn list(globs: &[String], own: &[OwnCheck], registry: &Registry) -> Result<u8, C
         let how = if subject.walks().is_some() { "; simulated" } else { "" };
         print(format!("{tier:5}  {}  {}{how}\n", subject.name(), subject.reason()))?;
     }
-    Ok(0)
+    Ok(())
 }

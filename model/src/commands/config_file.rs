@@ -13,11 +13,12 @@ use super::CliError;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::protocol::Walks;
 use crate::protocols::keys::{About, text};
-use crate::registry::custom::{Custom, Question, QuestionError};
+use crate::registry::custom::{Custom, MAX_WALK_STEPS, Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::{Registry, Subject};
 
 const MAX_BYTES: u64 = 1 << 20;
+const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
@@ -26,12 +27,17 @@ pub(super) struct ConfigFile {
     set: Option<Entries>,
     rules: Option<Entries>,
     walks: Option<Walks>,
+    unconditional: Option<bool>,
     expect: Option<Entries>,
 }
 
 /// A mapping in the file's order. A repeated key is an error, so that no line is silently ignored.
 #[derive(Clone, Default)]
-struct Entries(Vec<(String, String)>);
+struct Entries {
+    pairs: Vec<(String, String)>,
+    /// The keys that have no value.
+    empty: Vec<String>,
+}
 
 impl<'de> Deserialize<'de> for Entries {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -48,10 +54,11 @@ impl<'de> Visitor<'de> for Entries {
 
     fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Self, A::Error> {
         while let Some((key, value)) = map.next_entry::<String, Value>()? {
-            if self.0.iter().any(|(known, _)| *known == key) {
+            if self.pairs.iter().any(|(known, _)| *known == key) {
                 return Err(A::Error::custom(format!("duplicate key `{key}`")));
             }
-            self.0.push((key, if value.is_array() { format!("[{}]", text(&value)) } else { text(&value) }));
+            self.empty.extend(value.is_null().then(|| key.clone()));
+            self.pairs.push((key, if value.is_array() { format!("[{}]", text(&value)) } else { text(&value) }));
         }
         Ok(self)
     }
@@ -72,22 +79,44 @@ impl ConfigFile {
 
     pub(super) fn question(&self) -> Result<Question, QuestionError> {
         let mut question = Question::parse(&self.configuration)?;
-        question.bounds.extend(self.set.clone().unwrap_or_default().0);
-        question.rules.extend(self.rules.clone().unwrap_or_default().0);
+        question.bounds.extend(self.set.clone().unwrap_or_default().pairs);
+        question.rules.extend(self.rules.clone().unwrap_or_default().pairs);
         question.walks = self.walks.or(question.walks);
+        question.unconditional = self.unconditional.unwrap_or(question.unconditional);
         Ok(question)
+    }
+
+    /// Lines that may not mean what their author intends. Released versions accepted them, so they are not errors.
+    pub(super) fn warnings(&self, custom: &Custom) -> Vec<String> {
+        let sections = || self.set.iter().chain(&self.rules);
+        let empty = sections().flat_map(|entries| &entries.empty);
+        let mut warnings: Vec<_> = empty
+            .map(|key| format!("`{key}` has no value, so it is `none`; write `none`, or delete the line"))
+            .collect();
+        let set = || self.set.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
+        let rules = || self.rules.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
+        let bound_names = |key: &About| {
+            let in_rules = rules().filter(|name| key.has_kafka_name(name));
+            set().filter(|name| key.is_named(name)).chain(in_rules).collect::<Vec<_>>()
+        };
+        let rule_names = |key: &About| rules().filter(|name| key.is_named(name)).collect::<Vec<_>>();
+        for names in custom.bounds.iter().map(bound_names).chain(custom.rules.iter().map(rule_names)) {
+            if let [first, .., last] = names[..] {
+                warnings.push(format!("`{first}` and `{last}` are the same key; only `{last}` counts"));
+            }
+        }
+        warnings
     }
 
     pub(super) fn expected(&self, subject: &dyn Subject) -> Result<Expected, QuestionError> {
         let mut expected = Expected::default();
-        for (key, value) in self.expect.iter().flat_map(|entries| &entries.0) {
+        for (key, value) in self.expect.iter().flat_map(|entries| &entries.pairs) {
             let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
             if key == "states" {
                 expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
                 continue;
             }
-            let verdict =
-                ExpectedVerdict::parse(value).ok_or_else(|| invalid("holds, fails, fails in N, or not exercised"))?;
+            let verdict = ExpectedVerdict::parse(value).ok_or_else(|| invalid(VERDICTS))?;
             if expected.verdicts.insert(subject.find_property(key)?, verdict).is_some() {
                 return Err(QuestionError::Invalid(format!("expect.{key}: this property already has a verdict")));
             }
@@ -115,7 +144,10 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
     let Walks { number, seed, steps } = subject.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
     let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
-    out.push_str("\n# `PROPERTY: holds`, `fails`, `fails in N` or `not exercised`, and `states: N`. Any other violation fails the check.\nexpect:\n");
+    let unconditional = Question::parse(subject.name()).is_ok_and(|question| question.unconditional);
+    out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
+    let _ = writeln!(out, "unconditional: {unconditional}\n\n# A property's verdict: {VERDICTS}.");
+    out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
     if let Some(states) = expected.states {
         let _ = writeln!(out, "  states: {states}");
     }
@@ -135,8 +167,9 @@ fn flow(value: &Value) -> String {
 
 /// The file's JSON Schema. The configuration's name selects the keys.
 pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
-    let verdict = json!({"type": "string", "pattern": "^(holds|fails|fails in [0-9]+|not exercised)$"});
+    let verdict = json!({"type": "string", "pattern": "^(holds|holds unconditionally|not violated|fails|fails in [0-9]+|not exercised)$"});
     let count = json!({"type": "integer", "minimum": 0});
+    let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
     let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
     let mut protocols = Vec::new();
     for subject in registry.protocols.iter().filter_map(|entry| entry.subjects.first()) {
@@ -162,10 +195,11 @@ pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
             "set": {"description": "Changed bounds"},
             "rules": {"description": "Changed rules"},
             "expect": {"description": "Expected verdicts, and the number of states"},
+            "unconditional": {"type": "boolean", "description": "Drop the conditions of the properties"},
             "walks": {
                 "description": "Random walks instead of an exhaustive search",
                 "type": "object",
-                "properties": {"number": count, "seed": count, "steps": count},
+                "properties": {"number": count, "seed": count, "steps": steps},
                 "required": ["number", "seed", "steps"],
                 "additionalProperties": false,
             },

@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use fencepost_fixtures::program::FileError;
+
 use crate::check::CheckError;
 use crate::engine::distributed::hosts::HostsError;
 use crate::engine::distributed::meet::MeetError;
@@ -84,6 +86,12 @@ impl From<QuestionError> for CliError {
             QuestionError::Unknown(unknown) => Self::Unknown(unknown),
             QuestionError::Invalid(message) => Self::invalid(message),
         }
+    }
+}
+
+impl From<FileError> for CliError {
+    fn from(FileError { path, source }: FileError) -> Self {
+        Self::File { path, source }
     }
 }
 

@@ -7,12 +7,13 @@ use std::process::{Command, Stdio};
 use clap::Args;
 use clap::builder::Resettable;
 
+use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
-use super::selection::Selection;
+use super::selection::{Search, Selection};
 use super::{CliError, print, warn};
 use crate::engine::path::Indices;
 use crate::explorer::proxy::View;
-use crate::explorer::{address, backend, server};
+use crate::explorer::{address, backend, http, server};
 use crate::registry::{Registry, RenderError};
 use crate::render::show;
 
@@ -60,18 +61,22 @@ pub(super) struct Arguments {
     backend: Option<String>,
     #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    limits: LimitArgs,
 }
 
 impl Arguments {
     pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
         if let Some(configuration) = &self.backend {
+            // The page can start a search of the whole configuration, which nothing else would limit.
+            let _watchdog = Watchdog::start(&self.limits.without_signals(), |_| {});
             backend::serve(registry.resolve(configuration)?.as_ref())?;
             return Ok(0);
         }
         let args = &self.released;
         let mut view = None;
         if args.config.is_some() || args.trace.is_some() || args.violates.is_some() || !self.overrides.is_empty() {
-            view = select(args, &self.overrides, registry)?;
+            view = select(args, &self.overrides, &self.limits, registry)?;
             if view.is_none() {
                 return Ok(1);
             }
@@ -81,7 +86,9 @@ impl Arguments {
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
-        server::serve(listener, registry, view).map_err(|source| address::ServeError::Bind { address, source })?;
+        let server = http::Server::start(listener, &args.address)
+            .map_err(|source| address::ServeError::Bind { address, source })?;
+        server::serve(&server, registry, view, self.limits.memory_limit);
         Ok(0)
     }
 }
@@ -89,7 +96,7 @@ impl Arguments {
 /// Serves Stateright's explorer in this process. The index needs child processes, and the caller of the released
 /// `cli::run` may be a program that cannot be started with our arguments.
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
-    let Some(view) = select(args, &Overrides::default(), registry)? else { return Ok(1) };
+    let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
     let address = address::free_address(&args.address)?;
     announce(address, Some(&view))?;
     view.subject.serve(address);
@@ -97,7 +104,12 @@ pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliErro
 }
 
 /// Returns `None` if the requested property has no counterexample.
-fn select(args: &ExploreArgs, overrides: &Overrides, registry: &Registry) -> Result<Option<View>, CliError> {
+fn select(
+    args: &ExploreArgs,
+    overrides: &Overrides,
+    limits: &LimitArgs,
+    registry: &Registry,
+) -> Result<Option<View>, CliError> {
     let name = args.config.as_deref().unwrap_or("");
     let Selection { subject, path, property } = match &args.trace {
         Some(file) => {
@@ -107,7 +119,7 @@ fn select(args: &ExploreArgs, overrides: &Overrides, registry: &Registry) -> Res
         None if name.is_empty() && overrides.is_empty() => {
             return Err(CliError::Usage("name a configuration, or a file with --trace"));
         }
-        None => Selection::named(name, args.violates.as_deref(), overrides, registry)?,
+        None => Selection::named(name, args.violates.as_deref(), overrides, &Search::start(limits), registry)?,
     };
     let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
     Ok(path.map(|path| View { subject, path, property }))

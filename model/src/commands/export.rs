@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use super::limits::{LimitArgs, threads};
+use super::limits::{LimitArgs, Watchdog, threads};
 use super::{CliError, checkout, print};
 use crate::export;
 use crate::export::verify::{Prove, verify};
@@ -61,6 +61,7 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<u8, CliError
         threads: threads(args.threads),
         limits: args.limits.limits(),
     };
+    let _watchdog = Watchdog::start(&options.limits, |_| {});
     let report = if args.check {
         let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
         verify(registry, &options, prove)?

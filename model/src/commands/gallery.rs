@@ -1,12 +1,12 @@
 //! `fencepost-model gallery`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use clap::Args;
-use fencepost_fixtures::program::write_file;
+use fencepost_fixtures::program::OutputFolder;
 
-use super::{CliError, print};
+use super::{CliError, print, warn};
 use crate::explorer::catalogue::{Counterexample, counterexamples};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
 use crate::registry::{Registry, UnknownName, matches};
@@ -34,28 +34,38 @@ impl Arguments {
         }
         entries.retain(|entry| self.globs.is_empty() || self.globs.iter().any(|glob| named(entry, glob)));
 
-        self.prepare().map_err(|source| CliError::File { path: self.out.clone(), source })?;
-        let write = |name: &str, text: &str| {
-            let path = self.out.join(name);
-            write_file(&path, text).map_err(|source| CliError::File { path, source })
-        };
-        let pages = Pages::new(Mode::Static);
-        // The index comes first, because it marks the directory as a gallery if the run is interrupted.
-        write("index.html", &pages.index(&entries))?;
-        for (name, text) in ASSETS {
-            write(name, text)?;
-        }
-        for entry in &entries {
-            write(&format!("{}.html", entry.slug), &pages.counterexample(entry)?)?;
-        }
-        print(format!("Wrote {} pages. Open {}\n", entries.len() + 1, self.out.join("index.html").display()))?;
+        self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
+        let mut folder = OutputFolder::open(&self.out)?;
+        let written = self.write(&mut folder, &entries);
+        folder.save_manifest()?;
+        written?;
+        let pages = if entries.is_empty() { "1 page".to_owned() } else { format!("{} pages", entries.len() + 1) };
+        print(format!("Wrote {pages}. Open {}\n", self.out.join("index.html").display()))?;
         Ok(0)
     }
 
-    fn prepare(&self) -> io::Result<()> {
-        fs::create_dir_all(&self.out)?;
+    fn write(&self, folder: &mut OutputFolder<'_>, entries: &[Counterexample]) -> Result<(), CliError> {
+        let page = |entry: &Counterexample| self.out.join(format!("{}.html", entry.slug));
+        let pages = Pages::new(Mode::Static);
+        let index = pages.index(entries);
+        // The index comes first, because it marks the directory as a gallery if the run is interrupted.
+        let shared = [("index.html", index.as_str())].into_iter().chain(ASSETS);
+        let shared: Vec<_> = shared.map(|(name, text)| (self.out.join(name), text)).collect();
+        for path in shared.iter().map(|(path, _)| path.clone()).chain(entries.iter().map(page)) {
+            folder.check(&path)?;
+        }
+        let mut write = |path: &Path, text: &str| {
+            let change = folder.write(path, text)?;
+            change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
+            Ok::<_, CliError>(())
+        };
+        shared.iter().try_for_each(|(path, text)| write(path, text))?;
+        entries.iter().try_for_each(|entry| write(&page(entry), &pages.counterexample(entry)?))
+    }
+
+    fn check_folder(&self) -> io::Result<()> {
         let is_gallery = fs::read_to_string(self.out.join("index.html")).is_ok_and(|text| text.contains(GENERATOR));
-        if is_gallery || fs::read_dir(&self.out)?.next().is_none() {
+        if is_gallery || !self.out.exists() || fs::read_dir(&self.out)?.next().is_none() {
             return Ok(());
         }
         Err(io::Error::other("the directory is not empty and is not a gallery; choose another with --out"))

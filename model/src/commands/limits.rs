@@ -1,11 +1,18 @@
-//! The resource flags that `check` and `export` share.
+//! The resource flags of the commands that search, and the watchdog that enforces them on a stuck search.
 
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_fixtures::program::interruption_flag;
 
 use crate::engine::limits::{Limits, resident_bytes};
+
+pub(super) const CUT_SHORT: u8 = 4;
+const MEMORY_MB: u64 = 4096;
+const WATCH_INTERVAL: Duration = Duration::from_millis(100);
+/// A search that has not stopped this many intervals after it reached a limit is stuck.
+const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
@@ -17,22 +24,56 @@ pub struct LimitArgs {
     #[arg(long, value_name = "STATES")]
     pub state_limit: Option<u64>,
     /// Stop when the process uses more memory than this (Linux only)
-    #[arg(long, value_name = "MB", default_value_t = 4096)]
+    #[arg(long, value_name = "MB", default_value_t = MEMORY_MB)]
     pub memory_limit: u64,
 }
 
 impl LimitArgs {
+    /// The flags' default values.
+    pub(super) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB };
+
     /// The limits, counted from now. Ctrl-C ends the runs as well.
     pub(super) fn limits(&self) -> Limits {
+        Limits { interrupted: interruption_flag(), ..self.without_signals() }
+    }
+
+    /// The limits for a command that has nothing to save, so that a signal may end the process at once.
+    pub(super) fn without_signals(&self) -> Limits {
         if resident_bytes().is_none() {
             super::warn("the memory limit is not enforced, because this system has no /proc/self/status");
         }
         Limits {
-            interrupted: interruption_flag(),
+            interrupted: std::sync::Arc::default(),
             deadline: self.time_limit.and_then(|seconds| Instant::now().checked_add(Duration::from_secs(seconds))),
             states: self.state_limit,
             memory_bytes: Some(self.memory_limit.saturating_mul(1_000_000)),
         }
+    }
+}
+
+/// Ends the process if a search ignores its limits. A search checks them between steps, and a step may never return.
+pub(super) struct Watchdog {
+    _stop: mpsc::Sender<()>,
+}
+
+impl Watchdog {
+    /// Watches until it is dropped. `before_exit` receives the error message.
+    pub(super) fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
+        let (limits, (stop, stopped)) = (limits.clone(), mpsc::channel());
+        std::thread::spawn(move || {
+            let mut overdue = 0;
+            while stopped.recv_timeout(WATCH_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                let cut = limits.reached(0);
+                overdue = if cut.is_some() { overdue + 1 } else { 0 };
+                if let Some(cut) = cut.filter(|_| overdue > GRACE_INTERVALS) {
+                    let message = format!("cut short ({cut}), and the search did not stop; a step may be stuck");
+                    before_exit(&message);
+                    super::warn(&message);
+                    std::process::exit(CUT_SHORT.into());
+                }
+            }
+        });
+        Self { _stop: stop }
     }
 }
 

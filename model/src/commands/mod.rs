@@ -12,6 +12,7 @@ mod listings;
 pub(crate) mod measure;
 mod overrides;
 pub(crate) mod parser;
+mod reports;
 mod selection;
 pub(crate) mod show;
 pub(crate) mod simulate;
@@ -20,7 +21,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::{CommandFactory, Parser, Subcommand};
-use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_fixtures::program::{ignore_closed_pipe, printable};
 
 use crate::registry::Registry;
 use check::CheckArgs;
@@ -34,7 +35,7 @@ use simulate::SimulateArgs;
 /// The program's name, as messages tell people to call it.
 pub const PROGRAM: &str = "fencepost-model";
 
-/// Model-checks Kafka's replication, compaction and fencing protocols, shows counterexamples and exports traces.
+/// Model-checks Kafka's replication, consumer, compaction and fencing protocols, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
 #[command(after_help = "\
@@ -95,8 +96,10 @@ fn print(text: impl AsRef<[u8]>) -> io::Result<()> {
     ignore_closed_pipe(out.write_all(text.as_ref()).and_then(|()| out.flush()))
 }
 
-/// Writes a line to standard error. Unlike `eprintln!`, it does not panic if that is closed.
+/// Writes to standard error. Unlike `eprintln!`, it does not panic if that is closed.
 fn warn(message: &str) {
+    // The message may quote a file, whose control characters must not reach the terminal.
+    let message = message.lines().map(printable).collect::<Vec<_>>().join("\n");
     let _ = writeln!(io::stderr(), "{PROGRAM}: {message}");
 }
 

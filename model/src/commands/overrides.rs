@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Arg, Args};
 
-use super::CliError;
 use super::config_file::ConfigFile;
+use super::{CliError, warn};
 use crate::check::own::{Expected, OwnCheck};
 use crate::engine::protocol::Walks;
 use crate::registry::Registry;
@@ -24,7 +24,7 @@ pub(super) struct Overrides {
     unconditional: bool,
     /// Read the configuration from a YAML file; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
-    files: Vec<PathBuf>,
+    pub(super) files: Vec<PathBuf>,
 }
 
 /// Lets `--config FILE` stand in for a required name, which is then empty.
@@ -63,6 +63,9 @@ impl Overrides {
             let file = ConfigFile::read(path)?;
             let custom = file.question().and_then(customize).map_err(|error| CliError::in_file(path, error))?;
             let expected = file.expected(custom.subject.as_ref()).map_err(|error| CliError::in_file(path, error))?;
+            for warning in file.warnings(&custom) {
+                warn(&format!("{}: {warning}", path.display()));
+            }
             checks.push(OwnCheck { custom, expected });
         }
         Ok(checks)

@@ -3,14 +3,13 @@
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
-use fencepost_fixtures::program::printable;
 
 use super::{
     CliError, PROGRAM, audit, check, completions, explore, export, gallery, listings, measure, show, simulate, warn,
 };
 use crate::registry::Registry;
 
-/// Model-checks Kafka's replication, compaction and fencing protocols, shows counterexamples and exports traces.
+/// Model-checks Kafka's replication, consumer, compaction and fencing protocols, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
 #[command(after_help = "\
@@ -53,7 +52,7 @@ enum Command {
     Properties(listings::Arguments),
     /// List the variants, or the mutants
     Variants(listings::VariantArguments),
-    /// Compare every result that the search caches with the uncached one
+    /// Check the search's caches, and that every run can reach a quiescent state
     Audit(audit::Arguments),
     /// Measure one configuration with Stateright's checker
     #[command(hide = true)]
@@ -75,8 +74,7 @@ pub fn command() -> clap::Command {
 #[must_use]
 pub fn main(registry: &Registry) -> ExitCode {
     ExitCode::from(run(Program::parse().command, registry).unwrap_or_else(|error| {
-        // The message may quote a file, whose control characters must not reach the terminal.
-        warn(&error.to_string().lines().map(printable).collect::<Vec<_>>().join("\n"));
+        warn(&error.to_string());
         error.exit_code()
     }))
 }

@@ -2,21 +2,23 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Instant;
 
 use fencepost_fixtures::{Document, corpus};
 
+use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
-use crate::engine::limits::{Limits, Silent};
+use crate::check::outcome::Unviolated;
+use crate::check::progress::Periodic;
+use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
-use crate::engine::runs::{Counted, Order};
+use crate::engine::protocol::Walks;
+use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::survey::{Request, Survey};
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::show;
-
-/// The default of `check --memory-limit`.
-const MEMORY_BYTES: u64 = 4_096_000_000;
 
 pub(super) struct Selection {
     pub(super) subject: Arc<dyn Subject>,
@@ -32,6 +34,7 @@ impl Selection {
         name: &str,
         violates: Option<&str>,
         overrides: &Overrides,
+        search: &Search,
         registry: &Registry,
     ) -> Result<Self, CliError> {
         if let Some(document) = stored(name, violates, overrides, registry)? {
@@ -50,7 +53,7 @@ impl Selection {
         let path = match finding.filter(|finding| finding.configuration == configuration && finding.properties[0] == id)
         {
             Some(finding) => Some(finding.path.parse().expect("a finding has a valid path")),
-            None => counterexample(subject.as_ref(), index, property)?,
+            None => search.counterexample(subject.as_ref(), index)?,
         };
         Ok(Self { subject, path, property: Some(id.to_owned()) })
     }
@@ -86,7 +89,9 @@ pub(super) fn stored(
         id => id.ok().and_then(|id| corpus::find(&id)).map(|fixture| fixture.document),
     };
     if document.is_some() && !overrides.is_empty() {
-        return Err(CliError::Usage("--set, --rule and --config need a configuration or a finding, not a trace"));
+        return Err(CliError::Usage(
+            "--set, --rule, --unconditional and --config need a configuration or a finding, not a trace",
+        ));
     }
     if document.is_some() && violates.is_some() {
         warn("--violates is ignored, because the trace already has a path");
@@ -104,39 +109,62 @@ fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
     (!is_configuration).then(|| unknown.into())
 }
 
-pub(super) fn limits() -> Limits {
-    Limits { memory_bytes: Some(MEMORY_BYTES), ..Limits::default() }
+/// The limits and the progress display of a search for `show` or `explore`.
+pub(super) struct Search {
+    pub(super) limits: Limits,
+    pub(super) progress: Periodic,
+    _watchdog: Watchdog,
 }
 
-/// Explores the whole configuration, or takes its random walks. Only the former gives a survey with paths.
-pub(super) fn count(subject: &dyn Subject) -> (Counted, Option<Survey>) {
-    let survey = subject.state_space().map(|space| space.survey(&Request::new(&limits(), &Silent)));
-    (survey.as_ref().map_or_else(|| subject.count(Order::DepthFirst, 1, &limits(), &Silent), Survey::counted), survey)
-}
+impl Search {
+    pub(super) fn start(limits: &LimitArgs) -> Self {
+        let limits = limits.without_signals();
+        Self { _watchdog: Watchdog::start(&limits, |_| {}), limits, progress: Periodic::since(Instant::now()) }
+    }
 
-/// Finds the shortest counterexample of the property with this index.
-///
-/// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
-fn counterexample(subject: &dyn Subject, index: usize, property: &str) -> Result<Option<Indices>, CliError> {
-    let (property, configuration) = (property.to_owned(), subject.name().to_owned());
-    let found = subject.shortest(index, &limits(), &Silent);
-    if found.path.is_some() {
-        return Ok(found.path);
+    /// Explores the configuration until `enough`, or takes its random walks. Only the former gives a survey with paths.
+    pub(super) fn count(&self, subject: &dyn Subject, enough: &dyn Fn(&Survey) -> bool) -> (Counted, Option<Survey>) {
+        let request = Request { enough, ..Request::new(&self.limits, &self.progress) };
+        let survey = subject.state_space().map(|space| space.survey(&request));
+        let sample = || subject.count(Order::DepthFirst, 1, &self.limits, &self.progress);
+        (survey.as_ref().map_or_else(sample, Survey::counted), survey)
     }
-    let undecided =
-        |cut| Err(CliError::Undecided { property: property.clone(), configuration: configuration.clone(), cut });
-    found.cut.map_or(Ok(()), undecided)?;
-    let (counted, _) = count(subject);
-    counted.cut.map_or(Ok(()), undecided)?;
-    if counted.applied & (1 << index) == 0 {
-        warn(&format!("{property} is not exercised in {configuration}: no explored state meets its antecedent"));
-    } else if let Some(walks) = subject.walks() {
-        warn(&format!(
-            "{} random walks of {configuration} did not violate {property}; this is not a proof",
-            walks.number
-        ));
-    } else {
-        return Err(CliError::Holds { property, configuration });
+
+    /// The shortest counterexample of a property that [`Self::count`] found violated.
+    pub(super) fn shortest(&self, subject: &dyn Subject, survey: Option<&Survey>, property: usize) -> Shortest {
+        let again = || subject.shortest(property, &self.limits, &self.progress);
+        survey.map_or_else(again, |survey| survey.shortest(property))
     }
-    Ok(None)
+
+    /// Finds the shortest counterexample of the property with this index.
+    ///
+    /// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
+    fn counterexample(&self, subject: &dyn Subject, index: usize) -> Result<Option<Indices>, CliError> {
+        let (id, configuration) = (subject.properties()[index].id, subject.name().to_owned());
+        let property = subject.property_title(id);
+        let (counted, survey) = self.count(subject, &|survey| survey.violation(index).is_some());
+        let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(subject, survey.as_ref(), index));
+        if let Some(Shortest { path: Some(path), .. }) = found {
+            return Ok(Some(path));
+        }
+        if let Some(cut) = found.and_then(|found| found.cut).or(counted.cut) {
+            return Err(CliError::Undecided { property, configuration, cut });
+        }
+        let unviolated = Unviolated::of(subject, &counted).expect("the run was not cut short");
+        let unchecked = unviolated.unchecked_when(id);
+        if !unviolated.exercised.contains(&id) {
+            warn(&format!("{property} is not exercised in {configuration}: no explored state meets its antecedent"));
+        } else if let Some(Walks { number, .. }) = subject.walks() {
+            warn(&format!("{number} random walks of {configuration} did not violate {property}; this is not a proof"));
+        } else if unchecked.is_none() {
+            return Err(CliError::Holds { property, configuration });
+        }
+        if let Some(when) = unchecked {
+            warn(&format!(
+                "{property} has a condition, and was not checked {when}. {configuration} reaches such states; add \
+                 --unconditional to look for a counterexample there."
+            ));
+        }
+        Ok(None)
+    }
 }

@@ -6,10 +6,11 @@ use std::fmt::Write;
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::reader;
 
+use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
-use super::selection::{self, Selection};
+use super::selection::{self, Search, Selection};
 use super::{CliError, PROGRAM, print};
-use crate::engine::limits::Silent;
+use crate::check::outcome::Unviolated;
 use crate::findings::FINDINGS;
 use crate::matrix::Matrix;
 use crate::registry::{Registry, RenderError, Subject};
@@ -61,6 +62,8 @@ pub(super) struct Arguments {
     verbose: bool,
     #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    limits: LimitArgs,
 }
 
 /// The released [`Format`] and the later formats.
@@ -83,7 +86,8 @@ pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> 
         Format::Yaml => Output::Yaml,
     };
     let (what, violates) = (args.what.clone(), args.violates.clone());
-    Arguments { what, violates, format, verbose: false, overrides: Overrides::default() }.run(registry)
+    Arguments { what, violates, format, verbose: false, overrides: Overrides::default(), limits: LimitArgs::DEFAULT }
+        .run(registry)
 }
 
 impl Arguments {
@@ -96,11 +100,13 @@ impl Arguments {
             print(reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?)?;
             return Ok(0);
         }
-        let Selection { subject, path, property } = Selection::named(name, violates, &self.overrides, registry)?;
+        let search = Search::start(&self.limits);
+        let Selection { subject, path, property } =
+            Selection::named(name, violates, &self.overrides, &search, registry)?;
         let (subject, detail) = (subject.as_ref(), if self.verbose { Detail::Full } else { Detail::Changes });
-        print(match (self.format, &path, property.as_deref()) {
+        let text = match (self.format, &path, property.as_deref()) {
             (_, None, Some(_)) => return Ok(1),
-            (Output::Text, None, None) => violations(subject, registry)?,
+            (Output::Text, None, None) => violations(subject, &search, registry)?,
             (Output::Text, Some(path), property) => {
                 steps::text(subject, path, property, detail).map_err(RenderError::Path)?
             }
@@ -110,13 +116,16 @@ impl Arguments {
             }
             (Output::Yaml, Some(path), Some(property)) => show::yaml(subject, path, property)?,
             (_, _, None) => return Err(CliError::Usage("name the violated property with --violates PROPERTY")),
-        })?;
+        };
+        // The limits are for the search, not for a slow reader.
+        drop(search);
+        print(text)?;
         Ok(0)
     }
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
-fn violations(subject: &dyn Subject, registry: &Registry) -> Result<String, CliError> {
+fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Result<String, CliError> {
     let name = subject.name();
     let entry = registry.protocols.iter().find(|entry| entry.subject(name).is_some());
     let row = entry.and_then(|entry| Matrix::embedded(entry.name).row(name).cloned());
@@ -125,9 +134,23 @@ fn violations(subject: &dyn Subject, registry: &Registry) -> Result<String, CliE
         (None, Some(_)) => "according to the stored results",
         (None, None) => "within its bounds",
     };
-    let fails = row.map_or_else(|| search(subject), |row| Ok(row.fails))?;
+    let (fails, unviolated) = row.map_or_else(|| find_all(subject, search), |row| Ok((row.fails, None)))?;
+    let mut notes = String::new();
+    for left in unviolated.iter().flat_map(|rest| &rest.unchecked) {
+        let names: Vec<_> = left.properties.iter().map(|id| subject.property_name(id)).collect();
+        let _ = writeln!(notes, "Not checked {}: {}", left.when, names.join(", "));
+    }
+    if !notes.is_empty() {
+        notes.push_str("The search reached states outside these conditions. --unconditional checks them too.\n");
+    } else if unviolated.is_none() && !subject.conditions().is_empty() {
+        let when: Vec<_> = subject.conditions().iter().map(|condition| condition.outside).collect();
+        let _ = writeln!(notes, "Some properties are not checked {}. --unconditional checks them.", when.join(", or "));
+    }
+    if fails.is_empty() && !subject.impossible_faults().is_empty() {
+        let _ = writeln!(notes, "Impossible within these bounds: {}", subject.impossible_faults().join(", "));
+    }
     let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
-    let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n")) };
+    let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
     for property in &failing {
         let finding =
@@ -136,12 +159,12 @@ fn violations(subject: &dyn Subject, registry: &Registry) -> Result<String, CliE
         let _ = writeln!(text, "  {}: {} steps{finding}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
     }
-    let _ = writeln!(text, "\nTo see one: {PROGRAM} show {name} --violates {}", subject.property_name(first.id));
+    let _ = writeln!(text, "{notes}\nTo see one: {PROGRAM} show {name} --violates {}", subject.property_name(first.id));
     Ok(text)
 }
 
-/// The length of the shortest counterexample of each violated property.
-fn search(subject: &dyn Subject) -> Result<BTreeMap<String, u64>, CliError> {
+/// The length of the shortest counterexample of each violated property, and what is known about the others.
+fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, u64>, Option<Unviolated>), CliError> {
     let undecided = |cut| {
         Err(CliError::Undecided {
             property: "the list of violations".to_owned(),
@@ -149,18 +172,15 @@ fn search(subject: &dyn Subject) -> Result<BTreeMap<String, u64>, CliError> {
             cut,
         })
     };
-    let (counted, survey) = selection::count(subject);
+    let (counted, survey) = search.count(subject, &|_| false);
     counted.cut.map_or(Ok(()), undecided)?;
     let mut fails = BTreeMap::new();
     for (index, property) in
         subject.properties().iter().enumerate().filter(|(index, _)| counted.failed >> index & 1 == 1)
     {
-        let found = match &survey {
-            Some(survey) => survey.shortest(index),
-            None => subject.shortest(index, &selection::limits(), &Silent),
-        };
+        let found = search.shortest(subject, survey.as_ref(), index);
         found.cut.map_or(Ok(()), undecided)?;
         fails.extend(found.path.map(|path| (property.id.to_owned(), path.steps() as u64)));
     }
-    Ok(fails)
+    Ok((fails, Unviolated::of(subject, &counted)))
 }

@@ -64,16 +64,18 @@ impl Limits {
     /// The limit that is reached, if any, by a run with so many unique states.
     #[must_use]
     pub fn reached(&self, unique: u64) -> Option<Cut> {
-        if self.interrupted.load(Ordering::Relaxed) {
-            return Some(Cut::Interrupted);
-        }
-        if self.deadline.is_some_and(|deadline| Instant::now() >= deadline) {
-            return Some(Cut::Time);
-        }
-        self.exceeded(unique).or_else(|| {
+        self.stopped().or(self.exceeded(unique)).or_else(|| {
             let limit = self.memory_bytes?;
             (resident_bytes()? > limit).then_some(Cut::Memory)
         })
+    }
+
+    /// Checks only the signal and the clock, which is cheap.
+    pub(crate) fn stopped(&self) -> Option<Cut> {
+        if self.interrupted.load(Ordering::Relaxed) {
+            return Some(Cut::Interrupted);
+        }
+        self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time)
     }
 
     /// Whether a run has more unique states than it may have. True also of a run that has ended: which of the two

@@ -19,6 +19,9 @@ use crate::engine::runs::{Cost, Counted, Shortest};
 use crate::engine::simulate::Random;
 use crate::engine::world::{World, WorldState};
 
+/// Steps between two checks of the clock and the memory.
+const WATCH_STEPS: u64 = 1024;
+
 /// Takes the walks. `each` sees every state with the path to it, and says whether the walk goes on.
 fn take<P: Protocol>(
     world: &World<P>,
@@ -32,14 +35,18 @@ fn take<P: Protocol>(
     let mut progress = Progress::default();
     let mut actions = Vec::new();
     for number in 0..walks.number {
-        observer.progress(progress);
-        if let Some(cut) = limits.reached(progress.unique) {
-            return (progress, Some(cut));
-        }
         let mut random = Random::new(walks.seed, number);
         let mut path = Indices(vec![0]);
         let Some(mut state) = world.init_states().into_iter().next() else { break };
         loop {
+            let mut cut = limits.exceeded(progress.unique);
+            if progress.generated % WATCH_STEPS == 0 {
+                observer.progress(progress);
+                cut = limits.reached(progress.unique);
+            }
+            if cut.is_some() {
+                return (progress, cut);
+            }
             progress.generated += 1;
             progress.unique += u64::from(seen.insert(hasher.hash_one(&state)));
             progress.depth = progress.depth.max(path.steps() as u64);

@@ -6,6 +6,7 @@
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
@@ -29,23 +30,29 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
     Ok(())
 }
 
-/// The running children, most recently used first.
-#[derive(Default)]
-pub(super) struct Backends(VecDeque<Backend>);
+pub(super) struct Backends {
+    /// Most recently used first.
+    running: VecDeque<Backend>,
+    memory_mb: u64,
+}
 
 impl Backends {
+    pub(super) fn new(memory_mb: u64) -> Self {
+        Self { running: VecDeque::new(), memory_mb }
+    }
+
     /// Sends a request to the explorer of a configuration. Returns the body, or `None` for an unknown route.
     pub(super) fn request(&mut self, configuration: &str, method: &str, route: &str) -> io::Result<Option<String>> {
         let mut attempt = || {
             let running = self
-                .0
+                .running
                 .iter()
                 .position(|backend| backend.configuration == configuration)
-                .and_then(|index| self.0.remove(index));
-            self.0.truncate(CAPACITY - 1);
-            let mut backend = running.map_or_else(|| Backend::start(configuration), Ok)?;
+                .and_then(|index| self.running.remove(index));
+            self.running.truncate(CAPACITY - 1);
+            let mut backend = running.map_or_else(|| Backend::start(configuration, self.memory_mb), Ok)?;
             let body = backend.request(method, route)?;
-            self.0.push_front(backend);
+            self.running.push_front(backend);
             Ok(body)
         };
         // The child may have been killed, or may have lost its port to another process.
@@ -69,9 +76,12 @@ impl Drop for Process {
 }
 
 impl Backend {
-    fn start(configuration: &str) -> io::Result<Self> {
-        let mut command = Command::new(std::env::current_exe()?);
-        command.args(["explore", "--backend", configuration]).stdin(Stdio::piped()).stdout(Stdio::piped());
+    fn start(configuration: &str, memory_mb: u64) -> io::Result<Self> {
+        // On Linux, this link leads to the running program even after a new one was installed over it.
+        let running = Some(PathBuf::from("/proc/self/exe")).filter(|link| link.exists());
+        let mut command = Command::new(running.map_or_else(std::env::current_exe, Ok)?);
+        command.args(["explore", "--backend", configuration, "--memory-limit", &memory_mb.to_string()]);
+        command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let (mut process, mut line) = (Process(command.spawn()?), String::new());
         BufReader::new(process.0.stdout.as_mut().expect("the output is piped")).read_line(&mut line)?;
         let address = line.trim().parse().map_err(|_| io::Error::other("the explorer's process did not start"))?;

@@ -8,6 +8,7 @@
 pub mod address;
 pub(crate) mod backend;
 pub(crate) mod catalogue;
+pub(crate) mod http;
 pub(crate) mod pages;
 pub(crate) mod proxy;
 pub(crate) mod server;

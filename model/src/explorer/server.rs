@@ -8,12 +8,12 @@
 //! | `/explore/SLUG/...` | Stateright's routes for its configuration |
 //! | `/...` | Stateright's routes for the configuration on the command line; without one, `/` is the index |
 
-use std::io::{self, Write};
-use std::net::TcpListener;
+use std::io;
 use std::sync::Arc;
 
 use super::backend::Backends;
 use super::catalogue::{Counterexample, counterexamples};
+use super::http::Server;
 use super::pages::{ASSETS, Mode, Pages};
 use super::proxy::View;
 use crate::registry::Registry;
@@ -24,20 +24,18 @@ enum Response {
     NotFound,
 }
 
-/// Serves until the process ends. `root` is the explorer at `/`.
-pub(crate) fn serve(listener: TcpListener, registry: &Registry, root: Option<View>) -> io::Result<()> {
-    let server = tiny_http::Server::from_listener(listener, None).map_err(io::Error::other)?;
+/// Serves until the process ends. `root` is the explorer at `/`. Each child process may use `memory_mb`.
+pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, memory_mb: u64) {
     let mut site = Site {
         entries: counterexamples(registry),
         pages: Pages::new(Mode::Served),
-        backends: Backends::default(),
+        backends: Backends::new(memory_mb),
         root,
     };
-    loop {
-        let request = server.recv()?;
-        let route = request.url().split('?').next().unwrap_or_default().trim_start_matches('/');
+    for request in &server.0 {
+        let route = request.url.split('?').next().unwrap_or_default().trim_start_matches('/');
         let content = |kind| format!("Content-Type: {kind}; charset=utf-8");
-        let (status, header, body) = match site.respond(request.method().as_str(), route) {
+        let (status, header, body) = match site.respond(&request.method, route) {
             Ok(Response::Content(body)) => ("200 OK", content(content_type(route)), body),
             Ok(Response::Redirect(url)) => ("302 Found", format!("Location: {url}"), String::new()),
             Ok(Response::NotFound) => {
@@ -45,16 +43,7 @@ pub(crate) fn serve(listener: TcpListener, registry: &Registry, root: Option<Vie
             }
             Err(error) => ("500 Internal Server Error", content("text/plain"), format!("{error}\n")),
         };
-        // tiny_http can leave a connection waiting while others stay open, and its own responses cannot ask to close.
-        let response = format!(
-            "HTTP/1.1 {status}\r\n{header}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}",
-            body.len()
-        );
-        // A client that stops reading must not block the others, and one that has left is not an error.
-        std::thread::spawn(move || {
-            let mut writer = request.into_writer();
-            writer.write_all(response.as_bytes()).and_then(|()| writer.flush())
-        });
+        request.respond(status, &header, &body);
     }
 }
 

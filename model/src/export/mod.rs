@@ -16,17 +16,16 @@ pub mod verify;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use fencepost_fixtures::program::check_writable;
+use fencepost_fixtures::program::{OutputFolder, Outputs};
 use fencepost_fixtures::trace::TraceId;
 use fencepost_fixtures::{Document, reader, yaml};
 use serde::{Deserialize, Serialize};
 
-use self::directory::{Directory, at, files, update};
+use self::directory::{at, files, update};
 use crate::engine::goals::Sought;
 use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
@@ -349,8 +348,8 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
 }
 
 /// Checks every output path before the searches start.
-fn open<'a>(registry: &Registry, options: &'a Options) -> Result<Directory<'a>, ExportError> {
-    let directory = Directory::open(&options.directory)?;
+fn open<'a>(registry: &Registry, options: &'a Options) -> Result<OutputFolder<'a>, ExportError> {
+    let directory = OutputFolder::open(&options.directory)?;
     for entry in &registry.protocols {
         for (goal, _) in chosen(entry, &options.globs)? {
             for id in std::iter::once(&goal.id).chain(&goal.twin) {
@@ -361,7 +360,7 @@ fn open<'a>(registry: &Registry, options: &'a Options) -> Result<Directory<'a>, 
         if options.goals == options.directory {
             directory.check(&record)?;
         } else if options.globs.is_empty() {
-            fs::create_dir_all(&options.goals).and_then(|()| check_writable(&record)).map_err(at(&record))?;
+            Outputs::default().claim_update(&record).map_err(at(&record))?;
         }
     }
     Ok(directory)

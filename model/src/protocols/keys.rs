@@ -28,6 +28,17 @@ pub(crate) struct About {
     pub(crate) value: Value,
 }
 
+impl About {
+    /// True if `name` is this key's own name or Kafka's, in any letter case and with `-` for `_`.
+    pub(crate) fn is_named(&self, name: &str) -> bool {
+        self.name == name.to_ascii_lowercase().replace('-', "_") || self.has_kafka_name(name)
+    }
+
+    pub(crate) fn has_kafka_name(&self, name: &str) -> bool {
+        self.kafka_name.is_some_and(|(kafka, _)| kafka.eq_ignore_ascii_case(name))
+    }
+}
+
 /// A value as it is written on the command line.
 pub(crate) fn text(value: &Value) -> String {
     match value {

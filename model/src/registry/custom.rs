@@ -6,6 +6,7 @@
 use std::fmt::Write;
 use std::sync::Arc;
 
+use fencepost_fixtures::variants::release;
 use serde_json::{Value, json};
 
 use super::names::Name;
@@ -165,11 +166,11 @@ pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Config
     Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1 })
 }
 
-/// Also accepts `fixed`, and `kafka-X.Y` for any release that a variant lists.
+/// Also accepts `fixed`, and any release that a variant lists, such as `4.4`, `4.4.0` or `kafka-3.9.1`.
 fn find_variant<'a>(variants: &'a [Variant], name: &str, fixed: &str) -> Result<&'a Variant, UnknownName> {
     let name = if name == "fixed" { fixed } else { name };
     let released = |release| variants.iter().find(|variant| variant.kafka.contains(&release));
-    let found = variants.iter().find(|variant| variant.name == name).or_else(|| released(name.strip_prefix("kafka-")?));
+    let found = variants.iter().find(|variant| variant.name == name).or_else(|| released(release(name)?));
     found.ok_or_else(|| UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())))
 }
 
@@ -205,14 +206,13 @@ fn rule_keys<'a>(schema: &Value, rules: &'a mut Value) -> Vec<Key<'a>> {
 fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>]) -> Result<(), QuestionError> {
     let changes = question.bounds.iter().map(|change| (change, false));
     for ((name, value), is_rule) in changes.chain(question.rules.iter().map(|change| (change, true))) {
-        let plain = name.to_ascii_lowercase().replace('-', "_");
-        let is_kafka = |key: &Key<'_>| key.about.kafka_name.is_some_and(|(kafka, _)| kafka == plain);
+        let is_kafka = |key: &Key<'_>| key.about.has_kafka_name(name);
         // A Kafka setting works with either flag.
         let is_rule = is_rule && !bounds.iter().any(is_kafka);
         let (keys, others) = if is_rule { (&mut *rules, &*bounds) } else { (&mut *bounds, &*rules) };
-        let Some(key) = keys.iter_mut().find(|key| key.about.name == plain || is_kafka(key)) else {
+        let Some(key) = keys.iter_mut().find(|key| key.about.is_named(name)) else {
             let (kind, other) = if is_rule { ("rule", "a bound; use --set") } else { ("bound", "a rule; use --rule") };
-            if others.iter().any(|key| key.about.name == plain) {
+            if others.iter().any(|key| key.about.is_named(name)) {
                 return Err(QuestionError::Invalid(format!("`{name}` is {other}")));
             }
             let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));

@@ -11,6 +11,7 @@ mod names;
 mod path;
 mod program;
 mod questions;
+mod scope;
 mod show;
 mod toy;
 mod world;

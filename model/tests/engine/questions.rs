@@ -9,13 +9,13 @@ const BUGGY: &str = "consumer/kip-320/lost-suffix";
 const FIXED: &str = "consumer/strict/lost-suffix";
 
 #[track_caller]
-fn expect(folder: &Folder, arguments: &str, code: i32, parts: &[&str]) -> String {
+pub(crate) fn expect(folder: &Folder, arguments: &str, code: i32, parts: &[&str]) -> String {
     let (found, text) = folder.run(arguments);
     assert!(found == code && parts.iter().all(|part| text.contains(part)), "{arguments}: exit {found}\n{text}");
     text
 }
 
-fn read(folder: &Folder, name: &str) -> String {
+pub(crate) fn read(folder: &Folder, name: &str) -> String {
     fs::read_to_string(folder.0.path().join(name)).expect("a file")
 }
 

@@ -10,8 +10,11 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::io::Read;
 use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
+
+const MAX_BYTES: u64 = 1 << 20;
 
 /// One process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,8 +66,16 @@ pub enum HostsError {
 
 /// Reads a hosts file, for the process with this number.
 pub fn read(path: &Path, process: usize) -> Result<Vec<Host>, HostsError> {
-    let text = std::fs::read_to_string(path).map_err(|source| HostsError::File { path: path.to_owned(), source })?;
-    let hosts = parse(&text).map_err(|(line, message)| HostsError::Line { path: path.to_owned(), line, message })?;
+    let (mut text, unreadable) = (String::new(), |source| HostsError::File { path: path.to_owned(), source });
+    let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
+    if read.map_err(unreadable)? as u64 > MAX_BYTES {
+        return Err(unreadable(std::io::Error::other("the file is larger than 1 MiB")));
+    }
+    let hosts = parse(text.trim_start_matches('\u{feff}')).map_err(|(line, message)| HostsError::Line {
+        path: path.to_owned(),
+        line,
+        message,
+    })?;
     if process >= hosts.len() {
         return Err(HostsError::Process { path: path.to_owned(), hosts: hosts.len(), process });
     }

@@ -1,27 +1,27 @@
 //! Compares everything that a representation says about a state with what the uncached model says.
 //! A step that it skips must lead to a state that was already found.
 
-use std::collections::VecDeque;
-
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use stateright::Model;
 
-use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint};
+use super::rest::Graph;
+use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint, narrow};
 use crate::engine::protocol::Protocol;
 
-pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
+/// With `rest`, it also requires that every compared state can reach a quiescent one.
+pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usize, String> {
     const ALL: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
     let (world, mut expander) = (space.world(), space.expander());
     let protocol = &world.protocol;
     let (key, initial) = space.initial();
     let mut seen = HashMap::default();
     seen.insert(key, fingerprint(&world.initial()));
-    let mut found: HashSet<_> = seen.values().copied().collect();
-    let mut queue = VecDeque::from([initial]);
+    let mut found: HashMap<_, u32> = seen.values().map(|print| (*print, 0)).collect();
+    let (mut nodes, mut graph, mut compared) = (vec![initial], Graph::default(), 0);
     let mut labels = LabelSets::default();
     labels.wanted = true;
-    for compared in 0..states {
-        let Some(node) = queue.pop_front() else { return Ok(compared) };
+    while let Some(node) = nodes.get(compared).filter(|_| compared < states).cloned() {
+        compared += 1;
         let state = space.state(&node);
         let differs = |what: &str| Err(format!("the cache has the wrong {what} in this state:\n{state:?}"));
         let mut next = Successors::default();
@@ -34,14 +34,16 @@ pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
         if next.counts != [actions.len()] {
             return differs("timers");
         }
-        let mut new = Vec::new();
+        let (mut new, mut targets) = (Vec::new(), Vec::new());
         for (position, action) in actions.into_iter().enumerate() {
             let differs = |what: &str| differs(&format!("{what} `{}`", protocol.describe_action(&action)));
             let after = world.next_state(&state, action).expect("a listed action can be taken");
             let (expected_labels, print) = (protocol.labels(&state, &action, &after), fingerprint(&after));
-            let successor = new.len();
+            let (successor, number) = (new.len(), narrow(found.len()));
+            let target = *found.entry(print).or_insert(number);
+            targets.push(target);
             if successor == next.nodes.len() || next.step_of(successor) != position {
-                if !found.contains(&print) || !labels.sets.contains(&expected_labels) {
+                if target == number || !labels.sets.contains(&expected_labels) {
                     return differs("reason to skip");
                 }
                 continue;
@@ -52,13 +54,22 @@ pub(super) fn run<S: Space>(space: &S, states: usize) -> Result<usize, String> {
             if labels.sets[next.labels[successor] as usize] != expected_labels {
                 return differs("labels of");
             }
-            new.push(found.insert(print));
+            new.push(target == number);
             if seen.insert(next.keys[successor], print) != (!new[successor]).then_some(print) {
                 return differs("key after");
             }
         }
+        if rest {
+            graph.add(world, &state, next.facts[0].failed != 0, &targets);
+        }
         expander.accept(&mut next, &new);
-        queue.extend(next.nodes.into_iter().zip(new).filter_map(|(node, new)| new.then_some(node)));
+        nodes.extend(next.nodes.into_iter().zip(new).filter_map(|(node, new)| new.then_some(node)));
     }
-    Ok(states)
+    match graph.restless(nodes.len()) {
+        Some(at) => Err(format!(
+            "no quiescent state can be reached from this state, so convergence is never checked:\n{:?}",
+            space.state(&nodes[at])
+        )),
+        None => Ok(compared),
+    }
 }

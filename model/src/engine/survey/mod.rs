@@ -12,10 +12,12 @@
 //! | `single` | the state of the only actor |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
 //! | `audit` | compares a representation with [`World`] |
+//! | `rest` | checks that every run can reach a quiescent state |
 
 mod audit;
 mod cached;
 mod pass;
+mod rest;
 mod single;
 mod space;
 mod tree;
@@ -42,7 +44,7 @@ pub struct StateSpace(Box<dyn Searchable>);
 
 trait Searchable {
     fn search(&self, request: &Request<'_>, survey: &mut Survey);
-    fn audit(&self, states: usize) -> Result<usize, String>;
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
 }
 
 impl<S: Space> Searchable for S {
@@ -51,8 +53,8 @@ impl<S: Space> Searchable for S {
         survey.ignored = self.world().control.ignored.get().cloned();
     }
 
-    fn audit(&self, states: usize) -> Result<usize, String> {
-        audit::run(self, states)
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String> {
+        audit::run(self, states, rest)
     }
 }
 
@@ -79,7 +81,12 @@ impl StateSpace {
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones.
     /// Returns the number of states compared, or the first difference.
     pub fn audit(self, states: usize) -> Result<usize, String> {
-        self.0.audit(states)
+        self.0.audit(states, false)
+    }
+
+    /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
+    pub(crate) fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
+        self.0.audit(states, true)
     }
 
     pub(crate) fn survey(self, request: &Request<'_>) -> Survey {

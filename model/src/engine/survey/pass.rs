@@ -22,7 +22,7 @@ use crate::engine::limits::{Cut, Progress};
 const TASK_STATES: usize = 256;
 /// Tasks per thread in a shared batch: enough to pay for starting the threads.
 const THREAD_TASKS: usize = 32;
-/// States between two checks of the clock and the memory.
+/// States between two checks of the memory.
 const WATCH_STATES: u32 = 16_384;
 /// States have 32-bit numbers. This leaves room for the last batch.
 const MOST_STATES: u64 = 4_000_000_000;
@@ -73,7 +73,7 @@ pub(super) fn run<'a, N: Clone + Send>(
             let too_many = (survey.progress.unique > MOST_STATES).then_some(Cut::States);
             survey.cut = request.limits.reached(survey.progress.unique).or(too_many);
         }
-        survey.cut = survey.cut.or(request.limits.exceeded(survey.progress.unique));
+        survey.cut = survey.cut.or(request.limits.stopped()).or(request.limits.exceeded(survey.progress.unique));
         if survey.cut.is_some() {
             return;
         }

@@ -5,14 +5,17 @@ use std::time::Duration;
 
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+use serde_json::json;
 
 use super::explanation::{established, headline, unexpected};
 use super::summary;
 use super::table::notices;
-use crate::check::outcome::Outcome;
+use crate::check::outcome::{Outcome, Run};
 
 /// Keeps the Markdown well below the 1 MiB that GitHub accepts for a job summary.
 const MARKDOWN_BYTES: usize = 500_000;
+const SAMPLED: &str = "sampled";
+const UNCHECKED: &str = "not checked";
 
 /// One suite per protocol and one test per configuration.
 pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
@@ -30,6 +33,9 @@ pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
             }
             let mut case = TestCase::new(run.subject.name(), status);
             case.set_classname(run.protocol).set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
+            for (name, caveat) in caveats(run) {
+                case.add_property((name, caveat.as_str()));
+            }
             case.set_system_out(established(outcome, run));
             suite.add_test_case(case);
         }
@@ -46,11 +52,20 @@ pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
     report.to_string().expect("writing XML to a string cannot fail")
 }
 
-/// The summary, then the counterexamples that it leaves out.
+/// The summary, then the unexpected counterexamples in full.
 pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
-    let mut out = format!("## Model check: {}\n\n", result(outcome));
+    let has = |kind: &str| outcome.runs.iter().any(|run| caveats(run).any(|(name, _)| name == kind));
+    let sampled = if outcome.runs.iter().all(|run| run.subject.walks().is_some()) {
+        "only sampled: not violated on random walks"
+    } else {
+        "some configurations were only sampled"
+    };
+    let notes = [(SAMPLED, sampled), (UNCHECKED, "some properties were not checked in every state")];
+    let notes = notes.into_iter().filter(|(kind, _)| outcome.report.exit_code() == 0 && has(kind));
+    let heading: Vec<_> = std::iter::once(result(outcome)).chain(notes.map(|(_, note)| note)).collect();
+    let mut out = format!("## Model check: {}\n\n", heading.join("; "));
     code_block(&mut out, &summary::text(outcome, program));
-    for run in outcome.runs.iter().filter(|run| !run.own && outcome.runs.len() > 1) {
+    for run in &outcome.runs {
         let details: String = outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
         if out.len() + details.len() > MARKDOWN_BYTES {
             return out + "\nMore results are in the JSON report.\n";
@@ -61,6 +76,30 @@ pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
         }
     }
     out
+}
+
+/// The reports of a check that ended with an error. They replace those of an earlier run, which may be green.
+pub(crate) fn failure(program: &str, message: &str, exit_code: u8) -> [String; 3] {
+    let json = json!({"verdicts": [], "error": message, "exit_code": exit_code});
+    let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
+    status.set_message(printable(message));
+    let (mut report, mut suite) = (Report::new(program), TestSuite::new("check"));
+    suite.add_test_case(TestCase::new("the run as a whole", status));
+    report.add_test_suite(suite);
+    let mut markdown = "## Model check: FAILED, no result\n\n".to_owned();
+    code_block(&mut markdown, message);
+    [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
+}
+
+/// What a passing run did not establish, as `JUnit` properties.
+fn caveats(run: &Run) -> impl Iterator<Item = (&'static str, String)> {
+    run.unviolated.iter().flat_map(|rest| {
+        let sampled = rest.sampled.then(|| (SAMPLED, "not violated on random walks, which prove nothing".to_owned()));
+        sampled.into_iter().chain(rest.unchecked.iter().map(|left| {
+            let names: Vec<_> = left.properties.iter().map(|id| run.property_name(id)).collect();
+            (UNCHECKED, format!("{}: {}", left.when, names.join(", ")))
+        }))
+    })
 }
 
 /// No text can end an indented block, as it could end a fenced one.

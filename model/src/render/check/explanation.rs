@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::table::grouped;
-use super::wrapped;
+use super::{paragraph, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::limits::Cut;
@@ -28,13 +28,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
                 let shown = path.parse().and_then(|path| show::text(subject, &path, Some(&verdict.property)));
                 out.push_str(&shown.expect("the search found this path"));
             }
-            let name = run.property_name(&verdict.property);
-            let _ = writeln!(out, "Explore it:   {program} explore {configuration} --violates {name}");
-            let _ = writeln!(
-                out,
-                "Save it:      {program} show {configuration} --violates {name} --format yaml > {}.yaml",
-                name.to_lowercase()
-            );
+            out.push_str(&commands(run, verdict, program));
         }
         // A run that never started needs no advice.
         (Answer::Cut(cut), _) if verdict.is_summary() && verdict.unique > 1 => {
@@ -47,6 +41,16 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
         _ => {}
     }
     if out.is_empty() { out } else { format!("{configuration}:\n{out}") }
+}
+
+/// The commands that open and save a counterexample.
+pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
+    let name = run.property_name(&verdict.property);
+    let arguments = format!("{} --violates {name}", verdict.configuration);
+    format!(
+        "Explore it:   {program} explore {arguments}\nSave it:      {program} show {arguments} --format yaml > {}.yaml\n",
+        name.to_lowercase()
+    )
 }
 
 /// An unexpected verdict in one line.
@@ -71,43 +75,74 @@ pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
 
 /// Says what was established about each property of one configuration, and within which bounds.
 pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
-    let Some(unviolated) = &run.unviolated else { return String::new() };
-    let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
-    let states = grouped(summary.unique);
-    let (searched, holds) = match summary.simulated {
-        Some(walks) => (
-            format!("{} random walks, which visited {states} states and prove nothing", grouped(walks.number)),
-            "Not violated",
-        ),
-        None => (format!("all {states} states"), "Holds"),
-    };
-    let result = if violations.is_empty() { "No violation in" } else { "Checked" };
-    let mut out = format!("{}\n  {result} {searched}.\n", summary.configuration);
-    let mut list = |title: &str, items: Vec<String>| {
-        if !items.is_empty() {
-            out.push_str(&wrapped(&format!("  {:14}", format!("{title}:")), 17, items));
-        }
-    };
-    let bounds = run.bounds.iter().map(|key| (&key.name, text(&key.value)));
-    let bounds = bounds.filter(|(_, value)| !value.split(',').all(|part| matches!(part, "0" | "false" | "none")));
-    let rest = (!run.bounds.is_empty()).then(|| "all others 0, false or none".to_owned());
-    list("Bounds", bounds.map(|(name, value)| format!("{name}={value}")).chain(rest).collect());
+    if run.unviolated.is_none() {
+        return String::new();
+    }
     let violation = |verdict: &Verdict| {
         let expected = if verdict.as_expected { " (expected)" } else { "" };
         format!("{} {} steps{expected}", run.property_name(&verdict.property), verdict.found)
     };
-    list("Violated", violations.iter().map(violation).collect());
-    let properties = run.subject.properties();
-    let conditional =
-        |id: &&str| properties.iter().any(|property| property.id == *id && !property.assumption.is_empty());
-    let marked = |id: &&str| format!("{}{}", run.property_name(id), if conditional(id) { "*" } else { "" });
-    list(holds, unviolated.exercised.iter().map(marked).collect());
-    list("Not exercised", unviolated.not_exercised.iter().map(|id| run.property_name(id).to_owned()).collect());
-    if unviolated.exercised.iter().any(conditional) {
-        let _ = writeln!(out, "  * Only under a condition, which `properties {}` states.", run.protocol);
+    let violated = list("Violated", outcome.verdicts(run)[1..].iter().map(violation));
+    format!("{}\n{}{violated}{}", run.subject.name(), verdict_line(outcome, run), scope(outcome, run))
+}
+
+/// The result of one configuration in a sentence.
+pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
+    let summary = &outcome.verdicts(run)[0];
+    let states = grouped(summary.unique);
+    let searched = match (summary.found, summary.simulated) {
+        (Answer::Cut(_), _) => format!("the first {states} states"),
+        (_, Some(walks)) => format!("{} random walks, which visited {states} states", grouped(walks.number)),
+        (_, None) => format!("all {states} states"),
+    };
+    let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
+    let violations = outcome.verdicts(run).iter().filter(|verdict| matches!(verdict.found, Answer::FailsIn(_)));
+    paragraph(&match violations.count() {
+        0 if summary.simulated.is_some() => format!("No violation in {searched} and prove nothing."),
+        0 if partly => format!("No violation in {searched}, but some properties were not checked in all of them."),
+        0 => format!("No violation in {searched}."),
+        1 => format!("1 property is violated. Checked {searched}."),
+        count => format!("{count} properties are violated. Checked {searched}."),
+    })
+}
+
+fn list(title: &str, items: impl IntoIterator<Item = String>) -> String {
+    let mut items = items.into_iter().peekable();
+    if items.peek().is_none() { String::new() } else { wrapped(&format!("  {:14}", format!("{title}:")), 17, items) }
+}
+
+/// The bounds of a finished run, the properties that it did not violate, and what it left out.
+pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
+    let Some(unviolated) = &run.unviolated else { return String::new() };
+    let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
+    let name = |id: &str| run.property_name(id).to_owned();
+    let bounds = run.bounds.iter().map(|key| (&key.name, text(&key.value)));
+    let bounds = bounds.filter(|(_, value)| !value.split(',').all(|part| matches!(part, "0" | "false" | "none")));
+    let rest = (!run.bounds.is_empty()).then(|| "all others 0, false or none".to_owned());
+    let mut out = list("Bounds", bounds.map(|(name, value)| format!("{name}={value}")).chain(rest));
+    if violations.is_empty() {
+        out += &list("Impossible", run.subject.impossible_faults().into_iter().map(str::to_owned));
     }
-    if adds_no_states(run, summary) {
-        out.push_str("  The state count equals that of the unchanged bounds. Another bound may block your change.\n");
+    out += &list(if unviolated.sampled { "Not violated" } else { "Holds" }, unviolated.throughout().map(name));
+    out += &list("Not exercised", unviolated.not_exercised.iter().map(|id| name(id)));
+    out += &unchecked(run);
+    if !unviolated.unchecked.is_empty() {
+        out +=
+            &paragraph("The run reached states outside these properties' conditions. --unconditional checks them too.");
+    }
+    out.extend(run.warnings.iter().map(|warning| paragraph(&format!("Warning: {warning}"))));
+    if violations.is_empty() && adds_no_states(run, summary) {
+        out += &paragraph("The state count equals that of the unchanged bounds. Another bound may block your change.");
+    }
+    out
+}
+
+/// One entry per condition that the run left, with the properties that it switches off.
+pub(super) fn unchecked(run: &Run) -> String {
+    let mut out = String::new();
+    for left in run.unviolated.iter().flat_map(|rest| &rest.unchecked) {
+        let names = left.properties.iter().map(|id| run.property_name(id).to_owned());
+        out += &wrapped(&format!("  Not checked {}:", left.when), 17, names);
     }
     out
 }

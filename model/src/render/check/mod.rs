@@ -2,11 +2,17 @@
 
 pub(crate) mod ci;
 mod explanation;
+mod single;
 pub(crate) mod summary;
 pub mod table;
 
 /// The width of wrapped text.
 const COLUMNS: usize = 100;
+
+/// Wraps text, indented by two spaces.
+fn paragraph(text: &str) -> String {
+    format!("  {}\n", super::canvas::wrap(text, COLUMNS - 2).join("\n  "))
+}
 
 /// Lists `items` after `start`, and continues on lines that are indented by `indent`.
 fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {

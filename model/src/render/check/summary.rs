@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use super::explanation::{established, headline, unexpected};
+use super::explanation::headline;
 use super::table::{notices, totals};
-use super::{COLUMNS, wrapped};
+use super::{COLUMNS, single, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
 use crate::findings::FINDINGS;
@@ -19,17 +19,13 @@ const KAFKA: &str = "4.4";
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     // A user who names one configuration, or changes one, gets its whole result.
     let (detailed, runs): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.own || outcome.runs.len() == 1);
-    let mut details = Vec::new();
-    for run in detailed {
-        details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
-        details.push(established(outcome, run));
-    }
-    details.retain(|detail| !detail.is_empty());
     let problems = problems(outcome, &runs, program);
     let protocols: String =
         runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs)).collect();
     let end = totals(&outcome.report) + &next_steps(outcome, program);
     let room = LINES - problems.lines().count() - end.lines().count();
+    let details = detailed.iter().map(|run| single::text(outcome, run, program, room));
+    let details: Vec<_> = details.filter(|detail| !detail.is_empty()).collect();
     format!("{problems}{}{}{end}", details.join("\n"), fit(&protocols, room))
 }
 
@@ -96,6 +92,11 @@ fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     if !sampled.is_empty() {
         out.push_str(&wrapped("  Only sampled:", 4, sampled));
     }
+    let left = runs.iter().flat_map(|run| &run.unviolated).flat_map(|rest| &rest.unchecked);
+    let left: BTreeSet<_> = left.map(|unchecked| unchecked.when.to_owned()).collect();
+    if !left.is_empty() {
+        out.push_str(&wrapped("  Some properties were not checked", 6, left));
+    }
     out
 }
 
@@ -150,19 +151,16 @@ fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
 }
 
 fn fixed_variant(outcome: &Outcome, runs: &[&Run]) -> String {
-    let Some(first) = runs.first() else { return String::new() };
-    let failing: BTreeSet<_> =
-        runs.iter().flat_map(|run| violations(outcome, run)).map(|(verdict, _)| verdict.property.as_str()).collect();
-    let exhausted = runs.iter().filter(|run| run.subject.walks().is_none()).filter_map(|run| run.unviolated.as_ref());
-    let holding: BTreeSet<_> =
-        exhausted.flat_map(|rest| &rest.exercised).filter(|id| !failing.contains(**id)).collect();
-    let clean = runs.iter().filter(|run| run.unviolated.is_some() && violations(outcome, run).next().is_none()).count();
-    let all = first.subject.properties().len();
-    format!(
-        "  Fixed variant: {} of {all} properties hold throughout; {clean} of {} configurations have no violation\n",
-        holding.len(),
-        runs.len()
-    )
+    let finished: Vec<_> = runs.iter().filter(|run| run.unviolated.is_some()).collect();
+    match (finished.iter().filter(|run| violations(outcome, run).next().is_some()).count(), finished.len()) {
+        (_, 0) => String::new(),
+        (0, _) => "  With all fixes, no configuration has a violation\n".to_owned(),
+        (failing, all) => {
+            format!(
+                "  With all fixes, {failing} of {all} configurations still have a violation; see docs/violations.md\n"
+            )
+        }
+    }
 }
 
 fn next_steps(outcome: &Outcome, program: &str) -> String {

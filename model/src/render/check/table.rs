@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
 
-use super::explanation::{established, unexpected};
+use super::explanation::{established, unchecked, unexpected};
 use crate::check::outcome::Outcome;
 use crate::check::progress::short;
 use crate::check::verdict::{Answer, Place, Report, Verdict};
@@ -45,7 +45,9 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
             verdict.property = run.subject.property_title(&verdict.property);
         }
         details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
-        details.extend(run.own.then(|| established(outcome, run)));
+        let left = Some(unchecked(run)).filter(|left| !left.is_empty());
+        let left = left.map(|left| format!("{}\n{left}", run.subject.name()));
+        details.extend(if run.own { Some(established(outcome, run)) } else { left });
     }
     details.retain(|detail| !detail.is_empty());
     details.insert(0, table(&verdicts));
@@ -114,13 +116,16 @@ fn table(verdicts: &[Verdict]) -> String {
         .iter()
         .map(|verdict| {
             let [protocol, variant, bounds] = parts(&verdict.configuration).map(str::to_owned);
-            let mut found = verdict.found.to_string();
+            let word = |answer: Answer| match (answer, verdict.simulated) {
+                (Answer::Holds, Some(_)) => "not violated".to_owned(),
+                _ => answer.to_string(),
+            };
+            let mut found = word(verdict.found);
             if !verdict.as_expected {
                 found = match verdict.found {
                     Answer::FailsIn(steps) => format!("FAILS in {steps}"),
                     Answer::Holds if !verdict.differences.is_empty() => "DIFFERS".to_owned(),
-                    Answer::Holds => "HOLDS".to_owned(),
-                    Answer::Cut(_) | Answer::Unknown => found.to_uppercase(),
+                    Answer::Holds | Answer::Cut(_) | Answer::Unknown => found.to_uppercase(),
                 };
             }
             if verdict.is_summary() && verdict.differences.is_empty() && !verdict.statement.is_empty() {
@@ -135,7 +140,7 @@ fn table(verdicts: &[Verdict]) -> String {
                 variant,
                 bounds,
                 verdict.property.clone(),
-                verdict.expected.to_string(),
+                word(verdict.expected),
                 found,
                 grouped(verdict.unique),
                 depth,
@@ -227,7 +232,9 @@ pub(super) fn totals(report: &Report) -> String {
     let wrong = report.verdicts.iter().filter(|verdict| !verdict.as_expected).count();
     let verdicts = if all == 1 { "verdict" } else { "verdicts" };
     let _ = write!(text, "{all} {verdicts}, {failures} of them expected violations. ");
+    let found = report.verdicts.iter().any(|verdict| matches!(verdict.found, Answer::FailsIn(_)));
     let _ = match (report.cut, wrong) {
+        (true, _) if found => writeln!(text, "CUT SHORT: the violations are real; the rest is undecided."),
         (true, _) => writeln!(text, "CUT SHORT: the check is incomplete and gives no verdict."),
         (false, 0) if report.exit_code() == 0 => writeln!(text, "All as expected."),
         (false, 0) => writeln!(text, "The verdicts match, but the check FAILED for the reasons above."),

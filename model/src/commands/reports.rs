@@ -1,0 +1,53 @@
+//! The report files of `check`.
+
+use std::path::{Path, PathBuf};
+
+use fencepost_fixtures::program::{Outputs, write_file};
+
+use super::{CliError, PROGRAM, warn};
+use crate::check::outcome::Outcome;
+use crate::render::check::ci;
+
+/// The paths of the JSON, `JUnit` and Markdown reports.
+#[derive(Clone, Default)]
+pub(super) struct Reports([Option<PathBuf>; 3]);
+
+impl Reports {
+    /// Checks the paths before the run. If one is refused, the others get the error.
+    pub(super) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
+        let (mut reports, mut refusal) = (Self::default(), None);
+        for (claimed, path) in reports.0.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {
+            match outputs.claim_report(path) {
+                Ok(()) => *claimed = Some(path.to_owned()),
+                Err(source) => refusal = refusal.or(Some(CliError::File { path: path.to_owned(), source })),
+            }
+        }
+        let Some(error) = refusal else { return Ok(reports) };
+        reports.0 = reports.0.map(|path| path.filter(|path| path.is_file()));
+        reports.fail(&error.to_string(), error.exit_code());
+        Err(error)
+    }
+
+    pub(super) fn write(&self, outcome: &Outcome) -> Result<(), CliError> {
+        let renderers: [fn(&Outcome, &str) -> String; 3] = [|outcome, _| outcome.json(), ci::junit, ci::markdown];
+        self.write_each(|index| renderers[index](outcome, PROGRAM))
+    }
+
+    /// Replaces the reports of an earlier run with this error.
+    pub(super) fn fail(&self, message: &str, exit_code: u8) {
+        let texts = ci::failure(PROGRAM, message, exit_code);
+        if let Err(error) = self.write_each(|index| texts[index].clone()) {
+            warn(&error.to_string());
+        }
+    }
+
+    /// Attempts all files, so that one failure does not lose the result of the run.
+    fn write_each(&self, text: impl Fn(usize) -> String) -> Result<(), CliError> {
+        let mut saved = Ok(());
+        for (index, path) in self.0.iter().enumerate().filter_map(|(index, path)| Some((index, path.as_ref()?))) {
+            let written = write_file(path, text(index));
+            saved = saved.and(written.map_err(|source| CliError::File { path: path.clone(), source }));
+        }
+        saved
+    }
+}

@@ -1,0 +1,75 @@
+//! The summary of one configuration: the verdict, the most harmful counterexample in short, and one line for each other.
+
+use std::fmt::Write;
+
+use super::explanation::{commands, headline, scope, unexpected, verdict_line};
+use super::{COLUMNS, paragraph};
+use crate::check::outcome::{Outcome, Run};
+use crate::check::verdict::{Answer, Verdict};
+use crate::findings::FINDINGS;
+use crate::registry::names::Name;
+
+/// A counterexample keeps at least this many of its last steps, even if the summary then exceeds its lines.
+const LEAST_STEPS: usize = 5;
+
+/// Uses at most `lines` lines where it can, by leaving out the first steps of a long counterexample.
+pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) -> String {
+    let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
+    let mut violations: Vec<_> = violations.iter().collect();
+    violations.sort_by_key(|verdict| (verdict.as_expected, harm_rank(run, &verdict.property)));
+    let problems = unexpected(run, summary, program);
+    if run.unviolated.is_none() && violations.is_empty() {
+        return problems;
+    }
+    let mut head = format!("{}\n{}", run.subject.name(), verdict_line(outcome, run));
+    head.extend(problems.split_inclusive('\n').skip(1));
+    for verdict in &violations {
+        let line = match verdict.found {
+            Answer::FailsIn(steps) if verdict.as_expected || verdict.expected == Answer::Holds => {
+                let expected = if verdict.as_expected { " (expected)" } else { "" };
+                format!("{} fails in {steps} steps{expected}", run.subject.property_title(&verdict.property))
+            }
+            _ => headline(run, verdict),
+        };
+        let _ = writeln!(head, "    {line}");
+    }
+    head += &scope(outcome, run);
+    match violations.into_iter().find(|verdict| !verdict.as_expected && verdict.path.is_some()) {
+        Some(worst) => {
+            let tail = commands(run, worst, program);
+            let room = lines.saturating_sub(head.lines().count() + tail.lines().count());
+            head + &counterexample(run, worst, room) + &tail
+        }
+        None => head,
+    }
+}
+
+/// The findings are ordered by harm, and so are the properties of each. Properties that no finding violates come last.
+fn harm_rank(run: &Run, property: &str) -> usize {
+    let findings = FINDINGS.iter().filter(|finding| Name::of(finding.configuration).protocol == run.protocol);
+    findings.flat_map(|finding| finding.properties).position(|id| *id == property).unwrap_or(usize::MAX)
+}
+
+/// One line per step, then the harm.
+fn counterexample(run: &Run, verdict: &Verdict, lines: usize) -> String {
+    let path = verdict.path.as_ref().and_then(|path| path.parse().ok()).expect("a violation has a path");
+    let (steps, harm) = match run.subject.story(&path) {
+        Some(story) => {
+            let violation = story.violation(story.steps(), Some(&verdict.property));
+            let harm = violation.filter(|violation| violation.harm.is_some());
+            let harm = harm.map(|violation| paragraph(&story.explain(story.steps(), violation)));
+            (story.frames[1..].iter().map(|frame| frame.action.clone()).collect(), harm.unwrap_or_default())
+        }
+        None => (run.subject.narrate(&path).expect("the search found this path"), String::new()),
+    };
+    let mut out = paragraph(&format!("{} \"{}\":", run.property_name(&verdict.property), verdict.statement));
+    let room = lines.saturating_sub(2 + out.lines().count() + harm.lines().count()).max(LEAST_STEPS);
+    let hidden = if steps.len() > room + 1 { steps.len() - room } else { 0 };
+    if hidden > 0 {
+        let _ = writeln!(out, "      ({hidden} earlier steps; --format table shows them)");
+    }
+    for (number, step) in (1..).zip(&steps).skip(hidden) {
+        let _ = writeln!(out, "{number:>4}  {:.1$}", step.lines().next().unwrap_or_default(), COLUMNS - 6);
+    }
+    format!("\n{out}{harm}")
+}
