@@ -28,7 +28,7 @@ gate_docs() { RUSTDOCFLAGS="-D warnings" cargo doc --workspace --lib --no-deps -
 
 gate_semver() {
   install_semver_checks
-  bash .ci/checks/semver.sh "$tools"
+  bash .ci/checks/semver.sh "$tools" "${releases[@]:?}"
 }
 
 # The README's test command.
@@ -48,7 +48,7 @@ gate_manual() {
   python3 docs/tools/check_commands.py --bin-dir target/manual
 }
 
-gate_released() { python3 .ci/released/check.py "$RELEASE"; }
+gate_released() { python3 .ci/released/check.py "${releases[@]}"; }
 
 gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --quiet); }
 
@@ -95,6 +95,15 @@ gate_agreement() {
   build_release
   python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
 }
+
+# questions ARGUMENT...: asks the checker random questions.
+questions() {
+  build_release
+  python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" "$@"
+}
+
+gate_questions() { questions --seed 1 --count 300; }
+gate_questions-fresh() { questions --count 5000; }
 
 gate_python() {
   build_release

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Compares the public API of the four crates with $RELEASE, by the rules for a minor release. The argument is a folder that
-# keeps the release's API between runs.
+# Compares the public API of the four crates with the releases, by the rules for a minor release. The arguments are a folder
+# that keeps their APIs between runs, and their commits.
 #
 # cargo-semver-checks would resolve and compile the dependencies once per crate and side. Generating the rustdoc JSON
 # here uses the lock files, and the dependencies that the docs gate has compiled.
 set -euo pipefail
-baseline=$1/api-$RELEASE-$(rustc --version | cut -d ' ' -f 2)
+cache=$1
+shift
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -21,15 +22,24 @@ document() {
     cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "$@"
 }
 
-if [ ! -d "$baseline" ]; then
-  git archive "$RELEASE" | tar -x -C "$work"
-  cp rust-toolchain.toml "$work"
-  (cd "$work" && document --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
-  mkdir -p "$1"
-  mv "$work/target/doc" "$baseline"
-fi
+baseline() { echo "$cache/api-$1-$(rustc --version | cut -d ' ' -f 2)"; }
+
+mkdir -p "$cache"
+for release in "$@"; do
+  [ ! -d "$(baseline "$release")" ] || continue
+  mkdir "$work/$release"
+  # With -m the files are newer than the previous release's build, whose dependencies this one shares.
+  git archive "$release" | tar -xm -C "$work/$release"
+  cp rust-toolchain.toml "$work/$release"
+  mkdir -p "$work/target"
+  ln -s ../target "$work/$release/target"
+  (cd "$work/$release" && document --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
+  mv "$work/target/doc" "$(baseline "$release")"
+done
 document
-for crate in fixtures reference conformance model; do
-  cargo semver-checks --release-type minor \
-    --baseline-rustdoc "$baseline/fencepost_$crate.json" --current-rustdoc "target/doc/fencepost_$crate.json"
+for release in "$@"; do
+  for crate in fixtures reference conformance model; do
+    cargo semver-checks --release-type minor \
+      --baseline-rustdoc "$(baseline "$release")/fencepost_$crate.json" --current-rustdoc "target/doc/fencepost_$crate.json"
+  done
 done

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests .ci/run itself: a gate without its tools fails, and an optional one is named on the last line.
+# Tests .ci/run itself: a gate without its tools fails, an optional one is named on the last line, and a failure hides no
+# later gate.
 set -euo pipefail
 stubs=$(mktemp -d)
 trap 'rm -rf "$stubs"' EXIT
@@ -17,3 +18,7 @@ for gate in franz-go kafka broker fuzz; do
 done
 last=$(bash .ci/run advisories | tail -n 1)
 [[ $last == *"SKIPPED advisories"* ]] || { echo "the last line does not name the skipped gate: $last" >&2; exit 1; }
+if output=$(bash .ci/run format advisories docs 2>&1) || [[ $output != *"== FAILED: format docs; SKIPPED advisories"* ]]; then
+  echo "the run did not continue after a failure and report every result: $output" >&2
+  exit 1
+fi

@@ -1,49 +1,39 @@
-"""Checks that programs and files from a release still work. The argument is the release's commit.
+"""Checks that programs and files from the releases still work. The arguments are their commits, the oldest first.
 
-The traces, the matrix, the Python driver and the Rust example are read from that commit. The other samples are in this
-folder; the release wrote the data among them. Never edit a sample to make this check pass.
+The traces, the matrix, the drivers and the Rust sources are read from each commit. The other samples are in this folder;
+a release wrote the data among them. Never edit a sample to make this check pass.
 """
 
+import fnmatch
 import json
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+from sources import compiler, run, type_check
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 MODEL = ROOT / "target/debug/fencepost-model"
 CONFORMANCE = ROOT / "target/debug/fencepost-conformance"
+PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
 
 
-def run(folder: Path, *command: str | Path, codes: tuple[int, ...] = (0,)) -> str:
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    if done.returncode not in codes:
-        sys.exit(f"{' '.join(map(str, command))}: exit {done.returncode}\n{done.stdout[-4000:]}{done.stderr[-4000:]}")
-    return done.stdout
+def require_corrected(release: str, changes: set[tuple[str, str]], what: str) -> None:
+    """A result may differ from the release's only if corrected.txt lists it. A change is a name and a field."""
+    text = (HERE / "corrected.txt").read_text().partition(f"[{release}]\n")[2]
+    entries = [line.split() for line in text.splitlines() if line and line[0] not in "#["]
+
+    def is_listed(name: str, field: str) -> bool:
+        return any(entry == [name] or (entry[1:] == [field] and fnmatch.fnmatchcase(name, entry[0])) for entry in entries)
+
+    if missing := sorted(f"{name} {field}" for name, field in changes if not is_listed(name, field)):
+        sys.exit(f"{what} since {release}, but corrected.txt does not list them:\n" + "\n".join(missing))
 
 
-def require_in_changelog(names: set[str], what: str) -> None:
-    """A corrected result is allowed only if the changelog names it."""
-    listed = set(re.findall(r"`([^`\s]+)`", (ROOT / "CHANGELOG.md").read_text()))
-    if names - listed:
-        sys.exit(f"{what}, but CHANGELOG.md does not list them:\n" + "\n".join(sorted(names - listed)))
-
-
-def compiler() -> list[str]:
-    """A rustc command for an outside crate. It links the libraries of the test build, so nothing is built twice."""
-    command = ["rustc", "--edition=2024", "--cap-lints=allow", f"-Ldependency={ROOT}/target/debug/deps"]
-    for line in run(ROOT, "cargo", "test", "--workspace", "--no-run", "--message-format=json").splitlines():
-        message = json.loads(line)
-        name = message.get("target", {}).get("name", "")
-        if name.startswith("fencepost_") or name in ("clap", "serde", "stateright"):
-            command += [f"--extern={name}={file}" for file in message.get("filenames", []) if file.endswith(".rlib")]
-    return ["env", "CARGO_PKG_VERSION=0.0.0", *command]
-
-
-def traces(old: Path) -> None:
+def traces(release: str, old: Path) -> None:
     def ids(root: Path) -> set[str]:
         files = [file for home in ("generated", "written") for file in (root / "fixtures" / home).rglob("*.yaml")]
         return {found for file in files for found in re.findall(r"^id: (\S+)", file.read_text(), re.MULTILINE)}
@@ -53,29 +43,50 @@ def traces(old: Path) -> None:
         sys.exit(f"trace ids were removed: {sorted(lost)}")
     report = run(old, CONFORMANCE, "replay", "--format=json", "fixtures/generated", "fixtures/written", codes=(0, 1))
     passed = {trace["id"] for trace in json.loads(report)["traces"] if trace["verdict"] == "passed"}
-    require_in_changelog(released - passed, "released traces no longer pass")
+    require_corrected(release, {(name, "") for name in released - passed}, "these traces no longer pass")
 
 
-def matrix(old: Path) -> None:
-    def rows(root: Path) -> set[str]:
+def matrix(release: str, old: Path) -> None:
+    def fields(root: Path) -> set[tuple[str, str, str]]:
         text = "".join(file.read_text() for file in (root / "model/matrix").glob("*.yaml"))
-        return set(re.findall(r"^- configuration: (.*\n(?:  .*\n)*)", text, re.MULTILINE))
+        rows = re.findall(r"^- configuration: (.*)\n((?:  .*\n)*)", text, re.MULTILINE)
+        field = re.compile(r"^  (\w+):(.*\n(?:  [ -].*\n)*)", re.MULTILINE)
+        return {(name, key, value) for name, row in rows for key, value in field.findall(row)}
 
-    # This reads the files of all protocols.
-    run(old, MODEL, "check", "--matrix=model/matrix", "fencing/kafka-4.4/rebalance-timer")
-    require_in_changelog({row.split()[0] for row in rows(old) - rows(ROOT)}, "released matrix rows changed")
+    # This reads the files of all protocols. Whether the row still matches is decided below.
+    run(old, MODEL, "check", "--matrix=model/matrix", "fencing/kafka-4.4/rebalance-timer", codes=(0, 1))
+    before = fields(old)
+    names = {name for name, _, _ in before}
+    changes = {(name, key) for name, key, _ in before ^ fields(ROOT) if name in names}
+    require_corrected(release, changes, "these matrix rows changed")
 
 
 def expectation_lists(old: Path) -> None:
-    driver = "--target=python3 conformance/drivers/python/fencing_functions.py"
-    run(old, CONFORMANCE, "smoke", driver)
-    run(old, CONFORMANCE, "replay", driver, "--hold-against=all", f"--expect={HERE}/python.yaml", "fixtures/written")
+    run(old, CONFORMANCE, "smoke", PYTHON_DRIVER)
+    replay: list[str | Path] = [CONFORMANCE, "replay", PYTHON_DRIVER, "--hold-against=all"]
+    run(old, *replay, f"--expect={HERE}/python.yaml", "fixtures/written")
+    # This list pins the built-in traces of its release.
+    run(old, *replay, f"--expect={HERE}/ed8d5f1/pinned.yaml", "--protocol=fencing")
+
+
+def question_file(old: Path) -> None:
+    run(old, MODEL, "check", f"--config={HERE}/ed8d5f1/question.yaml")
+
+
+def export_manifest(old: Path) -> None:
+    """The manifest must still tell the files that `export` wrote from those that the user edited."""
+    folder = Path(shutil.copytree(HERE / "ed8d5f1/export", old / "export"))
+    edited = folder / "fencing/late-commit-without-fencing-refused.yaml"
+    edited.write_text(edited.read_text() + "# A note.\n")
+    run(old, MODEL, "export", "--directory=export", "fencing/late-commit-without-fencing*")
+    if (saved := [file.name for file in folder.rglob("*.orig")]) != [f"{edited.name}.orig"]:
+        sys.exit(f"export should have saved only the edited trace, but saved {saved}")
 
 
 def programs(old: Path, rustc: list[str]) -> None:
     example = old / "conformance/drivers/rust-example"
     shutil.copy(HERE / "own_protocol.rs", old / "model/tests/engine")
-    rustc = [*rustc, f"--out-dir={old}/bin"]
+    rustc = ["env", *rustc, f"--out-dir={old}/bin"]
     run(ROOT, *rustc, "--crate-type=lib", "--crate-name=toy_coordinator", example / "src/lib.rs")
     run(ROOT, *rustc, f"--extern=toy_coordinator={old}/bin/libtoy_coordinator.rlib", example / "tests/conformance.rs")
     run(ROOT, *rustc, old / "model/tests/engine/own_protocol.rs")
@@ -89,18 +100,24 @@ def programs(old: Path, rustc: list[str]) -> None:
     run(old, old / "bin/log_directory", "read", "log")
 
 
-def main(release: str) -> None:
-    rustc = compiler()
-    with tempfile.TemporaryDirectory() as folder:
-        old = Path(folder)
-        run(ROOT, "git", "archive", f"--output={old}/release.tar", release)
-        run(old, "tar", "-xf", "release.tar")
-        expectation_lists(old)
-        programs(old, rustc)
-        traces(old)
-        matrix(old)
-    print(f"the programs and files of {release} still work")
+def main(releases: list[str]) -> None:
+    rustc = compiler(ROOT)
+    for release in releases:
+        with tempfile.TemporaryDirectory() as folder:
+            old = Path(folder)
+            run(ROOT, "git", "archive", f"--output={old}/release.tar", release)
+            run(old, "tar", "-xf", "release.tar")
+            crates = type_check(ROOT, old, rustc)
+            # The samples do not depend on the release, and the first release's programs use the oldest paths.
+            if release == releases[0]:
+                programs(old, rustc)
+                expectation_lists(old)
+                question_file(old)
+                export_manifest(old)
+            traces(release, old)
+            matrix(release, old)
+        print(f"{crates} crates of {release} still compile, and its files still open")
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(sys.argv[1:])

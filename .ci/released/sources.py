@@ -1,0 +1,64 @@
+"""Compiles a release's Rust programs against today's crates.
+
+cargo-semver-checks does not notice a changed field or parameter type. The release's own sources and tests use most of the
+public API, so type-checking them does. They link the libraries of the test build, so no dependency is built twice.
+"""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+PACKAGES = ["fixtures", "conformance/reference", "model", "conformance"]
+# Only these use other crates of the workspace.
+DEPENDANTS = ["model", "conformance"]
+# The first release used this crate, which is no longer a dependency.
+CTRLC = "pub fn set_handler(_: impl FnMut() + Send + 'static) -> Result<(), ()> { Ok(()) }"
+COMPILE_TIME_VARIABLES = {
+    "CARGO_PKG_VERSION": "0.0.0",
+    "CARGO_PKG_NAME": "released",
+    "CARGO_TARGET_TMPDIR": ".",
+    "CARGO_BIN_EXE_fencepost-model": ".",
+    "CARGO_BIN_EXE_fencepost-conformance": ".",
+}
+
+
+def run(folder: Path, *command: str | Path, codes: tuple[int, ...] = (0,)) -> str:
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    if done.returncode not in codes:
+        shown = " ".join(str(word) for word in command if not str(word).startswith("--extern="))
+        sys.exit(f"{shown}: exit {done.returncode}\n{done.stdout[-4000:]}{done.stderr[-4000:]}")
+    return done.stdout
+
+
+def compiler(root: Path) -> list[str]:
+    """A rustc command for an outside crate, with every library of the test build."""
+    metadata = json.loads(run(root, "cargo", "metadata", "--format-version=1", "--locked"))
+    members = [node for node in metadata["resolve"]["nodes"] if node["id"] in metadata["workspace_members"]]
+    direct = {dependency for node in members for dependency in node["dependencies"]}
+    libraries: dict[str, str] = {}
+    for line in run(root, "cargo", "test", "--workspace", "--no-run", "--message-format=json").splitlines():
+        message = json.loads(line)
+        for file in (file for file in message.get("filenames", []) if file.endswith((".rlib", ".so"))):
+            # Of several versions of a crate, the workspace's own sources need the one that they name.
+            name = message["target"]["name"]
+            if name not in libraries or message["package_id"] in direct:
+                libraries[name] = file
+    variables = [f"{name}={value}" for name, value in COMPILE_TIME_VARIABLES.items()]
+    externs = [f"--extern={name}={file}" for name, file in libraries.items()]
+    return [*variables, "rustc", "--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/debug/deps", *externs]
+
+
+def type_check(root: Path, old: Path, rustc: list[str]) -> int:
+    """Returns the number of crates that were checked."""
+    check = [*rustc, "--emit=metadata", f"--out-dir={old}/checked"]
+    (old / "ctrlc.rs").write_text(CTRLC)
+    run(root, "env", *check, "--crate-type=lib", old / "ctrlc.rs")
+    check.append(f"--extern=ctrlc={old}/checked/libctrlc.rmeta")
+    crates = [(package, old / package / "src/lib.rs") for package in DEPENDANTS]
+    for package in PACKAGES:
+        for pattern in ("tests/*.rs", "tests/*/main.rs", "examples/*.rs", "benches/*.rs"):
+            crates += [(package, file) for file in sorted((old / package).glob(pattern))]
+    for package, file in crates:
+        run(root, "env", f"CARGO_MANIFEST_DIR={old / package}", *check, "--test", file)
+    return len(crates)
