@@ -23,7 +23,7 @@ pub struct Fetching<'a> {
     pub sent: &'a Position,
     /// `auto.offset.reset`.
     pub policy: ResetPolicy,
-    /// Whether a preferred replica was asked.
+    /// True if the client has a preferred replica.
     pub from_follower: bool,
 }
 

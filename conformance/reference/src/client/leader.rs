@@ -309,12 +309,12 @@ impl Broker {
             return Err(ErrorCode::NotLeaderOrFollower.into());
         };
         let leader_epoch = Some(self.leader_epoch);
+        let end = if self.setup.read_committed { self.last_stable() } else { self.high_watermark };
         let latest = || {
             // KIP-207: the end is not told until it is as far as it was under the leader before.
             if self.high_watermark < epoch_start {
                 return Err(ErrorCode::OffsetNotAvailable.into());
             }
-            let end = if self.setup.read_committed { self.last_stable() } else { self.high_watermark };
             Ok(FoundOffset { offset: end, epoch: leader_epoch })
         };
         match asked.spec {
@@ -328,7 +328,7 @@ impl Broker {
             }
             OffsetSpec::Latest => latest(),
             OffsetSpec::Timestamp(time) => {
-                let not_older = |record: &&Record| record.timestamp() >= time.0 && record.offset < self.high_watermark;
+                let not_older = |record: &&Record| record.timestamp() >= time.0 && record.offset < end;
                 match self.log.iter().find(not_older) {
                     Some(record) => Ok(FoundOffset { offset: record.offset, epoch: record.known_epoch() }),
                     None => latest(),

@@ -15,16 +15,21 @@ impl Client {
         self.setup.rules.detection != Detection::None
     }
 
+    /// The metadata of old brokers has no epoch that could catch up.
+    pub(super) fn raise_last_seen(&mut self, epoch: Option<LeaderEpoch>) {
+        let comparable = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
+        self.metadata.raise_last_seen(self.setup.rules, epoch.filter(|_| comparable));
+    }
+
     /// The application seeks. Nobody is asked who led before the epoch of the seek.
     pub(super) fn seek(&mut self, place: Place, nearest: bool) {
-        let epoch = place.epoch.filter(|_| self.has_epochs());
-        self.metadata.raise_last_seen(self.setup.rules, epoch);
+        let epoch = place.epoch.filter(|_| self.has_epochs()).or(self.epoch_of_sought(place.offset));
+        self.raise_last_seen(epoch);
         let leader = self.metadata.current_leader();
-        let epoch = epoch.or(self.epoch_of_sought(place.offset));
         let validates = !self.slips(Slip::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);
         if let Some(partition) = &mut self.partition {
-            partition.nearest = nearest;
+            partition.nearest = nearest && partition.state == FetchState::AwaitValidation;
         }
     }
 
@@ -36,7 +41,7 @@ impl Client {
             Detection::Leader | Detection::Validation if self.setup.rules.remembers() => {
                 partition.history.epoch_before(offset)
             }
-            Detection::Leader => partition.last_read,
+            Detection::Leader => partition.position?.offset_epoch,
             Detection::None | Detection::Validation | Detection::LeaderNotAfterSeek => None,
         }
     }
@@ -79,7 +84,7 @@ impl Client {
     /// The client goes on where its group has committed.
     pub(super) fn go_on_at(&mut self, place: Place) {
         let epoch = place.epoch.filter(|_| self.has_epochs());
-        self.metadata.raise_last_seen(self.setup.rules, epoch);
+        self.raise_last_seen(epoch);
         let validates = !self.slips(Slip::CommittedNotValidated);
         self.go_to(place.offset, epoch, self.metadata.current_leader(), validates);
     }
@@ -110,12 +115,13 @@ impl Client {
             Some(topic) if topic == known => {}
             Some(_) => match by_policy(self.setup.policy) {
                 Some(strategy) => self.give_up_position(strategy),
-                None if partition.state == FetchState::AwaitValidation && partition.waits => {}
+                None if partition.waits && position.leader == self.metadata.current_leader() => {}
                 None => {
                     let offset = position.offset;
                     position.leader = self.metadata.current_leader();
                     partition.state = FetchState::AwaitValidation;
-                    partition.waits = true;
+                    (partition.waits, partition.in_flight) = (true, false);
+                    (partition.preferred, partition.walk) = (None, None);
                     return Some(Returned::Thrown(Exception::LogTruncation { offset, divergent: None }));
                 }
             },
@@ -133,6 +139,9 @@ impl Client {
     fn follow_leader(&mut self) {
         let (rules, leader) = (self.setup.rules, self.metadata.current_leader());
         let can_ask = !self.setup.old_brokers;
+        if self.position().is_some_and(|position| self.is_of_another_topic(&position)) {
+            return;
+        }
         let keeps_preferred = self.slips(Slip::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };

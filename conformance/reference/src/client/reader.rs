@@ -17,7 +17,7 @@ use super::record::Record;
 use super::reset::ResetStrategy;
 use super::rules::{EpochMemory, ResetPolicy, Rules};
 use super::slip::Slip;
-use super::state::{FetchState, Position};
+use super::state::{FetchState, LeaderAndEpoch, Position};
 use crate::storage::epoch_cache::{EpochEnd, EpochEntry};
 
 /// How a client is set up.
@@ -120,8 +120,8 @@ pub struct Effects {
 /// A request that is not answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Asked {
-    /// Records, at this position; and whether of a preferred replica.
-    Records(Position, bool),
+    /// Records, at this position.
+    Records(Position),
     /// Whether this position stands.
     Validation(Position),
     /// An offset.
@@ -140,14 +140,14 @@ pub(super) struct Partition {
     pub(super) reset: Option<ResetStrategy>,
     /// Whether nothing is asked until time has passed: the answer is awaited, or was an error.
     pub(super) waits: bool,
+    /// True if that wait is for a response, and so outlasts a back-off. Any error turns it into a back-off.
+    pub(super) in_flight: bool,
     /// The place before its position that it asks about, to tell where the logs part (7c).
     pub(super) walk: Option<Position>,
     pub(super) preferred: Option<BrokerId>,
     /// Whether the application wants the nearest place (7g).
     pub(super) nearest: bool,
     pub(super) history: History,
-    /// The epoch of the last record that was read.
-    pub(super) last_read: Option<LeaderEpoch>,
 }
 
 /// A client. See the module.
@@ -157,6 +157,7 @@ pub struct Client {
     pub(super) metadata: Metadata,
     pub(super) partition: Option<Partition>,
     pub(super) outstanding: BTreeMap<Correlation, (BrokerId, Asked)>,
+    /// A look-up that waits for a leader.
     pub(super) lookup: Option<Place>,
     next_correlation: Correlation,
     pub(super) requests: Vec<Request>,
@@ -232,11 +233,11 @@ impl Client {
             committed,
             reset: None,
             waits: false,
+            in_flight: false,
             walk: None,
             preferred: None,
             nearest: false,
             history: History::from_entries(history.into_iter().filter(|_| kept)),
-            last_read: None,
         });
     }
 
@@ -251,7 +252,16 @@ impl Client {
     fn hear(&mut self, leader: Option<BrokerId>, epoch: Option<LeaderEpoch>, topic: TopicId) {
         let relied_on = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
         let epoch = epoch.filter(|_| relied_on && self.has_epochs());
+        let before = self.metadata.topic();
         self.metadata.hear(self.setup.rules, Heard { leader, epoch, topic });
+        let changed = before.is_some() && before != self.metadata.topic();
+        if let Some(partition) = self.partition.as_mut().filter(|_| changed && self.setup.rules.position_has_topic()) {
+            // Epochs restart in a recreated topic, so the remembered ones say nothing about it.
+            partition.history = History::default();
+            if let Some(position) = &mut partition.position {
+                position.leader = LeaderAndEpoch::default();
+            }
+        }
     }
 
     /// Sends a question, and remembers what it was.

@@ -1,7 +1,7 @@
 //! What a client asks, and what it does about the answers (docs/consumers.md 3 to 5; Kafka's `OffsetFetcher`, `Fetcher`).
 
 use super::fetching::{Fetching, OnFetchReply, consume, on_fetch_reply};
-use super::history::divergence;
+use super::history::{History, divergence};
 use super::message::{Answer, EpochQuestion, Fetch, Fetched, FoundOffset, OffsetQuestion, Question, ReadError, Reply};
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset};
 use super::reader::{Asked, Client, Exception, Place, Returned};
@@ -18,9 +18,7 @@ impl Client {
         if let Some(thrown) = self.update_position() {
             return Some(thrown);
         }
-        if !self.outstanding.values().any(|(_, asked)| matches!(asked, Asked::Lookup(_))) {
-            self.look_up();
-        }
+        self.look_up();
         self.validate();
         self.ask_offset();
         self.fetch();
@@ -39,7 +37,7 @@ impl Client {
         let (Some(leader), Some(epoch)) = (about.leader.leader, about.offset_epoch) else { return };
         let question = EpochQuestion { epoch, current_leader_epoch: about.leader.epoch };
         self.ask(leader, Asked::Validation(about), Question::EpochEnd(question));
-        self.wait();
+        self.wait(true);
     }
 
     fn ask_offset(&mut self) {
@@ -52,7 +50,7 @@ impl Client {
         }
         let question = OffsetQuestion { spec: strategy.spec(), current_leader_epoch: known.epoch };
         self.ask(leader, Asked::Offset(strategy), Question::Offset(question));
-        self.wait();
+        self.wait(true);
     }
 
     /// One fetch at each broker.
@@ -74,60 +72,55 @@ impl Client {
         let question = Fetch {
             offset: position.offset,
             current_leader_epoch: position.leader.epoch,
-            last_epoch: position.offset_epoch.filter(|_| rules.leader_detects()),
+            last_epoch: position.offset_epoch.filter(|_| rules.leader_detects() && !self.setup.old_brokers),
             topic: self.metadata.topic().filter(|_| rules.has_topic_id()),
         };
         let sent = Position { topic: question.topic, ..position };
-        self.ask(to, Asked::Records(sent, partition.preferred.is_some()), Question::Fetch(question));
+        self.ask(to, Asked::Records(sent), Question::Fetch(question));
     }
 
     /// Sends the pending look-up (7e). Each call by the application gets its own request.
     pub(super) fn look_up(&mut self) {
         let Some(place) = self.lookup else { return };
         let known = self.metadata.current_leader();
-        let waits = self.partition.as_ref().is_some_and(|partition| partition.waits)
-            && self.fetch_state() != FetchState::AwaitValidation;
         let (Some(leader), Some(epoch)) = (known.leader, place.epoch) else { return };
-        if waits {
-            return;
-        }
+        self.lookup = None;
         let question = EpochQuestion { epoch, current_leader_epoch: known.epoch };
         self.ask(leader, Asked::Lookup(place), Question::EpochEnd(question));
     }
 
     /// Time passes. What is asked for and not answered is awaited further: that it fails is another event.
     pub(super) fn elapse(&mut self) {
-        let Some(partition) = &mut self.partition else { return };
-        let about = partition.walk.or(partition.position).map(Asked::Validation);
-        let offset = partition.reset.map(Asked::Offset);
-        partition.waits = match partition.state {
-            FetchState::AwaitValidation => self.outstanding.values().any(|(_, asked)| Some(*asked) == about),
-            FetchState::AwaitReset => self.outstanding.values().any(|(_, asked)| Some(*asked) == offset),
-            FetchState::Initializing | FetchState::Fetching => false,
-        };
-    }
-
-    fn wait(&mut self) {
         if let Some(partition) = &mut self.partition {
-            partition.waits = true;
+            partition.waits &= partition.in_flight;
         }
     }
 
-    /// A request has failed: a fetch is sent again at once, everything else after a while.
+    /// Waits for a response, or else for a back-off.
+    fn wait(&mut self, in_flight: bool) {
+        if let Some(partition) = &mut self.partition {
+            (partition.waits, partition.in_flight) = (true, in_flight);
+        }
+    }
+
+    /// A request has failed. A fetch goes to the leader at once, a look-up ends, and anything else backs off.
     pub(super) fn on_failure(&mut self, correlation: Correlation) {
-        match self.outstanding.remove(&correlation) {
-            Some((_, Asked::Validation(_) | Asked::Offset(_) | Asked::Lookup(_))) => self.wait(),
-            Some((_, Asked::Records(..))) | None => {}
+        let (Some((_, asked)), Some(partition)) = (self.outstanding.remove(&correlation), &mut self.partition) else {
+            return;
+        };
+        match asked {
+            Asked::Validation(_) | Asked::Offset(_) => self.wait(false),
+            Asked::Lookup(_) => partition.in_flight = false,
+            // The replica may be down (`AbstractFetch#handleFetchFailure`).
+            Asked::Records(_) => partition.preferred = None,
         }
     }
 
     /// An answer comes. One that is not awaited any more is dropped.
     pub(super) fn on_reply(&mut self, reply: Reply) -> Option<Returned> {
-        let (_, asked) = self.outstanding.remove(&reply.correlation)?;
+        let (from, asked) = self.outstanding.remove(&reply.correlation)?;
         match (asked, reply.answer) {
-            (Asked::Records(sent, from_follower), Answer::Fetched(fetched)) => {
-                self.on_fetched(&sent, from_follower, fetched)
-            }
+            (Asked::Records(sent), Answer::Fetched(fetched)) => self.on_fetched(from, sent, fetched),
             (Asked::Validation(sent), Answer::EpochEnd(end)) => self.on_validated(&sent, end),
             (Asked::Offset(strategy), Answer::Offset(found)) => {
                 self.on_offset(strategy, found);
@@ -136,7 +129,7 @@ impl Client {
             (Asked::Lookup(place), Answer::EpochEnd(end)) => self.on_found(place, end),
             // No answer to what was asked.
             _ => {
-                self.wait();
+                self.wait(false);
                 None
             }
         }
@@ -144,18 +137,22 @@ impl Client {
 
     fn on_fetched(
         &mut self,
-        sent: &Position,
-        from_follower: bool,
+        from: BrokerId,
+        mut sent: Position,
         fetched: Result<Fetched, ReadError>,
     ) -> Option<Returned> {
         let partition = self.partition.as_mut()?;
+        // Only the current preferred replica responds in the leader's name.
+        let leader = partition.position.and_then(|position| position.leader.leader);
+        sent.leader.leader = if partition.preferred == Some(from) { leader } else { Some(from) };
         let current = partition.position.map(|position| Position { topic: self.metadata.topic(), ..position });
         let fetching = Fetching {
             state: partition.state,
             position: current.as_ref(),
-            sent,
+            sent: &sent,
             policy: self.setup.policy,
-            from_follower,
+            // Kafka looks at the current preferred replica, whichever broker has responded.
+            from_follower: partition.preferred.is_some(),
         };
         match (on_fetch_reply(self.setup.rules, fetching, fetched.as_ref().err().copied()), fetched) {
             (OnFetchReply::HandOut, Ok(fetched)) => return self.hand_out(fetched),
@@ -188,7 +185,6 @@ impl Client {
             if let Some(epoch) = epoch {
                 partition.history.read(epoch, *offset);
             }
-            partition.last_read = epoch;
             position.offset = offset.next();
             position.offset_epoch = epoch.filter(|_| keeps_epoch);
         }
@@ -196,6 +192,10 @@ impl Client {
     }
 
     fn on_validated(&mut self, sent: &Position, end: Result<EpochEnd, ReadError>) -> Option<Returned> {
+        // No leader can confirm a position in a deleted topic.
+        if self.position().is_some_and(|position| self.is_of_another_topic(&position)) {
+            return None;
+        }
         let partition = self.partition.as_mut()?;
         let asked = Validating {
             state: partition.state,
@@ -212,7 +212,7 @@ impl Client {
         }
         match on_validation_reply(self.setup.rules, asked, end) {
             OnValidationReply::Ignore => {}
-            OnValidationReply::Retry => partition.waits = true,
+            OnValidationReply::Retry => self.wait(false),
             OnValidationReply::Fetch => {
                 partition.state = FetchState::Fetching;
                 partition.waits = false;
@@ -226,7 +226,11 @@ impl Client {
                 partition.walk = Some(Position { offset, offset_epoch, ..*sent });
                 partition.waits = false;
             }
-            OnValidationReply::Reset(strategy) => self.give_up_position(strategy),
+            OnValidationReply::Reset(strategy) => {
+                // The response does not say which of the remembered epochs the leader still has.
+                partition.history = History::default();
+                self.give_up_position(strategy);
+            }
             OnValidationReply::Throw(divergent) => {
                 if self.slips(Slip::TruncationToldOnce)
                     && let Some(partition) = &mut self.partition
@@ -234,7 +238,7 @@ impl Client {
                     partition.state = FetchState::Fetching;
                 }
                 let partition = self.partition.as_mut()?;
-                partition.walk = None;
+                (partition.walk, partition.in_flight) = (None, false);
                 let position = partition.position.map_or(sent.offset, |position| position.offset);
                 let offset = match divergent {
                     Some(end) if self.slips(Slip::DivergentOffsetAsPosition) => end.end_offset,
@@ -263,23 +267,24 @@ impl Client {
         let Some(partition) = &mut self.partition else { return };
         let awaited = partition.state == FetchState::AwaitReset && partition.reset == Some(strategy);
         match found {
-            Err(_) => partition.waits = true,
+            Err(_) => self.wait(false),
             Ok(_) if !awaited && !self.slips(Slip::LateOffsetUsed) => {}
             Ok(found) => {
                 let leader = self.metadata.current_leader();
                 let epoch = found.epoch.filter(|_| self.has_epochs());
-                self.metadata.raise_last_seen(self.setup.rules, epoch);
+                self.raise_last_seen(epoch);
                 let taken = epoch.filter(|_| self.setup.rules.reset_epoch == ResetEpoch::Taken);
                 self.go_to(found.offset, taken, leader, false);
             }
         }
     }
 
+    /// An error ends the application's call without a result, and so does the loss of the leader between two requests.
     fn on_found(&mut self, place: Place, end: Result<EpochEnd, ReadError>) -> Option<Returned> {
-        let Ok(end) = end else {
-            self.wait();
-            return None;
-        };
+        if let Some(partition) = &mut self.partition {
+            partition.in_flight = false;
+        }
+        let end = end.ok()?;
         let history = self.partition.as_ref().map(|partition| &partition.history);
         let remembered = history.filter(|history| self.setup.rules.remembers() && !history.entries().is_empty());
         let (found, before) = match remembered {
@@ -293,9 +298,10 @@ impl Client {
         };
         if before.is_some() {
             self.lookup = Some(Place { offset: found, epoch: before });
+            self.look_up();
+            self.lookup = None;
             return None;
         }
-        self.lookup = None;
         Some(Returned::Found(found))
     }
 }

@@ -136,10 +136,8 @@ fn walk(history: &History, position: Offset, end: EpochEnd, has_policy: bool) ->
     let epoch = history.epoch_before(part.offset);
     match (part.finished, epoch) {
         (false, Some(_)) => OnValidationReply::AskAt(part.offset, epoch),
-        // Where the history does not reach back that far, the position takes the response's epoch, as in Kafka.
-        _ if has_policy => {
-            OnValidationReply::MoveTo(part.offset, epoch.or((part.offset > Offset(0)).then_some(end.epoch)))
-        }
+        // The position takes the response's epoch, as in Kafka. After a seek, the history can have a gap there.
+        _ if has_policy => OnValidationReply::MoveTo(part.offset, (part.offset > Offset(0)).then_some(end.epoch)),
         _ => OnValidationReply::Throw(Some(EpochEnd { epoch: end.epoch, end_offset: part.offset })),
     }
 }

@@ -129,13 +129,14 @@ impl Broker {
                 return Fetched::Error(Refusal::LogTruncation);
             }
         }
-        if self.leads && preferred != NOBODY && preferred != me {
-            trail.mark(Label::SentToReplica);
-            return Fetched::Preferred(preferred);
-        }
+        // A leader names only a replica that has the offset, so it reports an offset beyond its own log itself.
         if fetch.offset > self.log.end() {
             trail.mark(Label::OutOfRange);
             return Fetched::Error(Refusal::OffsetOutOfRange);
+        }
+        if self.leads && preferred != NOBODY && preferred != me {
+            trail.mark(Label::SentToReplica);
+            return Fetched::Preferred(preferred);
         }
         let stable = if setting.bounds.read_committed { self.log.last_stable(self.high) } else { self.high };
         trail.mark(if fetch.offset < stable { Label::Records } else { Label::NoRecords });
@@ -182,26 +183,23 @@ impl Broker {
         }
         let epoch_of =
             |offset| self.epochs.iter().rev().find(|(_, start)| *start <= offset).map_or(UNDEFINED, |at| at.0);
-        let visible = if setting.bounds.old_format { UNDEFINED } else { self.leader_epoch };
         let latest = if setting.bounds.read_committed { self.log.last_stable(self.high) } else { self.high };
         // KIP-207: not before the high watermark has reached the start of the leader's epoch.
-        let begun = self.epochs.iter().next_back().is_none_or(|(_, start)| self.high >= start);
+        let begun = self.log.iter().all(|(offset, record)| offset < self.high || record.epoch() == self.leader_epoch);
+        // The partition's leader epoch does not depend on the message format.
+        let end = if begun { Ok((latest, self.leader_epoch)) } else { Err(Refusal::OffsetNotAvailable) };
         match spec {
             Spec::Earliest => {
                 trail.mark(Label::ListEarliest);
-                let epoch = if setting.has(Mutant::ListsCurrentEpoch) { visible } else { epoch_of(0) };
+                let epoch = if setting.has(Mutant::ListsCurrentEpoch) { self.leader_epoch } else { epoch_of(0) };
                 Ok((0, epoch))
             }
-            Spec::Latest | Spec::At(_) if !begun => Err(Refusal::OffsetNotAvailable),
-            Spec::Latest => {
-                trail.mark(Label::ListLatest);
-                Ok((latest, visible))
-            }
+            Spec::Latest => end.inspect(|_| trail.mark(Label::ListLatest)),
             Spec::At(wanted) => {
                 trail.mark(Label::ListTime);
                 let found =
                     self.log.iter().find(|(offset, record)| *offset < latest && time(*offset, *record) >= wanted);
-                Ok(found.map_or((latest, visible), |(offset, record)| (offset, setting.bounds.visible(record.epoch()))))
+                found.map_or(end, |(offset, record)| Ok((offset, setting.bounds.visible(record.epoch()))))
             }
         }
     }

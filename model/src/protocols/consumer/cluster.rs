@@ -199,7 +199,11 @@ impl Cluster {
         }
         for id in brokers.clone() {
             let leader = self.broker(id);
-            if leader.leads && !leader.alone && leader.high < leader.log.end() && self.has_full_follower(setting, id) {
+            // A cleanly elected successor was in the ISR, so the former leader can commit only what the successor has.
+            let successor = self.broker(elected.leader).log;
+            let replicated = self.has_full_follower(setting, id)
+                && (self.unclean || successor.common_end(leader.log) == leader.log.end());
+            if leader.leads && !leader.alone && leader.high < leader.log.end() && replicated {
                 each(Timer::HighWatermark(id));
             }
         }

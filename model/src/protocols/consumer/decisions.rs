@@ -60,13 +60,16 @@ pub fn on_validation_reply(
         return Reaction::Fetches;
     }
     trail.mark(if below { Label::ValidationBelow } else { Label::ValidationOtherEpoch });
-    let throws = policy.is_none() && !closest;
+    if closest {
+        return Reaction::MovesTo { offset: at.end.min(position.offset), epoch: at.epoch, again: false };
+    }
+    let throws = policy.is_none();
     if rules.history != History::OnePair && !history.is_empty() {
         let (offset, epoch, finished) = divergence(history, position.offset, at, trail);
         return if throws && finished {
             Reaction::Throws(EpochEnd { epoch, end: offset })
         } else {
-            Reaction::MovesTo { offset, epoch, again: !finished }
+            Reaction::MovesTo { offset, epoch: if offset == 0 { UNDEFINED } else { epoch }, again: !finished }
         };
     }
     if throws {
@@ -103,8 +106,14 @@ pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, trail: &mut Trail
         (own.end.min(at.end).min(end), at.epoch, true)
     } else {
         trail.mark(Label::WalkAgain);
-        (own.end.min(end), own.epoch, false)
+        let offset = own.end.min(end);
+        epoch_at(history, offset - 1).map_or((offset, at.epoch, true), |epoch| (offset, epoch, false))
     }
+}
+
+/// The epoch that the history gives for the record at `offset`.
+pub(super) fn epoch_at(history: &Epochs, offset: Offset) -> Option<Epoch> {
+    history.iter().rev().find(|(_, start)| *start <= offset).map(|(epoch, _)| epoch)
 }
 
 /// What a client does about a refused fetch (3.7 of replication; 4).
@@ -169,7 +178,7 @@ pub fn on_fetch_error(
 pub fn accepts_metadata(setting: &Setting, (topic, last_seen): (u8, Epoch), heard: &Heard, trail: &mut Trail) -> bool {
     let rules = &setting.rules;
     let accepted = match rules.identity {
-        _ if !setting.fenced() => true,
+        _ if !rules.fenced => true,
         Identity::LeaderEpoch => heard.epoch >= last_seen,
         Identity::IdOfMetadata | Identity::Id => heard.topic != topic || heard.epoch >= last_seen,
         Identity::PartitionEpoch => (heard.topic, heard.epoch) >= (topic, last_seen),

@@ -20,7 +20,8 @@ pub(super) enum Budget {
 
 impl Client {
     pub(super) fn spend(&mut self, budget: Budget) {
-        self.spent[budget as usize] += 1;
+        // A seek after a look-up is counted but not limited.
+        self.spent[budget as usize] = self.spent[budget as usize].saturating_add(1);
     }
 
     /// True if the metadata is older than the client's own.
@@ -64,7 +65,9 @@ pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>
             }
         }
     }
-    if seeks < bounds.seeks {
+    // The model starts with the committed offset loaded. A real consumer loads it in its first poll, unless it has sought.
+    let loading = bounds.starts_unread() && bounds.start.committed.is_some() && client.idle && client.spent == [0; 7];
+    if seeks < bounds.seeks && !(loading && client.thrown.is_none()) {
         for target in bounds.targets {
             // The seek to the nearest place is there only in the variant that has it, and then instead.
             let wanted = match target {
@@ -81,7 +84,8 @@ pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>
     if setting.rules.finds_offsets {
         if truncated
             && client.asking == NOBODY
-            && client.position.leader != NOBODY
+            && !bounds.old_brokers
+            && client.current_leader(setting).0 != NOBODY
             && client.position.epoch != UNDEFINED
         {
             each(Timer::Find);

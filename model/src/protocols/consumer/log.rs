@@ -188,6 +188,11 @@ impl Seen {
         known
     }
 
+    /// True if any record at this offset was returned.
+    pub(super) fn has_any(self, offset: Offset) -> bool {
+        shift(offset).is_some_and(|shift| self.0 >> shift & 0xff != 0)
+    }
+
     /// Whether it was handed out.
     #[must_use]
     pub fn has(self, offset: Offset, record: Record) -> bool {

@@ -6,8 +6,8 @@
 
 use super::bounds::Setting;
 use super::client::{Client, Thrown};
-use super::log::{Epoch, Log, Offset, Record, UNDEFINED};
-use super::message::Heard;
+use super::log::{Epoch, Kind, Log, Offset, Record, UNDEFINED};
+use super::message::{Heard, Spec, Target};
 
 /// The violations in `Client::faults`.
 pub mod fault {
@@ -31,7 +31,46 @@ pub mod fault {
     pub const STUCK: u16 = 1 << 8;
 }
 
+/// The bits of `Client::faults` that record an event outside a property's condition.
+pub(super) mod left {
+    /// The consumer went to the log end by `auto.offset.reset=latest` or `seekToEnd`.
+    pub(crate) const LOG_END: u16 = 1 << 14;
+    /// The application supplied a position that does not follow a record that it could have read.
+    pub(crate) const UNREAD: u16 = 1 << 15;
+}
+
 impl Client {
+    /// The behaviour starts with this position committed or stored.
+    pub(super) fn note_initial_position(&mut self, setting: &Setting, offset: Offset, epoch: Epoch) {
+        let start = setting.bounds.start;
+        let readable = if start.alone { start.ends[0] } else { start.high };
+        let before = if offset == 0 { UNDEFINED } else { setting.bounds.visible(start.epoch) };
+        if offset > readable.cast_signed() || ![UNDEFINED, before].contains(&epoch) {
+            self.faults |= left::UNREAD;
+        }
+    }
+
+    pub(super) fn note_seek(&mut self, setting: &Setting, target: Target) {
+        let has_read = |offset: Offset, epoch: Epoch| {
+            // Each topic has four epochs if there are two.
+            let exists = !setting.bounds.old_format && (setting.bounds.recreations == 0 || epoch < 4);
+            exists && self.seen.has(offset - 1, Record::new(epoch, Kind::Plain, self.known.topic))
+        };
+        self.faults |= match target {
+            Target::End => left::LOG_END,
+            Target::Offset(offset) if offset > 0 && !self.seen.has_any(offset - 1) => left::UNREAD,
+            Target::Pair(offset, epoch) if !has_read(offset, epoch) => left::UNREAD,
+            _ => 0,
+        };
+    }
+
+    /// A rule that guesses the log end (7j) is still blamed for what it skips. The application's own policy is not.
+    pub(super) fn note_reset(&mut self, setting: &Setting, strategy: Spec) {
+        if strategy == Spec::Latest && setting.bounds.reset == Some(Spec::Latest) {
+            self.faults |= left::LOG_END;
+        }
+    }
+
     /// A record is handed out, from a broker that has `log`.
     pub(super) fn note_returned(
         &mut self,
@@ -90,7 +129,7 @@ impl Client {
     pub(super) fn note_loss(&mut self, log: Option<Log>) {
         if let Some(log) = log {
             let before = self.position.offset - 1;
-            let own = Record::new(self.position.epoch, super::log::Kind::Plain, self.topic);
+            let own = Record::new(self.position.epoch, Kind::Plain, self.topic);
             // The position may be one of long ago: what was read there is lost then, too.
             let gone = self.seen.has(before, own) && log.get(before).is_none_or(|record| record.epoch() != own.epoch());
             let lost = (0..8).any(|at| self.differs(log, at)) || gone;

@@ -3,10 +3,11 @@
 //! The monitor records violations inside a step in [`Client::faults`](super::client::Client::faults).
 
 use super::Consumer;
+use super::broker::Broker;
 use super::client::State as PositionState;
 use super::log::{Kind, UNDEFINED};
 use super::message::NOBODY;
-use super::monitor::fault;
+use super::monitor::{fault, left};
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
@@ -20,8 +21,68 @@ fn without(state: &State, fault: u16) -> bool {
     state.actors.client.faults & fault == 0
 }
 
-fn has_read(_: &World<Consumer>, state: &State) -> bool {
-    state.actors.client.view.word() != 0
+const UNCLEAN: Condition<Consumer> =
+    Condition::new("after an unclean election or a recreated topic", &["P5-CL"], |_, state| {
+        state.actors.cluster.unclean
+    });
+/// Such a consumer has chosen to skip records, and the end can be truncated before it has read anything.
+const LOG_END: Condition<Consumer> =
+    Condition::new("after a reset or a seek to the log end", &["P5-range", "P5-ALO"], |_, state| {
+        !without(state, left::LOG_END)
+    });
+/// The client cannot know what lies before such a position, or whether it ever existed.
+const UNREAD: Condition<Consumer> = Condition::new(
+    "after the application supplies a position that it has not reached by reading",
+    &["P5-told", "P5-calm", "P5-range", "P5-ALO"],
+    |_, state| !without(state, left::UNREAD),
+);
+
+pub(super) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, LOG_END, UNREAD];
+
+fn has_jumped(world: &World<Consumer>, state: &State) -> bool {
+    LOG_END.excuses(world, state) || UNREAD.excuses(world, state)
+}
+
+/// True if any broker that acts as a leader, even a former one, meets the test.
+fn any_leader(state: &State, test: impl Fn(&Broker) -> bool) -> bool {
+    state.actors.cluster.all.iter().any(|broker| broker.leads && test(broker))
+}
+
+/// True if a leader lacks a record that the application has read.
+fn has_lost_record(state: &State) -> bool {
+    let view = state.actors.client.view;
+    any_leader(state, |leader| view.iter().any(|(at, read)| leader.log.get(at) != Some(read)))
+}
+
+/// True if a leader has a record below the position that the application has never seen.
+fn could_skip(state: &State) -> bool {
+    let client = &state.actors.client;
+    let is_skipped = |(at, record)| (client.base..client.position.offset).contains(&at) && !client.seen.has(at, record);
+    any_leader(state, |leader| leader.log.iter().any(is_skipped))
+}
+
+/// True if the position is being validated by a leader that has too few records up to its epoch.
+fn must_fail_validation(world: &World<Consumer>, state: &State) -> bool {
+    let position = state.actors.client.position;
+    validates(world, state) && position.leader != NOBODY && {
+        let log = state.actors.cluster.broker(position.leader).log;
+        let last = position.offset - 1;
+        last >= 0 && log.get(last).is_none_or(|record| record.epoch() > position.epoch)
+    }
+}
+
+/// True if the client's leader would reject the leader epoch of a request.
+fn has_wrong_epoch(state: &State) -> bool {
+    let position = state.actors.client.position;
+    position.leader != NOBODY
+        && position.leader_epoch != UNDEFINED
+        && state.actors.cluster.broker(position.leader).leader_epoch != position.leader_epoch
+}
+
+/// True if a transaction has ended and a broker was elected, which is the only way to lose its marker.
+fn could_lose_marker(state: &State) -> bool {
+    let cluster = &state.actors.cluster;
+    cluster.ended != 0 && cluster.spent[0] + cluster.spent[1] > 0
 }
 
 fn validates(_: &World<Consumer>, state: &State) -> bool {
@@ -68,9 +129,6 @@ fn is_stuck(state: &State) -> bool {
         && !client.idle
 }
 
-/// The events after which some properties are not claimed.
-pub(super) static CONDITIONS: &[Condition<Consumer>] = &[];
-
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[
     ("P5-java", "validated-position-exists"),
@@ -95,49 +153,63 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         statement: "a position passes validation only if the leader has at least that many records up to the position's epoch",
         assumption: "",
         holds: |_, state| without(state, fault::JAVA),
-        applies: validates,
+        applies: |world, state| must_fail_validation(world, state) || !without(state, fault::JAVA),
     },
     Claim {
         id: "P5-told",
         statement: "the consumer never reads past a truncated record without reporting the truncation",
         assumption: EPOCH,
-        holds: |_, state| without(state, fault::TOLD),
-        applies: has_read,
+        holds: |world, state| without(state, fault::TOLD) || UNREAD.excuses(world, state),
+        applies: |world, state| {
+            (has_lost_record(state) || !without(state, fault::TOLD)) && !UNREAD.excuses(world, state)
+        },
     },
     Claim {
         id: "P5-CL",
         statement: "a consumed record is never replaced",
         assumption: CL,
-        holds: |_, state| state.actors.cluster.unclean || nothing_replaced(state),
-        applies: |_, state| !state.actors.cluster.unclean && state.actors.cluster.spent[0] > 0,
+        holds: |world, state| UNCLEAN.excuses(world, state) || nothing_replaced(state),
+        applies: |world, state| {
+            let cluster = &state.actors.cluster;
+            let changed = cluster.spent[0] > 0 || cluster.unclean;
+            changed && state.actors.client.view.word() != 0 && !UNCLEAN.excuses(world, state)
+        },
     },
     Claim {
         id: "P5-zombie",
         statement: "a consumer that has seen a leader epoch never reads from the leader of an older epoch",
         assumption: "",
         holds: |_, state| without(state, fault::ZOMBIE),
-        applies: |_, state| state.actors.client.heard.1 > 0 || state.actors.client.heard.0 > 0,
+        applies: |world, state| state.actors.client.heard > (0, world.protocol.setting.bounds.start.epoch),
     },
     Claim {
         id: "P5-calm",
         statement: "a truncation is reported only if a consumed record was lost",
         assumption: "",
-        holds: |_, state| without(state, fault::CALM),
-        applies: validates,
+        holds: |world, state| without(state, fault::CALM) || UNREAD.excuses(world, state),
+        applies: |world, state| {
+            let could_alarm = validates(world, state) && !state.actors.client.warned && !has_lost_record(state);
+            (could_alarm || !without(state, fault::CALM)) && !UNREAD.excuses(world, state)
+        },
     },
     Claim {
         id: "P5-range",
         statement: "a consumer receives OFFSET_OUT_OF_RANGE only if a consumed record was lost",
         assumption: "",
-        holds: |_, state| without(state, fault::RANGE),
-        applies: |_, state| state.actors.client.position.offset > 0,
+        holds: |world, state| without(state, fault::RANGE) || has_jumped(world, state),
+        applies: |world, state| {
+            // The monitor accepts the error once the application has read a record or been told of a loss.
+            let client = &state.actors.client;
+            let is_blameless = client.position.offset > 0 && client.view.word() == 0 && !client.warned;
+            (is_blameless || !without(state, fault::RANGE)) && !has_jumped(world, state)
+        },
     },
     Claim {
         id: "P5-ALO",
         statement: "no record of the log is skipped",
         assumption: "the full history of epochs",
-        holds: |_, state| without(state, fault::SKIPPED),
-        applies: has_read,
+        holds: |world, state| without(state, fault::SKIPPED) || has_jumped(world, state),
+        applies: |world, state| (could_skip(state) || !without(state, fault::SKIPPED)) && !has_jumped(world, state),
     },
     Claim {
         id: "P5-exception",
@@ -145,7 +217,8 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         assumption: "",
         holds: |world, state| world.protocol.setting.bounds.reset.is_some() || without(state, fault::UNTOLD),
         applies: |world, state| {
-            world.protocol.setting.bounds.reset.is_none() && state.actors.client.state == PositionState::AwaitValidation
+            let must_throw = validates(world, state) && has_lost_record(state);
+            world.protocol.setting.bounds.reset.is_none() && (must_throw || !without(state, fault::UNTOLD))
         },
     },
     Claim {
@@ -153,7 +226,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         statement: "no error about a leader epoch reaches the application",
         assumption: "",
         holds: |_, state| without(state, fault::ERROR),
-        applies: |_, state| state.actors.client.position.leader_epoch != UNDEFINED,
+        applies: |_, state| has_wrong_epoch(state) || !without(state, fault::ERROR),
     },
     Claim {
         id: "P5-state",
@@ -170,15 +243,19 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         id: "P5-once",
         statement: "a record that was consumed as committed stays committed",
         assumption: CL,
-        holds: |_, state| committed_once(state),
-        applies: |_, state| state.actors.cluster.ended != 0,
+        holds: |world, state| !world.protocol.setting.bounds.read_committed || committed_once(state),
+        applies: |world, state| {
+            let has_read = state.actors.client.view.iter().any(|(_, record)| record.kind() == Kind::Transactional);
+            world.protocol.setting.bounds.read_committed
+                && (has_read && could_lose_marker(state) || !committed_once(state))
+        },
     },
     Claim {
         id: "P5-blocked",
         statement: "a completed transaction never blocks read_committed consumers",
         assumption: CL,
         holds: |_, state| !dangles(state),
-        applies: |_, state| state.actors.cluster.ended != 0,
+        applies: |_, state| could_lose_marker(state),
     },
     Claim {
         id: "P7d",

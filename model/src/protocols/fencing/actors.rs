@@ -128,6 +128,7 @@ impl Broker {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
         let rules = rules_of(setting, &self.now);
+        let lagged = self.held.as_ref().is_some_and(|held| held.lags(&self.now));
         let now = &mut self.now;
         let (answer, refused) = match msg {
             Msg::Heartbeat(heartbeat) => {
@@ -188,11 +189,18 @@ impl Broker {
             _ => (None, false),
         };
         effect.refused = refused;
+        if let Some(held) = &mut self.held
+            && !refused
+            && (lagged
+                || matches!(msg, Msg::Commit(_) | Msg::TxnCommit(_) | Msg::EndTransaction { .. } | Msg::Leave { .. }))
+        {
+            held.note_write(&self.now);
+        }
         if let Some(answer) = answer {
             let early = setting.mutant == Mutant::AnswersEarly && matches!(msg, Msg::Commit(_));
             match &mut self.held {
                 // An error is answered at once; anything else waits for all earlier writes.
-                Some(held) if !refused && !early && self.now.persisted() != held.replicated => {
+                Some(held) if !refused && !early && held.lags(&self.now) => {
                     held.answers.push((src, answer));
                 }
                 _ => effect.sends.push((src, answer)),
@@ -215,7 +223,12 @@ impl Broker {
                 self.now.expire_rebalance(setting, &rules, slot, trail);
                 self.now.rebalances += 1;
             }
-            (Timer::Interval, _) => self.now.expire_interval(trail),
+            (Timer::Interval, held) => {
+                self.now.expire_interval(trail);
+                if let Some(held) = held {
+                    held.expire_interval();
+                }
+            }
             (Timer::Replicate, Some(held)) => {
                 self.now.replicate(held, trail);
                 effect.sends.extend(held.answers.drain(..));
@@ -247,7 +260,7 @@ impl Broker {
             each(Timer::Interval);
         }
         if let Some(held) = &self.held {
-            if now.persisted() != held.replicated {
+            if held.lags(now) {
                 each(Timer::Replicate);
             }
             if now.fail_overs < bounds.fail_overs {

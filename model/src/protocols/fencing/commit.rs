@@ -56,8 +56,9 @@ fn check_partition(
         });
         let accepted = match rules.commit_check {
             CommitCheck::AssignmentEpochOwned => owned && member.since[usize::from(partition)] <= epoch,
-            CommitCheck::RevocationEpoch => member.mark < epoch,
-            CommitCheck::None | CommitCheck::Strict | CommitCheck::AssignmentEpoch => true,
+            CommitCheck::None | CommitCheck::Strict | CommitCheck::AssignmentEpoch | CommitCheck::RevocationEpoch => {
+                true
+            }
         };
         return if accepted { Ok(()) } else { Err(()) };
     }

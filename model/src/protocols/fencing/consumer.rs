@@ -330,6 +330,8 @@ impl Consumer {
                 self.waiting = false;
                 self.epoch = epoch;
                 if let Some(assigned) = assigned {
+                    // The client acknowledges every new assignment, even one that only withdraws what it has not taken yet.
+                    self.unreported |= !self.wanted.within(assigned) && self.owned == assigned;
                     self.wanted = assigned;
                     if !setting.bounds.assign_step && !self.revokes() && self.owned != assigned {
                         self.hold(assigned, setting);

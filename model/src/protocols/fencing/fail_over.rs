@@ -35,6 +35,25 @@ impl Held {
     pub fn new(coordinator: &Coordinator) -> Self {
         Self { replicated: coordinator.persisted(), answers: SmallVec::new() }
     }
+
+    /// True if there are records above the high watermark.
+    pub(super) fn lags(&self, coordinator: &Coordinator) -> bool {
+        coordinator.persisted() != self.replicated
+    }
+
+    /// Called after a request wrote a record. The record must be replicated even if it changes nothing or restores the
+    /// replicated state, as a marker without offsets or an abort does.
+    pub(super) fn note_write(&mut self, coordinator: &Coordinator) {
+        if !self.lags(coordinator) {
+            // The field is 0 in every persisted state and is never loaded, so this only makes the states differ.
+            self.replicated.fail_overs = 1;
+        }
+    }
+
+    /// The interval ends by the clock, so it also ends for the replicated target.
+    pub(super) fn expire_interval(&mut self) {
+        self.replicated.interval_runs = false;
+    }
 }
 
 /// The rules of the broker that coordinates at the moment.
@@ -102,7 +121,7 @@ impl Coordinator {
 
     /// A broker with these rules loads what is at the high watermark.
     pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
-        let lost = self.persisted() != held.replicated;
+        let lost = held.lags(self);
         trail.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
         let before = *self;
         *self = Self {
@@ -153,6 +172,8 @@ pub fn failed(answer: Msg) -> Msg {
         Msg::CommitAnswer { id, .. } => Msg::CommitAnswer { id, error },
         Msg::TxnAnswer { id, .. } => Msg::TxnAnswer { id, error },
         Msg::FetchAnswer { partition, .. } => Msg::FetchAnswer { partition, id: 0, error },
+        // The marker was lost, and goes back to its sender, which writes it again.
+        Msg::TransactionEnded { commit } => Msg::EndTransaction { commit },
         other => other,
     }
 }

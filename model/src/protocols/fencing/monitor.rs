@@ -32,6 +32,7 @@ impl Coordinator {
     }
 
     /// S9: a read still counts after a fail-over if the partition has the same owner and assignment epoch.
+    /// If the fail-over loses the marker that preceded the read, the response was never sent.
     pub(super) fn note_fail_over(&mut self, before: &Self) {
         for partition in before.fetched.iter() {
             let index = usize::from(partition);
@@ -40,7 +41,7 @@ impl Coordinator {
                 before.member(slot).owned().contains(partition)
                     && before.member(slot).since[index] == self.member(slot).since[index]
             });
-            if same {
+            if same && (self.staged[index] == 0 || self.staged[index] == before.staged[index]) {
                 self.fetched = self.fetched | Partitions::one(partition);
             }
         }

@@ -64,6 +64,8 @@ impl Producer {
                 self.stage = if error.is_none() { Stage::Added } else { Stage::Refused };
                 None
             }
+            // The transaction coordinator retries a marker until it is written.
+            Msg::EndTransaction { .. } => Some(msg),
             Msg::TransactionEnded { commit } => {
                 let id = self.id;
                 *self = Self::default();

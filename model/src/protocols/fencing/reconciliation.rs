@@ -178,6 +178,10 @@ fn next(
     if rules.commit_check == CommitCheck::RevocationEpoch && revoked {
         after.mark = member.epoch;
     }
+    // A member that joins has revoked nothing since its first epoch, which can lag behind the group epoch.
+    if rules.commit_check == CommitCheck::RevocationEpoch && member.epoch == 0 {
+        after.mark = after.epoch - 1;
+    }
     if setting.mutant == Mutant::AckMissed {
         after.mark = inputs.epoch;
     }

@@ -59,10 +59,9 @@ impl Adapter<Fencing> for System {
 
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let rules = rules::of(settings.variant, settings.slip)?;
-        let has_assignment_delay = rules::find(settings.variant)?.assignment_delay;
         let config = reference::Config {
             max_group_size: configure.max_size.map_or(usize::MAX, usize::from),
-            assignment_interval_ms: configure.assignment_interval_ms.filter(|_| has_assignment_delay).map(i64::from),
+            assignment_interval_ms: configure.assignment_interval_ms.map(i64::from),
             replication: match configure.replication {
                 Some(Replication::Held) => reference::Replication::Held,
                 Some(Replication::Immediate) | None => reference::Replication::Immediate,

@@ -8,7 +8,7 @@ use crate::protocols::adapter::{Unavailable, mutant};
 
 const DEFAULT: &str = "kafka-4.4";
 
-pub(super) fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
+fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
     let name = variant.unwrap_or(DEFAULT);
     match variants::find(Protocol::Fencing, name).map(|variant| variant.rules) {
         Some(variants::Rules::Fencing(rules)) => Ok(rules),

@@ -2,28 +2,40 @@
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::bounds::{Commits, Setting};
+use crate::protocols::consumer::decisions::{divergence, epoch_at};
 use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{EpochEnd, UNDEFINED};
-use crate::protocols::consumer::message::{Heard, Msg, NOBODY, Position, Purpose, Spec, Target};
+use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
+use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target};
 use crate::protocols::consumer::rules::{Detection, History};
 
 impl Client {
     /// The partition is assigned (5).
     pub(super) fn assign(&mut self, setting: &Setting, effect: &mut Effect) {
-        let (offset, epoch, topic) = self.committed;
+        let (offset, epoch, _) = self.committed;
         if offset == UNDEFINED {
             effect.trail.mark(Label::NothingCommitted);
             self.state = State::Initializing;
             return;
         }
         effect.trail.mark(if epoch == UNDEFINED { Label::CommittedWithoutEpoch } else { Label::CommittedWithEpoch });
+        self.go_to(setting, offset, epoch, effect);
+    }
+
+    /// The application gives no topic id, so the position belongs to the topic that the client knows.
+    fn go_to(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
         let epoch = if setting.rules.detection == Detection::None { UNDEFINED } else { epoch };
-        self.topic = topic;
+        self.topic = self.known.topic;
         if setting.fenced() {
             self.saw(setting, epoch);
         }
         self.validate(setting, Position { offset, epoch, ..NO_POSITION }, &mut effect.trail);
+    }
+
+    /// The position that the application has stored outside Kafka. Each commit replaces it.
+    pub(in crate::protocols::consumer) fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
+        let initial = setting.bounds.start.stored.filter(|_| self.spent[Budget::Commits as usize] == 0);
+        initial.unwrap_or((self.committed.0, self.committed.1))
     }
 
     pub(super) fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
@@ -36,7 +48,8 @@ impl Client {
     }
 
     fn seek_to(&mut self, setting: &Setting, target: Target, divergence: EpochEnd, effect: &mut Effect) {
-        let (stored, stored_epoch, _) = self.committed;
+        self.note_seek(setting, target);
+        let (stored, stored_epoch) = self.stored_position(setting);
         let (offset, epoch) = match target {
             Target::Offset(offset) => (offset, UNDEFINED),
             Target::Pair(offset, epoch) => (offset, epoch),
@@ -56,27 +69,57 @@ impl Client {
             Target::Found => (std::mem::replace(&mut self.found, UNDEFINED), UNDEFINED),
         };
         // What the client remembers of the record before the offset; in the draft, of the last one that it read.
-        let known = self.history.iter().rev().find(|(_, start)| *start < offset).map(|(epoch, _)| epoch);
-        let last = (setting.rules.detection == Detection::Leader && self.position.epoch != UNDEFINED)
-            .then_some(self.position.epoch);
-        let remembered = known.or(last);
-        let given = Self::epoch(setting, epoch);
-        let epoch = if given == UNDEFINED { remembered.unwrap_or(UNDEFINED) } else { given };
-        effect.trail.mark(if epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
-        if setting.fenced() {
-            self.saw(setting, epoch);
-        }
-        self.validate(setting, Position { offset, epoch, ..NO_POSITION }, &mut effect.trail);
+        let remembered = match setting.rules.history {
+            History::Cache | History::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
+            History::OnePair if setting.rules.detection == Detection::Leader => self.position.epoch,
+            History::OnePair => UNDEFINED,
+        };
+        let epoch = if epoch == UNDEFINED { remembered } else { epoch };
+        self.go_to(setting, offset, epoch, effect);
+        effect.trail.mark(if self.position.epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
         self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
     }
 
-    pub(super) fn find(&mut self, effect: &mut Effect) {
+    pub(super) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::LooksUp);
-        let leader = self.position.leader;
-        effect.sends.push(Msg::EpochEnd(self.way(leader), Purpose::Find, self.position));
-        self.asking = leader;
+        self.look_up(setting, self.position.offset, self.position.epoch, effect);
         self.thrown = None;
         self.idle = true;
+    }
+
+    /// Without a known leader, the application's call fails.
+    fn look_up(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
+        let (leader, leader_epoch) = self.current_leader(setting);
+        if leader != NOBODY {
+            let position = Position { offset, epoch, leader, leader_epoch };
+            effect.sends.push(Msg::EpochEnd(self.way(leader), Purpose::Find, position));
+            self.asking = leader;
+        }
+    }
+
+    /// Handles the response to a look-up (7e). An error ends the application's call without a result.
+    pub(super) fn looked_up(
+        &mut self,
+        setting: &Setting,
+        sent: &Position,
+        answer: Result<(EpochEnd, Logs), Refusal>,
+        effect: &mut Effect,
+    ) {
+        self.asking = NOBODY;
+        let Ok((at, _)) = answer else { return };
+        let (found, epoch, finished) = if at.end == UNDEFINED {
+            (0, UNDEFINED, true)
+        } else {
+            divergence(&self.history, sent.offset, at, &mut effect.trail)
+        };
+        if !finished {
+            return self.look_up(setting, found, epoch, effect);
+        }
+        effect.trail.mark(Label::Found);
+        self.idle = true;
+        self.found = found;
+        self.note_found(found);
+        effect.found = Some(found);
     }
 
     pub(super) fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
@@ -86,7 +129,7 @@ impl Client {
             Commits::OffsetAlone => UNDEFINED,
         };
         effect.trail.mark(Label::Commits);
-        self.committed = (self.position.offset, epoch, self.topic);
+        self.committed = (self.position.offset, epoch, 0);
         self.note_commit();
         if setting.rules.history == History::Kept {
             self.stored = self.history;
@@ -106,6 +149,7 @@ impl Client {
         self.last_seen = UNDEFINED;
         self.thrown = None;
         self.closest = false;
+        self.end_search(setting);
         self.found = UNDEFINED;
         self.position = NO_POSITION;
         self.state = State::Initializing;

@@ -17,10 +17,11 @@ impl Client {
         }
         // KIP-232 does not add the partition epoch to Fetch requests.
         let names_topic = matches!(setting.rules.identity, Identity::IdOfMetadata | Identity::Id);
+        let leader_detects = setting.rules.leader_detects() && !setting.bounds.old_brokers;
         let fetch = Fetch {
             offset: self.position.offset,
             leader_epoch: if setting.fenced() { self.position.leader_epoch } else { UNDEFINED },
-            last_epoch: if setting.rules.leader_detects() { self.position.epoch } else { UNDEFINED },
+            last_epoch: if leader_detects { self.position.epoch } else { UNDEFINED },
             topic: if names_topic { self.known.topic } else { NOBODY },
         };
         self.fetching |= 1 << to;
@@ -38,7 +39,7 @@ impl Client {
     ) {
         let same_epoch = !setting.rules.late_fetch_checked || fetch.leader_epoch == self.position.leader_epoch;
         let same_topic = !setting.rules.late_fetch_checked || [NOBODY, self.known.topic].contains(&fetch.topic);
-        let to_leader = from == self.position.leader || from == setting.bounds.preferred;
+        let to_leader = from == self.position.leader || from == self.preferred;
         let same_epoch = same_epoch && same_topic && (to_leader || !setting.rules.late_fetch_checked);
         let current = self.state == State::Fetching && self.position.offset == fetch.offset && same_epoch;
         match fetched {
@@ -56,14 +57,17 @@ impl Client {
                     self.throw(Thrown::EpochError(error), effect);
                     return;
                 }
-                let from_replica = from == self.preferred;
-                match on_fetch_error(setting, current, from_replica, error, &mut effect.trail) {
+                // Kafka looks at the current preferred replica, whichever broker has responded. Without a valid
+                // position, it ignores the error and keeps the replica.
+                let has_replica = self.preferred != NOBODY;
+                match on_fetch_error(setting, current, has_replica, error, &mut effect.trail) {
+                    _ if self.state != State::Fetching => {}
                     FetchError::AsksForMetadata | FetchError::LeavesReplica => self.preferred = NOBODY,
                     FetchError::FetchesAgain | FetchError::Drops => {}
                     FetchError::Resets(strategy) => {
                         self.note_out_of_range();
                         self.note_loss(None);
-                        self.reset(strategy, &mut effect.trail);
+                        self.reset_by_policy(setting, strategy, &mut effect.trail);
                     }
                     FetchError::Throws => {
                         self.note_out_of_range();

@@ -5,7 +5,7 @@ use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::decisions::accepts_metadata;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{EpochEnd, Epochs, UNDEFINED};
-use crate::protocols::consumer::message::{Heard, NOBODY, Position, Spec};
+use crate::protocols::consumer::message::{Heard, NOBODY};
 use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::Identity;
 
@@ -13,38 +13,49 @@ impl Client {
     /// The client hears who leads (2).
     pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         self.note_metadata(heard);
-        let seen = (self.known.topic, self.last_seen);
-        if !accepts_metadata(setting, seen, &heard, &mut effect.trail) {
+        // A new process knows no topic id, and a committed offset has none. So any topic counts as the position's.
+        let first = self.known.leader == NOBODY;
+        let topic = if first { heard.topic } else { self.known.topic };
+        if !accepts_metadata(setting, (topic, self.last_seen), &heard, &mut effect.trail) {
             return;
         }
-        let other_topic = self.known.leader != NOBODY && heard.topic != self.known.topic;
         self.known = heard;
         self.last_seen = if setting.fenced() { heard.epoch } else { UNDEFINED };
-        let of_another = heard.topic != self.topic;
-        let told_apart = matches!(setting.rules.identity, Identity::Id | Identity::PartitionEpoch);
-        if told_apart && of_another && (other_topic || self.position.offset != UNDEFINED) {
+        if first {
             self.topic = heard.topic;
-            if matches!(self.state, State::Fetching | State::AwaitValidation) {
-                self.lose_topic(setting, effect);
+        }
+        if heard.topic != topic && tells_topics_apart(setting) {
+            self.history = Epochs::default();
+            if !matches!(self.state, State::Fetching | State::AwaitValidation) {
+                self.topic = heard.topic;
+                return;
             }
-            return;
+            if let Some(strategy) = setting.bounds.reset {
+                effect.trail.mark(Label::TopicLost);
+                self.topic = heard.topic;
+                self.note_loss(None);
+                return self.reset_by_policy(setting, strategy, &mut effect.trail);
+            }
+            // The same broker and epoch in another topic is another leader.
+            self.position.leader = NOBODY;
         }
         self.on_new_leader(setting, effect);
     }
 
-    /// The position is of a topic that is no more (8).
-    fn lose_topic(&mut self, setting: &Setting, effect: &mut Effect) {
+    /// True if the position belongs to another topic than the metadata. That lasts only without a reset policy (8).
+    pub(super) fn has_lost_topic(&self, setting: &Setting) -> bool {
+        tells_topics_apart(setting)
+            && self.topic != self.known.topic
+            && matches!(self.state, State::Fetching | State::AwaitValidation)
+    }
+
+    /// Like any truncation, the exception keeps the position and recurs until the application seeks.
+    pub(super) fn report_lost_topic(&mut self, effect: &mut Effect) {
         effect.trail.mark(Label::TopicLost);
-        self.history = Epochs::default();
-        let Position { offset, epoch, .. } = self.position;
         self.note_loss(None);
-        if let Some(strategy) = setting.bounds.reset {
-            self.reset(strategy, &mut effect.trail);
-        } else {
-            self.reset(Spec::Earliest, &mut effect.trail);
-            self.throw(Thrown::Truncation(offset, epoch, EpochEnd::UNDEFINED), effect);
-            self.idle = true;
-        }
+        self.state = State::AwaitValidation;
+        (self.waits, self.asking) = (true, NOBODY);
+        self.throw(Thrown::Truncation(self.position.offset, self.position.epoch, EpochEnd::UNDEFINED), effect);
     }
 
     fn on_new_leader(&mut self, setting: &Setting, effect: &mut Effect) {
@@ -69,4 +80,8 @@ impl Client {
         self.preferred = NOBODY;
         self.validate(setting, self.position, &mut effect.trail);
     }
+}
+
+fn tells_topics_apart(setting: &Setting) -> bool {
+    matches!(setting.rules.identity, Identity::Id | Identity::PartitionEpoch)
 }

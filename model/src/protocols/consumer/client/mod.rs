@@ -14,6 +14,7 @@ use smallvec::SmallVec;
 
 use super::bounds::Setting;
 use super::cluster::current;
+use super::decisions::epoch_at;
 use super::enabled::Budget;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, EpochEnd, Epochs, Kind, Log, Offset, Record, Seen, UNDEFINED};
@@ -58,7 +59,7 @@ pub struct Client {
     pub position: Position,
     /// The topic that the position is of, where the rules tell.
     pub topic: u8,
-    /// Where a reset goes.
+    /// Where a reset goes. While a client without a reset policy searches its history, the offset that it has reached.
     pub strategy: Spec,
     /// The metadata that it has; the leader is [`NOBODY`] before the first.
     pub known: Heard,
@@ -84,7 +85,8 @@ pub struct Client {
     pub history: Epochs,
     /// An offset that was looked up.
     pub found: Offset,
-    /// What was committed, or stored: offset and epoch, and of which topic. An undefined offset is nothing.
+    /// What was committed, or stored: offset and epoch. An undefined offset is nothing. The topic is always 0, because
+    /// no variant commits a topic id.
     pub committed: (Offset, Epoch, u8),
     /// The epochs that were stored with it (7d).
     pub stored: Epochs,
@@ -164,11 +166,12 @@ impl Client {
             base: 0,
             faults: 0,
         };
-        if let Some((offset, epoch)) = bounds.start.committed.or(bounds.start.stored) {
+        for (offset, epoch) in bounds.start.stored.into_iter().chain(bounds.start.committed) {
             client.committed = (offset, epoch, 0);
             // An earlier life of the application has read up to there.
-            (0..offset).for_each(|offset| client.remember(first, offset));
+            (0..offset.min(bounds.start.ends[0].cast_signed())).for_each(|offset| client.remember(first, offset));
             client.kept = client.view;
+            client.note_initial_position(setting, offset, epoch);
         }
         if read > 0 {
             (0..read).for_each(|offset| client.remember(first, offset));
@@ -185,7 +188,7 @@ impl Client {
             client.state = State::AwaitReset;
             client.strategy = Spec::Latest;
             client.base = UNDEFINED;
-        } else if bounds.start.stored.is_some() {
+        } else if bounds.start.stored.is_some() && bounds.start.committed.is_none() {
             // It is about to seek. The group has committed nothing.
         } else {
             client.assign(setting, &mut Effect::default());
@@ -211,7 +214,9 @@ impl Client {
 
     /// Remembers where an epoch begins.
     fn note_epoch(&mut self, setting: &Setting, epoch: Epoch, offset: Offset) {
-        if setting.rules.history != History::OnePair && Self::epoch(setting, epoch) != UNDEFINED {
+        // Reading a record again after a seek must not erase the later epochs.
+        let known = epoch_at(&self.history, offset) == Some(epoch);
+        if setting.rules.history != History::OnePair && Self::epoch(setting, epoch) != UNDEFINED && !known {
             self.history.assign(epoch, offset, &mut CacheTrail::default());
         }
     }
@@ -247,16 +252,15 @@ impl Client {
     fn progress(&mut self, setting: &Setting, effect: &mut Effect) {
         self.idle = false;
         if let (State::Initializing, Some(strategy)) = (self.state, setting.bounds.reset) {
-            self.reset(strategy, &mut effect.trail);
+            self.reset_by_policy(setting, strategy, &mut effect.trail);
         }
         let (leader, leader_epoch) = self.current_leader(setting);
         match self.state {
             State::Initializing => {
-                if leader != NOBODY {
-                    self.idle = true;
-                    self.throw(Thrown::NoOffset, effect);
-                }
+                self.idle = true;
+                self.throw(Thrown::NoOffset, effect);
             }
+            _ if !self.waits && self.has_lost_topic(setting) => self.report_lost_topic(effect),
             State::AwaitReset if !self.waits && leader != NOBODY => {
                 effect.sends.push(Msg::ListOffsets(self.way(leader), self.strategy, leader_epoch));
                 (self.waits, self.asking) = (true, leader);
@@ -264,7 +268,7 @@ impl Client {
             State::AwaitValidation if !self.waits && self.position.leader != NOBODY => {
                 if !setting.has(Mutant::OldBrokersAwait) || !setting.bounds.old_brokers {
                     let way = self.way(self.position.leader);
-                    effect.sends.push(Msg::EpochEnd(way, Purpose::Validate, self.position));
+                    effect.sends.push(Msg::EpochEnd(way, Purpose::Validate, self.validated_position(setting)));
                     (self.waits, self.asking) = (true, self.position.leader);
                 }
             }
@@ -292,9 +296,11 @@ impl Client {
                 match purpose {
                     Purpose::Validate => self.validated(setting, &sent, answer, &mut effect),
                     Purpose::Find => {
+                        self.looked_up(setting, &sent, answer, &mut effect);
                         // The application's call returns; what it does then is another step.
-                        self.looked_up(&sent, answer, &mut effect);
-                        return effect;
+                        if effect.found.is_some() {
+                            return effect;
+                        }
                     }
                 }
             }
@@ -341,7 +347,7 @@ impl Client {
             Timer::Fail(broker) => self.fail(broker, &mut effect),
             Timer::Seek(target) => self.seek(setting, target, &mut effect),
             Timer::Find => {
-                self.find(&mut effect);
+                self.find(setting, &mut effect);
                 return effect;
             }
             Timer::Commit => {
@@ -361,6 +367,10 @@ impl Client {
         effect.trail.mark(Label::ConnectionLost);
         self.spend(Budget::Fails);
         self.connections[usize::from(broker)] += 1;
+        if self.fetching >> broker & 1 == 1 {
+            // `AbstractFetch#handleFetchFailure`: the replica may be down.
+            self.preferred = NOBODY;
+        }
         self.fetching &= !(1 << broker);
         if self.asking == broker {
             self.asking = NOBODY;

@@ -2,12 +2,12 @@
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::bounds::Setting;
-use crate::protocols::consumer::decisions::{Reaction, on_validation_reply};
+use crate::protocols::consumer::decisions::{Reaction, epoch_at, on_validation_reply};
 use crate::protocols::consumer::labels::{Label, Trail};
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::rules::{Detection, History};
+use crate::protocols::consumer::rules::Detection;
 
 impl Client {
     /// Validates a position, or fetches from it (1).
@@ -18,6 +18,7 @@ impl Client {
         {
             self.closest = false;
         }
+        self.end_search(setting);
         (position.leader, position.leader_epoch) = self.current_leader(setting);
         let slip = setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait);
         let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || slip);
@@ -43,6 +44,36 @@ impl Client {
         self.base = self.base.max(0);
     }
 
+    /// Resets after a loss, or because there is no position.
+    pub(super) fn reset_by_policy(&mut self, setting: &Setting, strategy: Spec, trail: &mut Trail) {
+        self.note_reset(setting, strategy);
+        self.reset(strategy, trail);
+    }
+
+    /// The position that the next validation request is about.
+    ///
+    /// Without a reset policy, a client that searches its history for the divergence must not move (7c). It keeps the
+    /// offset that the search has reached in [`Client::strategy`], which it needs for nothing else meanwhile.
+    pub(super) fn validated_position(&self, setting: &Setting) -> Position {
+        match self.strategy {
+            Spec::At(offset) if setting.bounds.reset.is_none() => {
+                Position { offset, epoch: epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED), ..self.position }
+            }
+            _ => self.position,
+        }
+    }
+
+    pub(super) fn end_search(&mut self, setting: &Setting) {
+        if setting.bounds.reset.is_none() && matches!(self.strategy, Spec::At(_)) {
+            self.strategy = Spec::Earliest;
+        }
+    }
+
+    /// An error starts the back-off even if its request is outdated (`SubscriptionState#requestFailed`).
+    fn back_off_after_late_error(&mut self, failed: bool) {
+        self.waits |= failed && self.state == State::AwaitReset;
+    }
+
     /// The answer to a validation (3).
     pub(super) fn validated(
         &mut self,
@@ -51,15 +82,16 @@ impl Client {
         answer: Result<(EpochEnd, Logs), Refusal>,
         effect: &mut Effect,
     ) {
+        let asked = self.validated_position(setting);
         // KAFKA-8429: the whole position is compared.
         let same = if setting.has(Mutant::ReplyAfterSeek) {
             self.position.leader_epoch == sent.leader_epoch
         } else {
-            self.position == *sent
+            asked == *sent && !self.has_lost_topic(setting)
         };
         if self.state != State::AwaitValidation && !setting.has(Mutant::ReplyAfterSeek) || !same {
             effect.trail.mark(Label::ValidationDropped);
-            return;
+            return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
         if setting.has(Mutant::EpochErrorThrown)
@@ -80,8 +112,20 @@ impl Client {
         } else {
             reply
         };
-        match on_validation_reply(setting, &self.position, &self.history, self.closest, reply, &mut effect.trail) {
+        let reaction = match on_validation_reply(setting, &asked, &self.history, self.closest, reply, &mut effect.trail)
+        {
+            // The search has reached a record that the leader has, so the logs diverge right after it.
+            Reaction::Fetches if asked != self.position => {
+                Reaction::Throws(EpochEnd { epoch: asked.epoch, end: asked.offset })
+            }
+            reaction => reaction,
+        };
+        match reaction {
             Reaction::Retries => {}
+            Reaction::MovesTo { offset, again: true, .. } if setting.bounds.reset.is_none() => {
+                self.strategy = Spec::At(offset);
+                self.waits = false;
+            }
             Reaction::Fetches => {
                 self.note_validated(logs.map(|logs| logs.own));
                 self.state = State::Fetching;
@@ -99,46 +143,26 @@ impl Client {
                 self.position.epoch = epoch;
                 self.history.truncate_from_end(offset);
                 self.waits = false;
-                self.closest &= again;
-                self.state = if again && offset > 0 { State::AwaitValidation } else { State::Fetching };
-                if self.state == State::Fetching && offset == 0 && setting.rules.history != History::OnePair {
-                    self.position.epoch = UNDEFINED;
-                }
+                self.closest = false;
+                self.state = if again { State::AwaitValidation } else { State::Fetching };
             }
             Reaction::Resets(strategy) => {
                 self.note_loss(log);
                 self.history = Epochs::default();
-                self.reset(strategy, &mut effect.trail);
+                self.reset_by_policy(setting, strategy, &mut effect.trail);
             }
             Reaction::Throws(parts) => {
                 let Position { mut offset, epoch, .. } = self.position;
                 if setting.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
                     offset = parts.end;
                 }
+                self.end_search(setting);
                 self.note_reported_position(offset);
                 self.note_loss(log);
                 // Asked again when the time of the request is over.
                 self.throw(Thrown::Truncation(offset, epoch, parts), effect);
             }
         }
-    }
-
-    pub(super) fn looked_up(
-        &mut self,
-        sent: &Position,
-        answer: Result<(EpochEnd, Logs), Refusal>,
-        effect: &mut Effect,
-    ) {
-        self.asking = NOBODY;
-        self.idle = true;
-        let Ok((at, _)) = answer else {
-            return;
-        };
-        effect.trail.mark(Label::Found);
-        let found = if at.end == UNDEFINED { 0 } else { at.end.min(sent.offset) };
-        self.found = found;
-        self.note_found(found);
-        effect.found = Some(found);
     }
 
     /// The answer for an offset (2).
@@ -151,7 +175,7 @@ impl Client {
     ) {
         if self.state != State::AwaitReset || self.strategy != spec {
             effect.trail.mark(Label::ResetDropped);
-            return;
+            return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
         let Ok((offset, epoch)) = answer else {

@@ -56,6 +56,12 @@ pub(super) fn clients(list: &mut List) {
     list.add(Smoke, "clean-elections", clean)
         .about("elections out of the in-sync replicas, with metadata that goes back")
         .under(&["no-epoch", KIP_320, ORACLE]);
+    let start = Start { read: 0, ends: [2, 1, 0], committed: Some((2, 0)), ..clean.start };
+    list.add(Full, "read-above-the-high-watermark", Bounds { start, clean: 1, unclean: 0, ..Bounds::BASE })
+        .about(
+            "an application has consumed a record that was not yet replicated, so even a clean election can replace it",
+        )
+        .under(&[ORACLE]);
     let replica = Start { epoch: 0, ends: [2, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let bounds =
         Bounds { start: replica, preferred: 1, clean: 1, unclean: 1, follows: [1, 1, 0], metadata: 2, ..Bounds::BASE };
@@ -99,6 +105,14 @@ pub(super) fn positions(list: &mut List) {
     list.add(Smoke, "log-end-no-policy", Bounds { reset: None, ..end })
         .about("7h without a policy: an offset out of range is an exception")
         .under(&["list-offsets-epoch", KIP_320, ORACLE]);
+    let start = Start { ends: [2, 2, 0], ..end.start };
+    list.add(
+        Full,
+        "log-end-and-clean-election",
+        Bounds { start: Start { alone: false, ..start }, clean: 1, unclean: 0, ..end },
+    )
+    .about("the application seeks to the log end, which stays in range after a clean election")
+    .under(&[ORACLE]);
     let seek = Bounds { seeks: 1, targets: &[Target::Offset(2)], metadata: 1, stale: 0, appends: [0, 2, 0], ..LOST };
     list.add(Smoke, "seek-to-offset", seek)
         .about("7b: the application seeks to an offset, and what was before it is truncated")

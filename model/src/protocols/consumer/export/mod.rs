@@ -79,10 +79,10 @@ fn meets(
     }
     for choice in choices {
         let Some(action) = rendering.action(choice) else { return Ok(false) };
+        let compared = rendering.steps.len();
         rendering.take(&action)?;
-        let made = rendering.steps.len();
-        let Some(said) = trace.steps.get(..made) else { return Ok(false) };
-        if !said.iter().zip(&rendering.steps).all(|(one, other)| same(one, other, told)) {
+        let Some(said) = trace.steps.get(compared..rendering.steps.len()) else { return Ok(false) };
+        if !said.iter().zip(&rendering.steps[compared..]).all(|(one, other)| same(one, other, told)) {
             return Ok(false);
         }
     }

@@ -98,6 +98,9 @@ fn spent(list: &mut List) {
             .about("a transactional commit arrives two target changes late")
             .under(&[variant]);
     }
+    list.add(Full, "grip", Bounds { grip: true, targets: 1, ..base })
+        .about("before KIP-1251, a commit is rejected although the client never gave up the partition")
+        .under(&["kafka-4.2"]);
     list.add(Full, "three-commits", Bounds { commits: 3, ..base })
         .about("the largest configuration: three delayed commits per consumer")
         .under(&[ORACLE]);
@@ -121,6 +124,10 @@ fn faults(list: &mut List) {
         .under(&[ORACLE]);
     list.add(Full, "two-lost-answers", Bounds { give_ups: 2, ..narrow })
         .about("two heartbeats time out per client")
+        .under(&[ORACLE]);
+    let bounds = Bounds { outside: 2, stuck: true, assign_step: true, give_ups: 1, ..narrow };
+    list.add(Full, "stuck-after-a-lost-answer", bounds)
+        .about("H4: a full heartbeat releases a partition that the client then takes and never gives up, so its commits fail")
         .under(&[ORACLE]);
     list.add(Smoke, "rebalance-timer-two-targets", Bounds { rebalances: 1, targets: 2, ..SMALL })
         .about("the rebalance timeout expires for a slow member")

@@ -61,7 +61,7 @@ impl Coordinator {
         }
         // The interval lets one new target cover several changes (step 4).
         if self.assignment_epoch < self.group_epoch {
-            if self.interval_runs {
+            if self.interval_runs && rules.assignment_delay {
                 trail.mark(Label::TargetDelayed);
             } else {
                 trail.mark(Label::TargetComputed);

@@ -5,6 +5,7 @@ use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{ABSENT, AWAY, Coordinator, Member};
 use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
+use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::labels::{Label, Trail};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
@@ -65,7 +66,9 @@ impl Coordinator {
                 if setting.mutant != Mutant::StaticLeaveKeepsPending {
                     member.pending = Partitions::NONE;
                 }
-                member.grant(member.assigned, 0);
+                // A broker before 4.3 writes the record without assignment epochs (3.8).
+                let unwritten = rules.release < Release::V4_3 && setting.bounds.other.is_some();
+                member.grant(member.assigned, if unwritten { MISSING } else { 0 });
                 member.forget_released();
                 self.note_ownership(&before, slot);
                 Ok(AWAY)

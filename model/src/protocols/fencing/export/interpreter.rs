@@ -158,6 +158,7 @@ impl Interpreter {
     /// Runs one operation. The error says what the model can't express.
     pub fn apply(&mut self, operation: &Operation) -> Result<Reply, String> {
         let mut reply = Reply::default();
+        let lagged = self.held.as_ref().is_some_and(|held| held.lags(&self.coordinator));
         let (id, decision) = match operation {
             Operation::Target(target) => {
                 let mut script = [Partitions::NONE; MAX_SLOTS];
@@ -231,11 +232,15 @@ impl Interpreter {
             Err(error) => reply.error = Some(error),
             Ok(answer) => {
                 let early = self.setting.mutant == Mutant::AnswersEarly && matches!(operation, Operation::Commit(_));
-                let waits =
-                    !early && self.held.as_ref().is_some_and(|held| self.coordinator.persisted() != held.replicated);
+                let writes = !matches!(operation, Operation::Heartbeat(_) | Operation::Fetch(_));
+                if let Some(held) = self.held.as_mut().filter(|_| lagged || writes) {
+                    held.note_write(&self.coordinator);
+                }
+                let waits = !early && self.held.as_ref().is_some_and(|held| held.lags(&self.coordinator));
+                let answer = Some(answer.unwrap_or_default());
                 match (waits, id) {
                     (true, Some(id)) => self.waiting.push((id.clone(), Completion { answer, error: None })),
-                    _ => reply.answer = answer.or_else(|| Some(Answer::default())),
+                    _ => reply.answer = answer,
                 }
             }
         }
@@ -305,8 +310,12 @@ impl Interpreter {
         let kept: BTreeMap<_, _> =
             offsets.iter().filter(|(_, offset)| !long(offset)).map(|(p, offset)| (p.clone(), offset.clone())).collect();
         let partitions = self.partitions(kept.keys())?;
-        self.offsets.push(kept);
-        let id = u8::try_from(self.offsets.len()).map_err(|_| unsupported("so many commits"))?;
+        // A client can retry a commit without limit, so equal offsets share a number.
+        let at = self.offsets.iter().position(|known| *known == kept).unwrap_or_else(|| {
+            self.offsets.push(kept);
+            self.offsets.len() - 1
+        });
+        let id = u8::try_from(at + 1).map_err(|_| unsupported("so many commits"))?;
         let request = CommitRequest {
             slot: self.slot(member),
             epoch,
@@ -382,6 +391,9 @@ impl Interpreter {
         match expire.timer {
             Timer::AssignmentInterval if self.coordinator.interval_runs => {
                 self.coordinator.expire_interval(trail);
+                if let Some(held) = &mut self.held {
+                    held.expire_interval();
+                }
             }
             Timer::Session if exists && self.coordinator.member(slot).timed => {
                 self.coordinator.expire_session(&self.setting, &self.rules, slot, trail);

@@ -3,7 +3,7 @@
 use fencepost_fixtures::variants::Release;
 
 use super::in_flight::accepts;
-use super::{State, clients, member_of, now};
+use super::{NO_TIMEOUT, State, clients, member_of, now};
 use crate::engine::world::World;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::commit::CommitRequest;
@@ -24,7 +24,7 @@ fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
 
 /// Whether a member that is UNREVOKED holds nobody up: its client will never do anything about it, and a static member
 /// that left for a while has nothing left to give up (2.6).
-pub(super) fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
+fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let member = now(state).member(slot);
     lost_cause(world, state, slot) && (member.epoch != AWAY || member.pending.is_empty())
 }
@@ -47,6 +47,54 @@ pub fn departed(state: &State) -> Option<u8> {
 
 pub(super) fn hopeless(world: &World<Fencing>, state: &State) -> bool {
     now(state).slots().any(|slot| lost_cause(world, state, slot))
+}
+
+/// True if the group is expected to have converged.
+pub(super) fn is_judged(world: &World<Fencing>, state: &State) -> bool {
+    is_quiescent(world, state) && !NO_TIMEOUT.excuses(world, state)
+}
+
+/// True if the group epoch has risen since the initial members joined.
+pub(super) fn has_rebalanced(world: &World<Fencing>, state: &State) -> bool {
+    let bounds = &world.protocol.setting.bounds;
+    now(state).group_epoch.cast_unsigned() > bounds.members - bounds.outside
+}
+
+/// True if member a, which starts with every partition, has lost one, or if a revocation has timed out.
+pub(super) fn has_revoked(world: &World<Fencing>, state: &State) -> bool {
+    let (first, all) = (member_of(state, 0), Partitions::first(world.protocol.setting.bounds.topics.count()));
+    first.exists() && first.assigned != all || now(state).rebalances > 0
+}
+
+/// True if a partition has moved away from member a while a stayed in the group, so that the new owner could have waited.
+pub(super) fn has_handed_over(world: &World<Fencing>, state: &State) -> bool {
+    let others = now(state).owned_by_others(&world.protocol.setting, 0);
+    member_of(state, 0).exists() && !others.is_empty()
+}
+
+/// True if a timeout has removed a member, or a client has timed out, returned or restarted.
+pub(super) fn has_rejoined(state: &State) -> bool {
+    let removed = now(state).sessions + now(state).rebalances > 0;
+    clients(state).any(|(_, client)| client.life == Life::Active && (removed || client.seq > 0 || client.returns > 0))
+}
+
+pub(super) fn revocations_end(world: &World<Fencing>, state: &State) -> bool {
+    let is_excused = |slot| given_up(world, state, slot) && NO_TIMEOUT.excuses(world, state);
+    now(state).slots().all(|slot| member_of(state, slot).phase != Phase::Unrevoked || is_excused(slot))
+}
+
+pub(super) fn is_waiting(state: &State) -> bool {
+    now(state).slots().any(|slot| member_of(state, slot).phase == Phase::Unreleased)
+}
+
+pub(super) fn clients_are_members(state: &State) -> bool {
+    outsider(state).is_none() && clients(state).all(|(_, client)| client.life != Life::Failed)
+}
+
+/// True if a crashed client is still a member although its session could have timed out.
+pub(super) fn keeps_crashed(world: &World<Fencing>, state: &State) -> bool {
+    let can_expire = now(state).sessions < world.protocol.setting.bounds.sessions;
+    departed(state).is_some() && (can_expire || !NO_TIMEOUT.excuses(world, state))
 }
 
 pub(super) fn converged(world: &World<Fencing>, state: &State) -> bool {

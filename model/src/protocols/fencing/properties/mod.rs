@@ -6,15 +6,19 @@ mod steps;
 
 use fencepost_fixtures::variants::ClientRule;
 
-use self::convergence::{converged, given_up, hopeless, owners_get_through};
+use self::convergence::{
+    clients_are_members, converged, has_handed_over, has_rebalanced, has_rejoined, has_revoked, hopeless, is_judged,
+    is_waiting, keeps_crashed, owners_get_through, revocations_end,
+};
 pub use self::convergence::{departed, is_quiescent, outsider};
 use self::in_flight::{Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, zombie};
 pub use self::in_flight::{commits, culprit};
 pub use self::steps::step_violations;
 use super::Fencing;
 use super::consumer::{Consumer, Life};
-use super::coordinator::{Coordinator, Member, Phase};
+use super::coordinator::{Coordinator, Member};
 use super::fail_over::MISSING;
+use super::message::Msg;
 use super::partitions::Partitions;
 use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Protocol};
@@ -44,8 +48,14 @@ pub mod bit {
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 
-/// The events after which some properties are not claimed.
-pub(super) static CONDITIONS: &[Condition<Fencing>] = &[];
+/// Kafka would remove such a member in time, but the bounds limit the timeouts.
+const NO_TIMEOUT: Condition<Fencing> = Condition::new(
+    "while a departed or stuck member is in the group and the bounds allow no timeout for it",
+    &["L1", "L2", "L3", "L6"],
+    |world, state| Fencing::is_quiescent(world, state) && hopeless(world, state),
+);
+
+pub(super) static CONDITIONS: &[Condition<Fencing>] = &[NO_TIMEOUT];
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[
@@ -79,7 +89,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         statement: "a partition has at most one owner",
         assumption: "",
         holds: |_, state| exclusive(now(state)),
-        applies: |_, state| revoking(state),
+        applies: |_, state| revoking(state) && now(state).slots().count() > 1 || !exclusive(now(state)),
     },
     Claim {
         id: "S2",
@@ -157,7 +167,11 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         assumption: "",
         holds: |_, state| state.violated & bit::S8 == 0,
         applies: |world, state| {
-            state.violated & bit::S8 != 0 || commits(state).any(|commit| !accepted(world, state, commit))
+            // A rejected commit can change something only if the state has offsets.
+            let stores = world.protocol.setting.bounds.tracks_offsets();
+            state.violated & bit::S8 != 0
+                || state.network.iter().any(|envelope| matches!(envelope.msg, Msg::HeartbeatRefusal { .. }))
+                || stores && commits(state).any(|commit| !accepted(world, state, commit))
         },
     },
     Claim {
@@ -165,14 +179,25 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         statement: "a new owner's offset fetch reflects every commit of earlier owners",
         assumption: "the fetch asks for stable offsets",
         holds: |world, state| state.violated & bit::S9 == 0 && !fetched_too_early(world, state),
-        applies: |_, state| !now(state).fetched.is_empty(),
+        applies: |_, state| {
+            let has_commit = |partition: u8| {
+                let index = usize::from(partition);
+                now(state).committed[index] != 0
+                    || now(state).staged[index] != 0
+                    || commits(state).any(|(commit, _)| commit.partitions.contains(partition))
+            };
+            now(state).fetched.iter().any(has_commit) || state.violated & bit::S9 != 0
+        },
     },
     Claim {
         id: "S10",
         statement: "acknowledged writes survive a fail-over, and the new coordinator accepts no commit that the old one would reject",
         assumption: "",
         holds: |_, state| state.violated & bit::S10 == 0,
-        applies: |_, state| now(state).fail_overs > 0,
+        applies: |world, state| {
+            let can_fail_over = now(state).fail_overs < world.protocol.setting.bounds.fail_overs;
+            can_fail_over && now(state).acknowledged.iter().any(|id| *id != 0) || state.violated & bit::S10 != 0
+        },
     },
     Claim {
         id: "S11",
@@ -199,67 +224,61 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "L1",
         statement: "the target assignment is current, and every member is STABLE and owns its part of it",
         assumption: QUIET,
-        holds: |world, state| !Fencing::is_quiescent(world, state) || hopeless(world, state) || converged(world, state),
-        applies: |world, state| Fencing::is_quiescent(world, state) && !hopeless(world, state),
+        holds: |world, state| {
+            !Fencing::is_quiescent(world, state) || converged(world, state) || NO_TIMEOUT.excuses(world, state)
+        },
+        applies: |world, state| is_judged(world, state) && (has_rebalanced(world, state) || !converged(world, state)),
     },
     Claim {
         id: "L2",
         statement: "no member stays UNREVOKED: it revokes its partitions, or its rebalance timeout removes it",
         assumption: QUIET,
-        holds: |world, state| {
-            !Fencing::is_quiescent(world, state)
-                || now(state)
-                    .slots()
-                    .all(|slot| now(state).member(slot).phase != Phase::Unrevoked || given_up(world, state, slot))
+        holds: |world, state| !Fencing::is_quiescent(world, state) || revocations_end(world, state),
+        applies: |world, state| {
+            is_judged(world, state) && has_revoked(world, state)
+                || Fencing::is_quiescent(world, state) && !revocations_end(world, state)
         },
-        applies: Fencing::is_quiescent,
     },
     Claim {
         id: "L3",
         statement: "no member stays UNRELEASED",
         assumption: QUIET,
-        holds: |world, state| {
-            !Fencing::is_quiescent(world, state)
-                || hopeless(world, state)
-                || now(state).slots().all(|slot| now(state).member(slot).phase != Phase::Unreleased)
-        },
-        applies: Fencing::is_quiescent,
+        holds: |world, state| !is_judged(world, state) || !is_waiting(state),
+        applies: |world, state| is_judged(world, state) && (has_handed_over(world, state) || is_waiting(state)),
     },
     Claim {
         id: "L4",
         statement: "a live owner's next commit is accepted",
         assumption: QUIET,
         holds: |world, state| !Fencing::is_quiescent(world, state) || owners_get_through(world, state),
-        applies: Fencing::is_quiescent,
+        applies: |world, state| {
+            Fencing::is_quiescent(world, state)
+                && clients(state).any(|(_, client)| !client.owned.is_empty())
+                && (has_rebalanced(world, state) || !owners_get_through(world, state))
+        },
     },
     Claim {
         id: "L5",
         statement: "a fenced or removed client rejoins the group",
         assumption: QUIET,
-        holds: |world, state| {
-            !Fencing::is_quiescent(world, state)
-                || clients(state).all(|(_, client)| {
-                    client.life != Life::Failed
-                        && (client.life != Life::Active
-                            || (client.epoch > 0 && member_of(state, client.slot).epoch == client.epoch))
-                })
+        holds: |world, state| !Fencing::is_quiescent(world, state) || clients_are_members(state),
+        applies: |world, state| {
+            Fencing::is_quiescent(world, state) && (has_rejoined(state) || !clients_are_members(state))
         },
-        applies: Fencing::is_quiescent,
     },
     Claim {
         id: "L6",
         statement: "a crashed client is removed, and every removal triggers a new target assignment",
         assumption: QUIET,
         holds: |world, state| {
-            let left = now(state).sessions < world.protocol.setting.bounds.sessions;
-            state.violated & bit::L6 == 0
-                && (!Fencing::is_quiescent(world, state)
-                    || clients(state).all(|(_, client)| {
-                        client.life != Life::Crashed || !left || !now(state).member(client.slot).exists()
-                    }))
+            state.violated & bit::L6 == 0 && (!Fencing::is_quiescent(world, state) || !keeps_crashed(world, state))
         },
         applies: |world, state| {
-            Fencing::is_quiescent(world, state) && clients(state).any(|(_, client)| client.life == Life::Crashed)
+            let removed = now(state).sessions > 0
+                && clients(state)
+                    .any(|(_, client)| client.life == Life::Crashed && !member_of(state, client.slot).exists());
+            state.violated & bit::L6 != 0
+                || Fencing::is_quiescent(world, state) && (removed || keeps_crashed(world, state))
         },
     },
 ];

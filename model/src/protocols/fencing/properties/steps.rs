@@ -163,8 +163,9 @@ fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
     for (_, client) in clients(before) {
         let (from, to) = (old.member(client.slot), new.member(client.slot));
         if client.life == Life::Active && client.epoch > 0 && from.epoch != AWAY && to.epoch != AWAY {
-            // An epoch that the client knows was acknowledged.
-            holds &= if to.exists() { to.epoch >= client.epoch } else { !from.exists() };
+            // An epoch that the client knows was acknowledged. A later removal, which raises the group epoch, may have been too.
+            holds &=
+                if to.exists() { to.epoch >= client.epoch } else { !from.exists() || new.group_epoch > client.epoch };
         }
     }
     // What is accepted after loading would have been accepted where it was written.

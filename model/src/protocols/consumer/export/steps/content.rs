@@ -86,7 +86,9 @@ impl Rendering<'_> {
                 };
                 Content::ListOffsets(OffsetRequest { timestamp, current_leader_epoch: i32::from(*epoch) })
             }
-            Msg::FetchReply(_, fetch, fetched) => Content::FetchReply(self.fetched(fetch.offset, fetched)),
+            Msg::FetchReply(way, fetch, fetched) => {
+                Content::FetchReply(self.fetched(way.broker, fetch.offset, fetched))
+            }
             Msg::EpochEndReply(_, _, _, answer) => {
                 let reply =
                     answer.map(|(at, _)| EpochReply { epoch: i32::from(at.epoch), end_offset: i64::from(at.end) });
@@ -103,7 +105,7 @@ impl Rendering<'_> {
         Ok(Message { to, content })
     }
 
-    fn fetched(&self, from: Offset, fetched: &Fetched) -> Result<Records, KafkaError> {
+    fn fetched(&self, broker: u8, from: Offset, fetched: &Fetched) -> Result<Records, KafkaError> {
         match fetched {
             Fetched::Records { log, high, to, .. } => {
                 let aborts = |(offset, record): &(Offset, Record)| {
@@ -123,7 +125,7 @@ impl Rendering<'_> {
             }
             Fetched::Preferred(replica) => Ok(Records {
                 records: Vec::new(),
-                high_watermark: i64::from(self.broker(0).high),
+                high_watermark: i64::from(self.broker(broker).high),
                 aborted: Vec::new(),
                 preferred_replica: Some(name(*replica)),
             }),

@@ -9,6 +9,7 @@ use super::content::{epochs, exception, known, name, place, record_name, topic_i
 use super::{NOTHING, Rendering};
 use crate::engine::world::WorldState;
 use crate::protocols::consumer::Consumer;
+use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::client::{Client, Effect, Thrown};
 use crate::protocols::consumer::log::{EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Target, Timer};
@@ -86,7 +87,7 @@ impl Rendering<'_> {
                 self.polled(Operation::Fail(request), effect)
             }
             Timer::Seek(target) => {
-                let operation = sought(&before.actors.client, target);
+                let operation = sought(&self.world.protocol.setting, &before.actors.client, target);
                 self.steps.push(bare_step(Some(parsed(PLACE)), operation));
                 self.polled(Operation::Poll(NOTHING), effect)
             }
@@ -146,12 +147,12 @@ impl Rendering<'_> {
 }
 
 /// What the application does that seeks.
-fn sought(before: &Client, target: Target) -> Operation {
+fn sought(setting: &Setting, before: &Client, target: Target) -> Operation {
     let parts = match before.thrown {
         Some(Thrown::Truncation(_, _, at)) => at,
         _ => EpochEnd::UNDEFINED,
     };
-    let (stored, epoch, _) = before.committed;
+    let (stored, epoch) = before.stored_position(setting);
     match target {
         Target::Offset(offset) => Operation::Seek(place(offset, UNDEFINED)),
         Target::Pair(offset, epoch) => Operation::Seek(place(offset, epoch)),
