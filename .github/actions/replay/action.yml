@@ -6,18 +6,18 @@ inputs:
   driver:
     description: The command line of a driver.
   command-config:
-    description: A file of Kafka client properties for TLS and SASL.
+    description: The path of a file of Kafka client properties for TLS and SASL.
   compatible-with:
     description: The Kafka release to compare with. The default for a broker is kafka-4.4.
   expect:
     description: An expectation list.
   arguments:
-    description: More arguments for replay, separated by white space.
+    description: More arguments for replay, separated by white space. Quotes group words, and nothing is expanded.
   junit:
     description: The path for the JUnit report.
     default: fencepost-junit.xml
   program:
-    description: An installed fencepost-conformance. By default, the action builds its own revision with Cargo.
+    description: An installed fencepost-conformance. By default, the action builds its own revision with Cargo, and caches it.
 outputs:
   junit:
     description: The path of the JUnit report.
@@ -28,6 +28,19 @@ outputs:
 runs:
   using: composite
   steps:
+    - id: sources
+      if: inputs.program == ''
+      shell: bash
+      run: |
+        cd "$GITHUB_ACTION_PATH/../../.."
+        hash=$(find Cargo.* rust-toolchain.toml fixtures conformance -type f -not -path 'conformance/drivers/*' |
+          sort | git hash-object --stdin-paths | git hash-object --stdin)
+        echo "revision=${ImageOS:-$RUNNER_OS}-$RUNNER_ARCH-$hash" >>"$GITHUB_OUTPUT"
+    - if: inputs.program == ''
+      uses: actions/cache@v4
+      with:
+        path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
+        key: fencepost-${{ steps.sources.outputs.revision }}
     - id: replay
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/run.sh"
@@ -40,3 +53,4 @@ runs:
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         INPUT_JUNIT: ${{ inputs.junit }}
         INPUT_PROGRAM: ${{ inputs.program }}
+        INPUT_REVISION: ${{ steps.sources.outputs.revision }}
