@@ -104,6 +104,7 @@ fn main() -> std::io::Result<ExitCode> {
 
 /// The ids of up to `limit` traces that catch this mutant, shortest first.
 fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
+    let mut was_planted = false;
     let mut caught: Vec<(usize, String)> = documents
         .iter()
         .filter(|document| document.header().protocol == slip.protocol() && document.header().mutant.is_none())
@@ -113,13 +114,16 @@ fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
             let settings = Settings { slip: Some(slip.name()), ..Settings::default() };
             let replay = replay_document(document, &hello, &mut reference, settings);
             let length = replay.compared.total() + replay.not_compared.total();
+            was_planted |= matches!(replay.verdict, Verdict::Passed | Verdict::Failed(_));
             match replay.verdict {
-                Verdict::Failed(_) | Verdict::Broken(_) => Some((length, document.header().id.to_string())),
-                Verdict::Passed | Verdict::Inconclusive(_) => None,
+                Verdict::Failed(_) => Some((length, document.header().id.to_string())),
+                // The adapter also breaks on a mutant's name that it does not know.
+                Verdict::Passed | Verdict::Inconclusive(_) | Verdict::Broken(_) => None,
             }
         })
         .take(limit)
         .collect();
+    assert!(was_planted, "no trace runs with the mutant {}", slip.name());
     caught.sort();
     caught.into_iter().map(|(_, id)| id).collect()
 }

@@ -1,13 +1,17 @@
 //! The flags of `replay` for a broker's address.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::program::{interruption_flag, limit_shutdown};
 
+use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};
 use crate::bootstrap::{Client, Cluster, Security};
+
+/// After a signal, the run also has to delete its topics and groups.
+const SHUTDOWN_SECONDS: u64 = 60;
 
 #[derive(Debug, Args)]
 pub(super) struct BootstrapArgs {
@@ -28,13 +32,19 @@ impl BootstrapArgs {
         !self.bootstrap.is_empty()
     }
 
+    pub(super) fn command_config(&self) -> Option<&Path> {
+        self.command_config.as_deref()
+    }
+
     pub(super) fn connect(&self, target: &TargetArgs) -> Result<Cluster, String> {
         let addresses = self.bootstrap.iter().map(|text| address(text)).collect::<Option<Vec<_>>>();
         // The argument is not repeated, because a URL may contain a password.
         let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;
-        let security = self.command_config.as_deref().map(Security::read).transpose()?.unwrap_or_default();
+        self.command_config().map_or(Ok(()), |path| refuse_text("--command-config", path))?;
+        let security = self.command_config().map(Security::read).transpose()?.unwrap_or_default();
         let client =
             Client::connect(&addresses, security, target.step_timeout, target.start_timeout, interruption_flag())?;
+        limit_shutdown(SHUTDOWN_SECONDS);
         Ok(Cluster::new(client, self.clean_timeout))
     }
 }

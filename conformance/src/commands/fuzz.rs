@@ -1,20 +1,21 @@
 //! `fuzz`: compares a target with the reference on random operations.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
-use fencepost_fixtures::program::{interruption_flag, write_file};
+use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::{Protocol, reader, variants};
 use fencepost_reference::{coordinator, storage};
 use indicatif::ProgressBar;
 
-use super::output::{cannot_write, check_output, fail, finish};
+use super::output::{cannot_write, fail, finish, print};
 use super::target::{TargetArgs, launcher};
 use crate::exit::Exit;
 use crate::fuzz::{Campaign, Difference, Fuzzer, PROTOCOLS};
 use crate::replay::replayer::Verdict;
-use crate::report::{printable_lines, terminal};
+use crate::report::{printable_lines, printable_path, terminal};
 
 /// Compare a target with the reference on random operations
 ///
@@ -30,7 +31,7 @@ use crate::report::{printable_lines, terminal};
 pub(super) struct FuzzArgs {
     #[command(flatten)]
     target: TargetArgs,
-    /// The variant that the target must match
+    /// The variant or Kafka release that the target must match
     #[arg(long, value_name = "VARIANT", default_value = "kafka-4.4")]
     variant: String,
     /// Test only this protocol [default: those that the target and the variant have]
@@ -60,13 +61,29 @@ pub(super) fn run(arguments: &FuzzArgs) -> Exit {
 fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
     let mut protocols = Vec::from(PROTOCOLS);
     protocols.retain(|protocol| arguments.protocol.as_ref().is_none_or(|name| name == protocol.name()));
-    narrow(&mut protocols, "variant", &arguments.variant, |protocol| {
-        variants::of(protocol).map(|known| known.name).collect()
-    })?;
-    if let Some(mutant) = &arguments.mutant {
-        narrow(&mut protocols, "mutant", mutant, mutants)?;
+    let variant_of = |protocol| variants::resolve(protocol, &arguments.variant).map(|variant| variant.name);
+    let unknown = |kind, name: &str, known: BTreeSet<&str>| {
+        format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
+    };
+    let mut notes = Vec::new();
+    let known = protocols.iter().flat_map(|protocol| variants::of(*protocol)).map(|variant| variant.name).collect();
+    for protocol in protocols.extract_if(.., |protocol| variant_of(*protocol).is_none()) {
+        notes.push(format!("{protocol}: not tested, because it has no variant `{}`", arguments.variant));
     }
-    check_output(&trace_file(arguments, protocols[0], arguments.seed))?;
+    if protocols.is_empty() {
+        return Err(unknown("variant", &arguments.variant, known));
+    }
+    if let Some(mutant) = &arguments.mutant {
+        let known = protocols.iter().copied().flat_map(mutants).collect();
+        protocols.retain(|protocol| mutants(*protocol).contains(&mutant.as_str()));
+        if protocols.is_empty() {
+            return Err(unknown("mutant", mutant, known));
+        }
+    } else if arguments.target.is_reference() {
+        notes
+            .push("The target is the reference, so it is compared with itself. Use --target to test yours.".to_owned());
+    }
+    Outputs::default().claim_folder(&arguments.out).map_err(|error| cannot_write(&arguments.out, &error))?;
 
     let cancelled = interruption_flag();
     let launcher = launcher(&arguments.target, &cancelled)?;
@@ -76,37 +93,27 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
         return Err(format!("{} has no mutants; remove --mutant", hello.title()));
     }
     let wanted = protocols[0];
-    protocols.retain(|protocol| hello.protocols.contains(protocol));
+    for protocol in protocols.extract_if(.., |protocol| !hello.protocols.contains(protocol)) {
+        notes.push(format!("{protocol}: not tested, because the target does not have it"));
+    }
     if protocols.is_empty() {
         return Err(format!("{} does not have {wanted}", hello.title()));
     }
-    let (variant, mutant) = (&arguments.variant, arguments.mutant.as_deref());
-    let mut fuzzer = Fuzzer { launcher: launcher.as_ref(), target, hello, variant, mutant, cancelled: &cancelled };
+    notes.iter().try_for_each(|note| print(&(printable(note) + "\n")))?;
+    let mutant = arguments.mutant.as_deref();
+    let mut fuzzer = Fuzzer { launcher: launcher.as_ref(), target, hello, variant: "", mutant, cancelled: &cancelled };
     let mut exit = Exit::AsExpected;
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
+        fuzzer.variant = variant_of(protocol).expect("other protocols were removed");
         let bar = ProgressBar::new(arguments.count);
         let seeds = (0..arguments.count).map(|index| arguments.seed.wrapping_add(index));
         let campaign = fuzzer.run(protocol, &mut bar.wrap_iter(seeds));
         bar.finish_and_clear();
-        exit = exit.min(report(arguments, protocol, campaign.map_err(|fault| fault.with_standard_error())?));
+        let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
+        exit = exit.min(report(arguments, protocol, fuzzer.variant, campaign));
     }
     let _ = fuzzer.target.bye();
     Ok(exit)
-}
-
-/// Keeps the protocols whose `names` include `name`.
-fn narrow(
-    protocols: &mut Vec<Protocol>,
-    kind: &str,
-    name: &str,
-    names: fn(Protocol) -> Vec<&'static str>,
-) -> Result<(), String> {
-    let known: std::collections::BTreeSet<_> = protocols.iter().copied().flat_map(names).collect();
-    protocols.retain(|protocol| names(*protocol).contains(&name));
-    if protocols.is_empty() {
-        return Err(format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", ")));
-    }
-    Ok(())
 }
 
 fn mutants(protocol: Protocol) -> Vec<&'static str> {
@@ -116,17 +123,13 @@ fn mutants(protocol: Protocol) -> Vec<&'static str> {
     }
 }
 
-fn trace_file(arguments: &FuzzArgs, protocol: Protocol, seed: u64) -> PathBuf {
-    arguments.out.join(format!("fuzz-{protocol}-{seed}.yaml"))
-}
-
-fn report(arguments: &FuzzArgs, protocol: Protocol, campaign: Campaign) -> Exit {
+fn report(arguments: &FuzzArgs, protocol: Protocol, variant: &str, campaign: Campaign) -> Exit {
     let Campaign { agreed, operations, inconclusive, difference } = campaign;
-    let (variant, skipped) = (&arguments.variant, inconclusive.values().sum::<u64>());
+    let skipped = inconclusive.values().sum::<u64>();
     let mut lines =
         vec![format!("{protocol} ({variant}): {agreed} agreed, {skipped} inconclusive, {operations} operations")];
     let most_common = inconclusive.iter().max_by_key(|(_, count)| **count);
-    lines.extend(most_common.map(|(reason, _)| format!("Most common reason: {reason}")));
+    lines.extend(most_common.map(|(reason, _)| format!("Most common reason: {}", printable(reason))));
     let mut exit = if agreed == 0 { Exit::Broken } else { Exit::AsExpected };
     if let Some(Difference { seed, original_steps, trace, verdict }) = difference {
         let details;
@@ -136,9 +139,9 @@ fn report(arguments: &FuzzArgs, protocol: Protocol, campaign: Campaign) -> Exit 
             Verdict::Passed | Verdict::Inconclusive(_) => unreachable!("these are no differences"),
         };
         lines.push(format!("Seed {seed} differs after {original_steps} operations.\n{}", details.trim_end()));
-        let path = trace_file(arguments, protocol, seed);
-        match write_file(&path, reader::to_yaml(&trace).expect("a trace can be written as YAML")) {
-            Ok(()) => lines.push(format!("Saved as {}", path.display())),
+        let path = arguments.out.join(format!("fuzz-{protocol}-{seed}.yaml"));
+        match write_new_file(&path, &reader::to_yaml(&trace).expect("a trace can be written as YAML")) {
+            Ok(saved) => lines.push(format!("Saved as {}", printable_path(&saved))),
             Err(error) => exit = fail(cannot_write(&path, &error)),
         }
     }

@@ -1,5 +1,6 @@
 //! The traces of `replay`. Files are validated before the run starts; standard input is read during the run.
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::task::Poll;
@@ -31,7 +32,7 @@ pub(super) struct Input {
     /// The traces that have no step at the broker named by `--at`.
     pub(super) left_out: Vec<TraceId>,
     /// The traces whose input has no final newline.
-    pub(super) unterminated: Vec<TraceId>,
+    pub(super) unterminated: BTreeSet<TraceId>,
 }
 
 impl Input {
@@ -50,7 +51,7 @@ impl Input {
         let mut input = Self {
             only: only.cloned(),
             protocols: protocols.to_vec(),
-            unterminated: reader.unterminated().to_vec(),
+            unterminated: reader.unterminated().iter().cloned().collect(),
             ..Self::default()
         };
         if streams {
@@ -86,7 +87,8 @@ impl Input {
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => {
                 if let Some(reading) = self.reading.take() {
-                    self.unterminated = reading.join().expect("the reader does not panic").unterminated().to_vec();
+                    self.unterminated =
+                        reading.join().expect("the reader does not panic").unterminated().iter().cloned().collect();
                 }
                 self.stream = None;
             }

@@ -3,7 +3,9 @@
 use std::fmt::Write as _;
 
 use clap::Args;
+use fencepost_fixtures::program::printable;
 use fencepost_fixtures::reader::Fixture;
+use fencepost_fixtures::variants;
 
 use super::output::{fail, finish};
 use crate::exit::Exit;
@@ -25,7 +27,7 @@ pub struct ListArgs {
     /// List only traces whose id or title contains TEXT; `*` matches any characters
     #[arg(long, value_name = "TEXT")]
     filter: Option<String>,
-    /// List only traces that this variant passes
+    /// List only traces that this variant or Kafka release passes
     #[arg(long, value_name = "VARIANT")]
     holds_for: Option<String>,
 }
@@ -52,14 +54,17 @@ pub(super) fn run(arguments: &ListArgs) -> Exit {
             arguments.filter.as_ref().is_none_or(|filter| {
                 let filter = if pattern::has_wildcard(filter) { filter.clone() } else { format!("*{filter}*") };
                 pattern::matches(&filter, header.id.as_str()) || pattern::matches(&filter, &header.title)
-            }) && arguments.holds_for.as_ref().is_none_or(|variant| header.holds_for.contains(variant))
+            }) && arguments.holds_for.as_ref().is_none_or(|name| {
+                variants::resolve(header.protocol, name)
+                    .is_some_and(|variant| header.holds_for.iter().any(|held| held == variant.name))
+            })
         })
         .collect();
     let width = chosen.iter().map(|fixture| fixture.id().as_str().len()).max().unwrap_or_default();
     let mut text = String::new();
     for fixture in &chosen {
         // Writing to a string does not fail.
-        let _ = writeln!(text, "{:<width$}  {}", fixture.id().as_str(), fixture.document.header().title);
+        let _ = writeln!(text, "{:<width$}  {}", fixture.id().as_str(), printable(&fixture.document.header().title));
     }
     if chosen.is_empty() {
         fail("no trace matches; run `list` without arguments to see all traces")

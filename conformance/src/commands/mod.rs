@@ -18,10 +18,13 @@ mod target;
 pub(crate) mod verify_log;
 
 use clap::{CommandFactory, Parser, Subcommand};
-use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_fixtures::program::{ignore_closed_pipe, limit_shutdown};
 
 use crate::exit::Exit;
 use output::fail;
+
+/// How long a command may take to write its reports after a signal.
+const SHUTDOWN_SECONDS: u64 = 10;
 
 /// Replay traces of Kafka's protocols on an implementation and report where it differs
 ///
@@ -63,6 +66,7 @@ pub fn main() -> Exit {
             return if error.use_stderr() { Exit::Broken } else { Exit::AsExpected };
         }
     };
+    limit_shutdown(SHUTDOWN_SECONDS);
     match cli.command {
         Command::Replay(arguments) => replay::replay(&arguments),
         Command::Serve(arguments) => serve::run(&arguments),

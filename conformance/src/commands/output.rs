@@ -3,7 +3,7 @@
 use std::io::{self, Write as _};
 use std::path::Path;
 
-use fencepost_fixtures::program::{check_writable, ignore_closed_pipe};
+use fencepost_fixtures::program::ignore_closed_pipe;
 
 use crate::exit::Exit;
 use crate::report::printable_lines;
@@ -33,8 +33,15 @@ pub(super) fn finish(text: &str, exit: Exit) -> Exit {
     print(text).map_or_else(fail, |()| exit)
 }
 
-pub(super) fn check_output(path: &Path) -> Result<(), String> {
-    check_writable(path).map_err(|error| cannot_write(path, &error))
+/// Refuses a file's text in place of its path. Other errors repeat the path, and the text may hold a password.
+pub(super) fn refuse_text(flag: &str, path: &Path) -> Result<(), String> {
+    let text = path.to_string_lossy();
+    if !path.exists() && text.contains(['=', '\n']) {
+        return Err(format!(
+            "{flag}: no such file. The value is not shown, because it looks like the text of a file. Pass a path"
+        ));
+    }
+    Ok(())
 }
 
 pub(super) fn cannot_write(path: &Path, error: &io::Error) -> String {

@@ -1,6 +1,7 @@
 //! `replay`: selects traces, starts the target, runs, compares with the list of deviations, reports.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
@@ -57,7 +58,7 @@ pub struct ReplayArgs {
     #[command(flatten)]
     broker: BootstrapArgs,
     /// The variant to run, if the target supports several [default: each trace's own variant]
-    #[arg(long, value_name = "VARIANT")]
+    #[arg(long, value_name = "VARIANT", value_parser = variant_name)]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
     #[arg(long, value_name = "BROKER")]
@@ -86,7 +87,7 @@ enum HoldAgainst {
 
 impl ReplayArgs {
     fn release(&self) -> Option<Release> {
-        self.compatible_with.or((self.broker.is_set() && self.hold_against.is_none()).then_some(Release::BASELINE))
+        self.compatible_with.or((self.broker.is_set() && self.hold_against.is_none()).then(Release::baseline))
     }
 
     fn target_name(&self) -> &'static str {
@@ -99,8 +100,15 @@ fn protocol() -> impl TypedValueParser<Value = Protocol> {
         .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }
 
+/// Spells a release such as `4.4.0` as the variants do. An unknown name is reported later, so that the reports show it.
+#[expect(clippy::unnecessary_wraps, reason = "clap needs a result")]
+fn variant_name(name: &str) -> Result<String, std::convert::Infallible> {
+    Ok(variants::release(name).map_or_else(|| name.to_owned(), |release| format!("kafka-{release}")))
+}
+
 pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
-    run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, || run(arguments))
+    let properties = arguments.broker.command_config();
+    run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, properties, || run(arguments))
 }
 
 fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
@@ -113,12 +121,15 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         let left_out = traces.extract_if(.., |trace| !Cluster::can_run(trace)).count();
         notes.push(format!("Not planned, because they need a driver: {left_out} traces."));
     }
-    let cluster = arguments
-        .broker
-        .is_set()
-        .then(|| arguments.broker.connect(&arguments.target))
-        .transpose()
-        .map_err(|error| [error])?;
+    let target_noun = if arguments.broker.is_set() { "broker" } else { "driver" };
+    let cluster = match arguments.broker.is_set().then(|| arguments.broker.connect(&arguments.target)).transpose() {
+        Err(_) if interruption_flag().load(Ordering::Relaxed) => {
+            let assessment = Assessment::new(Run { interrupted: true, ..Run::empty(arguments.target_name()) }, false);
+            let annotations = Annotations::new();
+            return Ok(Outcome { assessment, annotations, target_noun, filtered: true, errors: Vec::new(), notes });
+        }
+        connected => connected.map_err(|error| [error])?,
+    };
     let (run, annotations) =
         run_target(arguments, &*driver, cluster.as_ref(), &traces, &mut input).map_err(|error| [error])?;
     notes.extend(cluster.and_then(Cluster::close));
@@ -140,7 +151,6 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     // A client can distinguish only the variants of fencing.
     assessment.fingerprints.retain(|found| !arguments.broker.is_set() || found.protocol == Protocol::Fencing);
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
-    let target_noun = if arguments.broker.is_set() { "broker" } else { "driver" };
     Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })
 }
 

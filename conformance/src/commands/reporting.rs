@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use fencepost_fixtures::program::write_file;
+use fencepost_fixtures::program::{Outputs, write_file};
 
-use super::output::{cannot_write, check_output, color, fail, print};
+use super::output::{cannot_write, color, fail, print, refuse_text};
 use crate::exit::Exit;
 use crate::replay::annotation::Annotations;
 use crate::replay::expectations::Expectations;
@@ -70,41 +70,98 @@ pub(super) struct Outcome {
 
 /// Checks the output paths, calls `run`, compares its results with the expectation list, and writes the reports.
 ///
-/// `traces` are the command's trace arguments. Reports call the target `name` if `run` fails.
+/// `traces` are the command's trace arguments, and `other_input` is a further file that it reads. Reports call the
+/// target `name` if `run` fails.
 pub(super) fn run_and_report(
     arguments: &ReportArgs,
     name: &str,
     traces: &[String],
+    other_input: Option<&Path>,
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
 ) -> Exit {
-    let list = arguments.expect.as_deref().and_then(|path| path.canonicalize().ok());
-    if let Some((path, _)) =
-        report_files(arguments).find(|(path, _)| list.is_some() && path.canonicalize().ok() == list)
-    {
-        return fail(format!("{} is the expectation list; write the report to another file", path.display()));
-    }
-    try_run(arguments, traces, run).unwrap_or_else(|errors| {
+    let (files, errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
+    let result = if errors.is_empty() { try_run(arguments, &files, traces, run) } else { Err(errors) };
+    result.unwrap_or_else(|errors| {
         // Reports are written even now, so that CI does not publish those of an earlier run.
         let assessment = Assessment::new(Run::empty(name), false);
-        report(arguments, Summary { errors, ..Summary::new(&assessment) })
+        report(arguments, &files, Summary { errors, ..Summary::new(&assessment) })
     })
+}
+
+/// Returns the reports that may be written, and an error for each output that may not.
+fn claim_outputs<'a>(
+    arguments: &'a ReportArgs,
+    inputs: impl Iterator<Item = &'a Path>,
+) -> (Vec<(&'a Path, Format)>, Vec<String>) {
+    let list = arguments.expect.as_deref();
+    let mut outputs = Outputs::reading(inputs.chain(list.filter(|_| !arguments.update_expect)));
+    let (mut files, mut errors) = (Vec::new(), Vec::new());
+    if let Some(list) = list.filter(|_| arguments.update_expect) {
+        errors.extend(outputs.claim_update(list).map_err(|error| cannot_write(list, &error)).err());
+    }
+    let reports =
+        [(&arguments.junit, Format::Junit), (&arguments.markdown, Format::Markdown), (&arguments.json, Format::Json)];
+    for (path, format) in reports.into_iter().filter_map(|(path, format)| Some((path.as_deref()?, format))) {
+        match outputs.claim_report(path) {
+            Ok(()) => files.push((path, format)),
+            Err(error) => errors.push(cannot_write(path, &error)),
+        }
+    }
+    (files, errors)
+}
+
+fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
+    if may_be_new && !path.exists() {
+        return Ok(Expectations::empty(path));
+    }
+    refuse_text("--expect", path)?;
+    Expectations::read(path).map_err(|error| error.to_string())
+}
+
+/// Returns the updated list, and adds a note for everything that the update removed.
+fn update_list(
+    path: &Path,
+    assessment: &Assessment,
+    filtered: bool,
+    notes: &mut Vec<String>,
+) -> Result<Expectations, String> {
+    // The user or another run may have changed the file since this run started.
+    let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
+    let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());
+    let updated = old.with_entries_for(&planned, filtered).with_pins_for(&all);
+    updated.write().map_err(|error| format!("cannot write {error}"))?;
+    for entry in old.entries_removed_by(&updated) {
+        let link = entry.link.as_ref().map(|link| format!(" ({link})")).unwrap_or_default();
+        notes.push(format!(
+            "Removed from the list, because it passes: {}. Its reason was: {}{link}",
+            entry.trace, entry.reason
+        ));
+    }
+    let ids = all.iter().map(|result| &result.id);
+    let unpinned: Vec<_> = ids.filter(|id| old.requires(id) && !updated.requires(id)).collect();
+    if !unpinned.is_empty() {
+        notes.push(format!(
+            "No longer pinned, because they were not compared: {}.",
+            some_ids(unpinned.into_iter(), IDS_SHOWN)
+        ));
+    }
+    Ok(updated)
 }
 
 fn try_run(
     arguments: &ReportArgs,
+    files: &[(&Path, Format)],
     traces: &[String],
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
 ) -> Result<Exit, Vec<String>> {
     check_arguments(arguments, traces).map_err(|error| [error])?;
-    let list = match arguments.expect.as_deref() {
-        Some(path) if arguments.update_expect && !path.exists() => Some(Expectations::empty(path)),
-        Some(path) => Some(Expectations::read(path).map_err(|error| [error.to_string()])?),
-        None => None,
-    };
+    let list = arguments.expect.as_deref().map(|path| read_list(path, arguments.update_expect));
+    let list = list.transpose().map_err(|error| [error])?;
     let Outcome { mut assessment, annotations, target_noun, filtered, mut errors, mut notes } = run()?;
     let Some(mut list) = list else {
         return Ok(report(
             arguments,
+            files,
             Summary { annotations: &annotations, target_noun, errors, notes, ..Summary::new(&assessment) },
         ));
     };
@@ -113,23 +170,22 @@ fn try_run(
     if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
         notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
     } else if arguments.update_expect {
-        let all: Vec<&TraceResult> = assessment.run.results.iter().collect();
-        let updated = list.with_entries_for(&planned, filtered).with_pins_for(&all);
-        match updated.write() {
-            Ok(()) => list = updated,
-            Err(error) => errors.push(format!("cannot write {error}")),
+        match update_list(list.path(), &assessment, filtered, &mut notes) {
+            Ok(updated) => list = updated,
+            Err(error) => errors.push(error),
         }
     }
     assessment.checked = Some(list.check(&planned, filtered));
     // An update that was refused must not succeed on the grounds that the broken trace is new.
     let ids = assessment.run.results.iter().map(|result| &result.id);
-    let new_traces: BTreeSet<_> = ids.filter(|id| !arguments.update_expect && list.is_new(id)).collect();
+    let new_traces: BTreeSet<_> = if arguments.update_expect { BTreeSet::new() } else { list.new_among(ids) };
     if !new_traces.is_empty() {
         let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
         notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
     }
     Ok(report(
         arguments,
+        files,
         Summary { assessment: &assessment, new_traces, annotations: &annotations, target_noun, errors, notes },
     ))
 }
@@ -140,17 +196,10 @@ fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), Stri
     {
         return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
     }
-    let list = arguments.expect.as_deref().filter(|_| arguments.update_expect);
-    report_files(arguments).map(|(path, _)| path).chain(list).try_for_each(check_output)
+    Ok(())
 }
 
-fn report_files(arguments: &ReportArgs) -> impl Iterator<Item = (&Path, Format)> {
-    [(&arguments.junit, Format::Junit), (&arguments.markdown, Format::Markdown), (&arguments.json, Format::Json)]
-        .into_iter()
-        .filter_map(|(path, format)| Some((path.as_deref()?, format)))
-}
-
-fn report(arguments: &ReportArgs, mut summary: Summary<'_>) -> Exit {
+fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Exit {
     let render = |format, summary: &Summary<'_>| match format {
         Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose: arguments.verbose }),
         Format::Json => json::render_summary(summary),
@@ -159,10 +208,9 @@ fn report(arguments: &ReportArgs, mut summary: Summary<'_>) -> Exit {
     };
     let known_errors = summary.errors.len();
     let mut written = Vec::new();
-    for (path, format) in report_files(arguments) {
+    for &(path, format) in files {
         match write_file(path, render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
             Ok(()) => written.push((path, format)),
-            Err(error) if summary.errors.contains(&error) => {}
             Err(error) => summary.errors.push(error),
         }
     }

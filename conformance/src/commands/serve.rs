@@ -37,7 +37,7 @@ pub(super) struct ServeArgs {
     #[arg(last = true, value_name = "COMMAND")]
     command: Vec<String>,
     /// Accept the known bugs of this release's Java client
-    #[arg(long, value_name = "RELEASE", default_value_t = Release::BASELINE)]
+    #[arg(long, value_name = "RELEASE", default_value_t = Release::baseline())]
     compatible_with: Release,
     /// Accept no known bugs
     #[arg(long, conflicts_with = "compatible_with")]
@@ -56,7 +56,7 @@ pub(super) struct ServeArgs {
 }
 
 pub(super) fn run(arguments: &ServeArgs) -> Exit {
-    run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, || play(arguments))
+    run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, None, || play(arguments))
 }
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::program::{interruption_flag, printable};
 
 use super::output::{color, fail, finish};
 use super::target::{TargetArgs, launcher};
@@ -53,7 +53,9 @@ fn render(checks: &[Check], style: Style) -> String {
         let Check { claim, to_do, result } = check;
         let _ = match result {
             Checked::Right => writeln!(text, "{number:>2}  {}  {claim}", style.good("pass    ")),
-            Checked::LeftOut(reason) => writeln!(text, "{number:>2}  {}  {claim}: {reason}", style.weak("skipped ")),
+            Checked::LeftOut(reason) => {
+                writeln!(text, "{number:>2}  {}  {claim}: {}", style.weak("skipped "), printable(reason))
+            }
             Checked::NotReached => writeln!(text, "{number:>2}  {}  {claim}", style.weak("not run ")),
             Checked::Wrong(reason) => {
                 let reason = printable_lines(reason).replace('\n', "\n              ");

@@ -28,7 +28,11 @@ pub(super) struct TargetArgs {
 impl TargetArgs {
     /// The target's name until it has started. A driver's command line may contain secrets, and reports get published.
     pub(super) fn name(&self) -> &'static str {
-        if self.target == REFERENCE { REFERENCE } else { "driver" }
+        if self.is_reference() { REFERENCE } else { "driver" }
+    }
+
+    pub(super) fn is_reference(&self) -> bool {
+        self.target == REFERENCE
     }
 }
 
@@ -43,7 +47,7 @@ pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
 
 /// How the target is started that the arguments name.
 pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
-    if arguments.target == REFERENCE {
+    if arguments.is_reference() {
         return Ok(Box::new(ReferenceLauncher));
     }
     let command = DriverCommand::parse(

@@ -5,24 +5,25 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::Args;
-use fencepost_fixtures::program::{interruption_flag, write_file};
-use fencepost_reference::storage::segment_files::FileName;
+use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_file};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
-use super::output::{cannot_write, check_output, fail, finish};
+use super::output::{cannot_write, fail, finish};
 use crate::exit::Exit;
-use crate::report::printable_lines;
+use crate::report::{printable_lines, printable_path};
 use crate::verify_log::VerifyError;
+use crate::verify_log::checkpoints::Checkpoints;
 use crate::verify_log::compare::compare;
 use crate::verify_log::inspection::NEVER_CHECKED;
 use crate::verify_log::listing::topic_partition;
 use crate::verify_log::live::inspect;
+use crate::verify_log::log_dir::LogDir;
 
 /// Check Kafka log directories for corruption, lost data and compaction errors
 ///
 /// The files are only read, and the broker may be running. The command finds:
-///   - missing segments, and a high watermark above the end of the log
+///   - missing partitions and segments, and a high watermark above the end of the log
 ///   - unreadable batches, wrong checksums and offsets that do not increase
 ///   - indexes and leader epochs that disagree with the batches
 ///   - lost transaction markers, and aborts that do not match the transaction index
@@ -51,15 +52,31 @@ pub struct VerifyLogArgs {
 
 pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
     let json_file = arguments.json.as_deref().filter(|path| *path != Path::new("-"));
-    if let Some(Err(error)) = json_file.map(check_output) {
-        return fail(error);
+    if let Some(path) = json_file {
+        let mut outputs = Outputs::default();
+        std::iter::once(&arguments.directory)
+            .chain(&arguments.compare)
+            .for_each(|directory| outputs.protect(directory));
+        if let Err(error) = outputs.claim_report(path) {
+            return fail(cannot_write(path, &error));
+        }
     }
-    let prints_json = arguments.json.is_some() && json_file.is_none();
-    let mut run = Run { arguments, stop: &interruption_flag(), prints_json, exit: Exit::AsExpected };
-    let mut report = match subdirectories_of_log_dir(&arguments.directory) {
-        Some(directories) => run.log_dir(&directories),
+    let mut run = Run {
+        arguments,
+        stop: &interruption_flag(),
+        checkpoints: Checkpoints::default(),
+        prints_json: arguments.json.is_some() && json_file.is_none(),
+        compared_anything: false,
+        exit: Exit::AsExpected,
+    };
+    let mut report = match LogDir::read(&arguments.directory, &mut run.checkpoints) {
+        Some(log_dir) => run.log_dir(&log_dir),
         None => run.partition(&arguments.directory, arguments.compare.as_deref(), false),
     };
+    if arguments.compare.is_some() && !run.compared_anything && run.exit != Exit::Broken {
+        run.exit = run.exit.min(Exit::CutShort);
+        run.print("No record was compared.\n");
+    }
     if run.exit != Exit::Broken {
         run.print(&format!("{NEVER_CHECKED}\n"));
     }
@@ -67,24 +84,17 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
     let report = format!("{report:#}\n");
     match json_file {
         Some(path) => write_file(path, report).map_or_else(|error| fail(cannot_write(path, &error)), |()| run.exit),
-        None if prints_json => finish(&report, run.exit),
+        None if run.prints_json => finish(&report, run.exit),
         None => run.exit,
     }
-}
-
-/// Returns `None` unless `path` holds partition directories and is not one itself.
-fn subdirectories_of_log_dir(path: &Path) -> Option<Vec<PathBuf>> {
-    let entries: Vec<PathBuf> = path.read_dir().ok()?.map(|entry| Some(entry.ok()?.path())).collect::<Option<_>>()?;
-    let (files, mut directories): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.is_file());
-    directories.sort();
-    let has_segments = files.iter().filter_map(|file| FileName::parse(file.file_name()?.to_str()?)).count() > 0;
-    (!has_segments && directories.iter().any(|entry| topic_partition(entry).is_some())).then_some(directories)
 }
 
 struct Run<'a> {
     arguments: &'a VerifyLogArgs,
     stop: &'a AtomicBool,
+    checkpoints: Checkpoints,
     prints_json: bool,
+    compared_anything: bool,
     exit: Exit,
 }
 
@@ -96,14 +106,17 @@ impl Run<'_> {
     }
 
     fn error(&mut self, directory: &Path, error: &str) -> Value {
-        self.exit = fail(error);
+        self.exit = fail(printable(error));
         json!({ "directory": directory.to_string_lossy(), "errors": [error] })
     }
 
-    fn log_dir(&mut self, directories: &[PathBuf]) -> Value {
+    fn log_dir(&mut self, log_dir: &LogDir) -> Value {
+        let directories = &log_dir.directories;
         let other_log_dir = self.arguments.compare.as_deref();
         let twin = |path: &PathBuf| Some(other_log_dir?.join(path.file_name()?)).filter(|twin| twin.exists());
-        if let Some(other) = other_log_dir.filter(|_| directories.iter().all(|path| twin(path).is_none())) {
+        if let Some(other) =
+            other_log_dir.filter(|_| !directories.is_empty() && directories.iter().all(|path| twin(path).is_none()))
+        {
             return self
                 .error(other, &format!("{} is not a log.dirs folder with any of these partitions", other.display()));
         }
@@ -117,12 +130,34 @@ impl Run<'_> {
             } else {
                 partitions.push(self.partition(path, twin(path).as_deref(), true));
                 if other_log_dir.is_some() && twin(path).is_none() {
-                    self.print(&format!("{}: not compared: the other folder has no replica\n", path.display()));
+                    self.print(&format!("{}: not compared: the other folder has no replica\n", printable_path(path)));
                 }
                 continue;
             };
-            self.print(&format!("{}: not checked: {reason}\n", path.display()));
+            self.print(&format!("{}: not checked: {reason}\n", printable_path(path)));
             skipped.push(path.to_string_lossy());
+        }
+        let other = other_log_dir.and_then(|path| LogDir::read(path, &mut self.checkpoints));
+        let missing: Vec<_> = log_dir.absent.iter().chain(other.iter().flat_map(|other| &other.absent)).collect();
+        for path in &missing {
+            self.exit = self.exit.min(Exit::CutShort);
+            let path = printable_path(path);
+            self.print(&format!(
+                "{path}: MISSING: the checkpoint files list this partition, but its directory is gone\n"
+            ));
+        }
+        let is_only_there = |path: &&PathBuf| {
+            let own = path.file_name().map(|name| self.arguments.directory.join(name));
+            topic_partition(path).is_some() && own.is_some_and(|own| !own.exists())
+        };
+        let only_there: Vec<_> = other.iter().flat_map(|other| &other.directories).filter(is_only_there).collect();
+        for path in &only_there {
+            self.print(&format!("{}: not compared: only this folder has a replica\n", printable_path(path)));
+        }
+        let conflicts = log_dir.topic_id_conflicts();
+        for [one, other] in conflicts.iter().map(|paths| paths.map(printable_path)) {
+            self.exit = self.exit.min(Exit::NotAsExpected);
+            self.print(&format!("{one} and {other} have DIFFERENT TOPIC IDS: one belongs to a deleted topic\n"));
         }
         let is_violated = |check: &Value| check["verdict"] == "violated";
         let bad = partitions.iter().filter(|report| {
@@ -130,14 +165,27 @@ impl Run<'_> {
                 || report["checks"].as_array().is_some_and(|checks| checks.iter().any(is_violated))
         });
         self.print(&format!("Partitions with violations: {} of {}.\n", bad.count(), partitions.len()));
-        json!({ "partitions": partitions, "not_checked": skipped })
+        if !missing.is_empty() {
+            self.print(&format!(
+                "Missing partitions: {}. Unless this is a partial copy, their data is lost.\n",
+                missing.len()
+            ));
+        }
+        let names = |paths: &[&PathBuf]| paths.iter().map(|path| path.to_string_lossy()).collect::<Value>();
+        json!({
+            "partitions": partitions,
+            "not_checked": skipped,
+            "missing": names(&missing),
+            "only_in_other": names(&only_there),
+            "topic_id_conflicts": conflicts.iter().map(|paths| paths.map(Path::to_string_lossy)).collect::<Vec<_>>(),
+        })
     }
 
     fn partition(&mut self, path: &Path, twin: Option<&Path>, brief: bool) -> Value {
         // The bar is drawn to standard error, and only on a terminal.
         let style = ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {binary_bytes_per_sec} {eta}");
         let bar = ProgressBar::no_length().with_style(style.expect("a valid template"));
-        let inspection = inspect(path, self.stop, &mut |bytes, total| {
+        let inspection = inspect(path, &mut self.checkpoints, self.stop, &mut |bytes, total| {
             bar.set_length(total);
             bar.set_position(bytes);
         });
@@ -147,14 +195,22 @@ impl Run<'_> {
             Err(error) => return self.error(path, &with_advice(&error)),
         };
         self.print(&inspection.brief().filter(|_| brief).unwrap_or_else(|| format!("{inspection}\n")));
-        self.exit =
-            inspection.errors.iter().map(with_advice).map(fail).fold(self.exit.min(inspection.exit()), Exit::min);
+        self.exit = inspection
+            .errors
+            .iter()
+            .map(|error| fail(printable(&with_advice(error))))
+            .fold(self.exit.min(inspection.exit()), Exit::min);
         let mut report = inspection.json();
-        if let Some(twin) = twin {
-            report["comparison"] = match compare([path, twin], self.stop) {
+        if let Some(twin) = twin.filter(|twin| is_same_directory(path, twin)) {
+            let error =
+                format!("{} and {} are the same directory; pass another replica", path.display(), twin.display());
+            report["comparison"] = self.error(twin, &error);
+        } else if let Some(twin) = twin {
+            report["comparison"] = match compare([path, twin], &mut self.checkpoints, self.stop) {
                 Ok(comparison) => {
                     self.print(&comparison.to_string());
                     self.exit = self.exit.min(comparison.exit());
+                    self.compared_anything |= comparison.compared_anything();
                     json!(comparison)
                 }
                 Err(error) => self.error(twin, &with_advice(&error)),
@@ -162,6 +218,18 @@ impl Run<'_> {
         }
         report
     }
+}
+
+fn is_same_directory(one: &Path, other: &Path) -> bool {
+    // Two mounts of one directory have different paths.
+    #[cfg(unix)]
+    let identity = |path: &Path| {
+        use std::os::unix::fs::MetadataExt;
+        path.metadata().map(|found| (found.dev(), found.ino())).ok()
+    };
+    #[cfg(not(unix))]
+    let identity = |path: &Path| path.canonicalize().ok();
+    identity(one).is_some_and(|one| Some(one) == identity(other))
 }
 
 fn with_advice(error: &VerifyError) -> String {

@@ -20,14 +20,20 @@ use crate::targets::{Hello, Settings};
 
 /// A Kafka release, such as `kafka-4.4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Release(&'static str);
+pub(crate) struct Release {
+    version: &'static str,
+    /// In the order of [`Protocol::ALL`]. A patch release can have other variants than its minor release.
+    variants: [Option<&'static str>; Protocol::ALL.len()],
+}
 
 impl Release {
-    pub(crate) const BASELINE: Self = Self("4.4");
+    pub(crate) fn baseline() -> Self {
+        "4.4".parse().expect("a known release")
+    }
 
     /// The variant of `protocol` that this release implements.
     pub(crate) fn variant(self, protocol: Protocol) -> Option<&'static str> {
-        variants::of(protocol).find(|variant| variant.kafka.contains(&self.0)).map(|variant| variant.name)
+        Protocol::ALL.into_iter().zip(self.variants).find(|(known, _)| *known == protocol)?.1
     }
 
     /// Judges one trace. `play` replays a trace on the target that `hello` describes.
@@ -108,16 +114,17 @@ impl FromStr for Release {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let known: BTreeSet<&str> = variants::all().flat_map(|variant| variant.kafka).copied().collect();
-        let found = text.strip_prefix("kafka-").and_then(|version| known.get(version).copied());
-        found
-            .map(Self)
-            .ok_or_else(|| format!("expected kafka-VERSION, with one of {}", Vec::from_iter(known).join(", ")))
+        let version = variants::release(text).ok_or_else(|| {
+            let known: BTreeSet<&str> = variants::all().flat_map(|variant| variant.kafka).copied().collect();
+            format!("expected a Kafka release, one of {}", Vec::from_iter(known).join(", "))
+        })?;
+        let variants = Protocol::ALL.map(|protocol| variants::resolve(protocol, text).map(|variant| variant.name));
+        Ok(Self { version, variants })
     }
 }
 
 impl fmt::Display for Release {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "kafka-{}", self.0)
+        write!(formatter, "kafka-{}", self.version)
     }
 }

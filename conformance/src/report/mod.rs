@@ -84,6 +84,11 @@ impl Assessment {
     }
 }
 
+/// A path as one line of a report.
+pub(crate) fn printable_path(path: &std::path::Path) -> String {
+    printable(&path.to_string_lossy())
+}
+
 /// Applies [`printable`] to each line. Tabs, which stack traces use, become spaces.
 pub(crate) fn printable_lines(text: &str) -> String {
     text.split('\n').map(|line| printable(&line.replace('\t', "    "))).collect::<Vec<_>>().join("\n")

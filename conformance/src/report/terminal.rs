@@ -145,7 +145,7 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
         Some(Verdict::Failed(failure)) => {
             write_failure(out, &result.id, failure, style)?;
             for remark in summary.remarks(result) {
-                writeln!(out, "    note      {remark}")?;
+                writeln!(out, "    note      {}", printable(&remark))?;
             }
             let listed = match (&assessment.checked, assessment.is_listed(result)) {
                 (_, true) => "yes: the expectation list has this failure",
@@ -173,7 +173,7 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
     writeln!(out, "    do        {}", printable(&failure.doing))?;
     for difference in &failure.differences {
         if difference.part != "answer" {
-            writeln!(out, "    {}", difference.part)?;
+            writeln!(out, "    {}", printable(&difference.part))?;
         }
         writeln!(out, "    expected  {}", style.good(&printable(&difference.expected)))?;
         writeln!(out, "    got       {}", style.bad(&printable(&difference.got)))?;
@@ -271,15 +271,17 @@ fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
     }
     let shown: Vec<&&TraceResult> =
         faults.iter().filter(|result| matches!(result.verdict, Some(Verdict::Passed))).collect();
-    writeln!(
-        out,
-        "{} more traces record known bugs. The target reproduces {}{}",
-        faults.len(),
-        if shown.is_empty() { "none".to_owned() } else { shown.len().to_string() },
-        if shown.is_empty() { "." } else { ":" },
-    )?;
+    write!(out, "{} more traces record known bugs. ", faults.len())?;
+    match (shown.len(), faults.iter().filter(|result| result.was_compared()).count()) {
+        (_, 0) => writeln!(out, "None of them could be compared.")?,
+        (0, compared) if compared < faults.len() => {
+            writeln!(out, "The target reproduces none of the {compared} that were compared.")?
+        }
+        (0, _) => writeln!(out, "The target reproduces none.")?,
+        (count, _) => writeln!(out, "The target reproduces {count}:")?,
+    }
     for result in shown {
-        writeln!(out, "    {}   {}", result.id, result.title)?;
+        writeln!(out, "    {}   {}", result.id, printable(&result.title))?;
     }
     Ok(())
 }

@@ -13,6 +13,7 @@ use super::cluster::Cluster;
 use super::experience::{Experience, Read};
 use super::player::{Application, lock};
 use super::server::{Server, TOPIC};
+use crate::report::printable_lines;
 use crate::targets::driver::process::{CANCEL_INTERVAL, NoLine, Process};
 use crate::targets::{Fault, FaultKind};
 
@@ -86,7 +87,19 @@ impl Application for Program<'_> {
         })?);
 
         let deadline = Instant::now() + self.options.start_timeout;
-        while !self.server.traffic().has_client && !lock(self.server.cluster()).experience.is_over() {
+        while !self.server.traffic().has_client {
+            let cluster = lock(self.server.cluster());
+            if cluster.experience.is_over() {
+                let printed = cluster
+                    .experience
+                    .error
+                    .as_ref()
+                    .map_or_else(|| "a record".to_owned(), |error| format!("`error {error}`"));
+                drop(cluster);
+                let message = format!("the program printed {printed} before it sent any Kafka request to $BOOTSTRAP");
+                return Err(self.fault(FaultKind::NotStarted, message));
+            }
+            drop(cluster);
             if Instant::now() > deadline {
                 let seconds = self.options.start_timeout.as_secs_f64();
                 let message = format!("the program sent no Kafka request to $BOOTSTRAP within {seconds} s");
@@ -188,5 +201,5 @@ impl Application for Visitor<'_> {
 
 /// Standard output is reserved for the report.
 fn tell(text: &str) {
-    let _ = writeln!(io::stderr(), "{text}");
+    let _ = writeln!(io::stderr(), "{}", printable_lines(text));
 }

@@ -9,15 +9,18 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use fencepost_fixtures::program::printable;
 use serde::Serialize;
 use twox_hash::XxHash3_128;
 
 use super::VerifyError;
+use super::checkpoints::Checkpoints;
 use super::epochs::Epochs;
 use super::inspection::counted;
 use super::keys::Keys;
 use super::listing::{Listing, SegmentFile};
 use super::live::ATTEMPTS;
+use super::log_dir::topic_id;
 use super::segment_reader::{DECOMPRESSED_LIMIT, Item, SegmentReader, leader_epoch};
 use crate::exit::Exit;
 
@@ -41,12 +44,19 @@ struct Divergence {
     committed: bool,
 }
 
-pub(crate) fn compare(paths: [&Path; 2], stop: &AtomicBool) -> Result<Comparison, VerifyError> {
+pub(crate) fn compare(
+    paths: [&Path; 2],
+    checkpoints: &mut Checkpoints,
+    stop: &AtomicBool,
+) -> Result<Comparison, VerifyError> {
     let mut comparison = Comparison::default();
     for _ in 0..ATTEMPTS {
-        let listings = [Listing::read(paths[0])?, Listing::read(paths[1])?];
+        let listings = [Listing::read(paths[0], checkpoints)?, Listing::read(paths[1], checkpoints)?];
         comparison = Comparison { replicas: paths.map(|path| path.display().to_string()), ..Comparison::default() };
-        match comparison.merge(listings.each_ref().map(Replica::new), stop) {
+        match check_topic_ids(paths).and_then(|()| comparison.merge(listings.each_ref().map(Replica::new), stop)) {
+            Ok(None) if comparison.equal == 0 && comparison.not_compared > 0 => {
+                comparison.incomplete = Some("they have no offset in common".to_owned());
+            }
             Ok(None) => break,
             Ok(Some((offset, text))) => {
                 let committed = listings.iter().all(|listing| Some(offset) < listing.high_watermark);
@@ -61,7 +71,23 @@ pub(crate) fn compare(paths: [&Path; 2], stop: &AtomicBool) -> Result<Comparison
     Ok(comparison)
 }
 
+/// A topic that was deleted and created again has the same name and offsets, but another id.
+fn check_topic_ids(paths: [&Path; 2]) -> Result<(), String> {
+    let id = |path: &Path| topic_id(path).map_err(|error| format!("{}/partition.metadata: {error}", path.display()));
+    match id(paths[0])?.zip(id(paths[1])?) {
+        Some((one, other)) if one != other => {
+            Err(format!("they are not replicas of one topic: their topic ids are {one} and {other}"))
+        }
+        _ => Ok(()),
+    }
+}
+
 impl Comparison {
+    /// False for two empty replicas, and if the comparison ended before the first record.
+    pub(crate) fn compared_anything(&self) -> bool {
+        self.equal > 0 || self.divergence.is_some()
+    }
+
     pub(crate) fn exit(&self) -> Exit {
         match (&self.divergence, &self.incomplete) {
             (Some(_), _) => Exit::NotAsExpected,
@@ -130,11 +156,11 @@ impl Comparison {
 
 impl fmt::Display for Comparison {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{} and {} ", self.replicas[0], self.replicas[1])?;
+        write!(out, "{} and {} ", printable(&self.replicas[0]), printable(&self.replicas[1]))?;
         let equal = counted(self.equal, "record", "records");
         match (&self.divergence, &self.incomplete) {
             (Some(Divergence { offset, text, committed }), _) => {
-                writeln!(out, "DIVERGE at offset {offset}: {text}")?;
+                writeln!(out, "DIVERGE at offset {offset}: {}", printable(text))?;
                 if !committed {
                     writeln!(
                         out,
@@ -144,8 +170,9 @@ impl fmt::Display for Comparison {
                 writeln!(out, "Impact: Consumers read different records, depending on which replica serves them.")?;
                 writeln!(out, "Action: Back up both, make the right one the leader, and replicate the other again.")
             }
-            (None, Some(reason)) => writeln!(out, "were not compared after the first {equal}: {reason}"),
-            (None, None) if self.equal == 0 => writeln!(out, "were not compared: they have no offset in common"),
+            (None, Some(reason)) if self.equal == 0 => writeln!(out, "were not compared: {}", printable(reason)),
+            (None, Some(reason)) => writeln!(out, "were not compared after the first {equal}: {}", printable(reason)),
+            (None, None) if self.equal == 0 => writeln!(out, "are both empty"),
             (None, None) => writeln!(out, "agree on {equal} ({} more in only one replica)", self.not_compared),
         }
     }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use fencepost_reference::storage::segment_files::FileKind;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
+use super::checkpoints::Checkpoints;
 use super::listing::{Listing, SegmentFile};
 use super::{VerifyError, indexes};
 
@@ -44,7 +45,7 @@ pub struct Directory {
 impl Directory {
     /// Lists `path`, and reads its transaction indexes and the checkpoints beside it.
     pub fn open(path: &Path) -> Result<Self, VerifyError> {
-        let mut listing = Listing::read(path)?;
+        let mut listing = Listing::read(path, &mut Checkpoints::default())?;
         if let Some((path, error)) = listing.bad_checkpoints.pop() {
             return Err(unusable(path, error));
         }

@@ -25,15 +25,13 @@ impl Gaps {
         let is_valid =
             |checkpoint: &i64| log_end.is_none_or(|end| *checkpoint <= end.max(listing.high_watermark.unwrap_or(0)));
         let first_dirty = listing.first_dirty.filter(is_valid).unwrap_or(0);
-        let was_cleaned = |gap: &Range<i64>| {
-            gap.end <= first_dirty
-                || self.last_compacted >= Some(first_dirty)
-                || listing.files.keys().any(|name| match name.stage {
-                    FileStage::Final => false,
-                    FileStage::Cleaned | FileStage::Swap => true,
-                    FileStage::Deleted => name.base_offset.0 >= listing.segments[0].base,
-                })
-        };
+        let is_cleaning = listing.files.keys().any(|name| match name.stage {
+            FileStage::Final => false,
+            FileStage::Cleaned | FileStage::Swap => true,
+            FileStage::Deleted => name.base_offset.0 >= listing.segments[0].base,
+        });
+        let was_cleaned =
+            |gap: &Range<i64>| gap.end <= first_dirty || self.last_compacted >= Some(first_dirty) || is_cleaning;
         if self.last_compacted >= Some(first_dirty.max(listing.start())) {
             problems.skip(Check::Missing, "a segment has gaps that no cleaner checkpoint explains");
         }
@@ -59,9 +57,13 @@ impl Gaps {
             }
             _ => {}
         }
+        let gaps = lost.len();
         for base in listing.orphans() {
-            let end = listing.segments.iter().map(|segment| segment.base).find(|next| *next > base).unwrap_or(i64::MAX);
-            if Some(end) > listing.log_start && !lost.iter().any(|range| range.contains(&base)) {
+            let next = listing.segments.partition_point(|segment| segment.base <= base);
+            let end = listing.segments.get(next).map_or(i64::MAX, |segment| segment.base);
+            // Orphans come in order, so only the latest of their ranges can hold this one.
+            let gap = lost[..gaps].get(lost[..gaps].partition_point(|range| range.end <= base));
+            if Some(end) > listing.log_start && !gap.into_iter().chain(lost.last()).any(|range| range.contains(&base)) {
                 let text = "the segment is missing, but its indexes are still there".to_owned();
                 problems.add(Problem::new(Check::Missing, &listing.file(base, FileKind::Log), 0, Some(base), text));
                 lost.push(base..end);

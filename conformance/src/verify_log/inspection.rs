@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 use std::fmt::{self, Write};
 
+use fencepost_fixtures::program::printable;
 use serde_json::{Value, json};
 
 use super::problems::{Advice, Check, Problems};
 use super::report::{Counts, Report};
 use super::{Rule, VerifyError};
 use crate::exit::Exit;
+use crate::report::printable_path;
 
 /// How many problems of each check the text shows.
 const SHOWN: usize = 10;
@@ -45,7 +47,7 @@ impl Inspection {
         let names: Vec<_> = unchecked.map(|check| check.name_and_statement().0).collect();
         let remark = if names.is_empty() { String::new() } else { format!(" (not checked: {})", names.join(", ")) };
         let is_clean = self.exit() == Exit::AsExpected && self.problems.kept.is_empty();
-        is_clean.then(|| format!("{}: no findings{remark}\n", self.facts.directory.display()))
+        is_clean.then(|| format!("{}: no findings{remark}\n", printable_path(&self.facts.directory)))
     }
 
     pub(crate) fn json(&self) -> Value {
@@ -90,7 +92,7 @@ pub(super) fn counted(count: u64, one: &str, many: &str) -> String {
 pub(super) fn write_facts(out: &mut dyn Write, facts: &Report) -> fmt::Result {
     let Counts { segments, batches, old_batches, records, .. } = facts.counts;
     let known = |offset: Option<i64>| offset.map_or_else(|| "unknown".to_owned(), |offset| offset.to_string());
-    writeln!(out, "{}", facts.directory.display())?;
+    writeln!(out, "{}", printable_path(&facts.directory))?;
     writeln!(
         out,
         "{}, {}, {}; the log ends at {}",
@@ -110,7 +112,7 @@ pub(super) fn write_facts(out: &mut dyn Write, facts: &Report) -> fmt::Result {
         writeln!(
             out,
             "{} was not checked: it belongs to a cleaning that the broker will finish or undo",
-            path.display()
+            printable_path(path)
         )?;
     }
     Ok(())
@@ -141,7 +143,7 @@ pub(super) fn write_checks(out: &mut dyn Write, facts: &Report, problems: &Probl
         for problem in shown.clone() {
             let is_in_a_file = problem.position > 0 || matches!(check, Check::Rule(_));
             let byte = if is_in_a_file { format!(", byte {}", problem.position) } else { String::new() };
-            writeln!(out, "{INDENT}{}{byte}: {}", problem.file.display(), problem.text)?;
+            writeln!(out, "{INDENT}{}{byte}: {}", printable_path(&problem.file), printable(&problem.text))?;
         }
         if count > SHOWN as u64 {
             writeln!(out, "{INDENT}and {} more", count - SHOWN as u64)?;

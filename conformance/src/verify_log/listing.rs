@@ -10,9 +10,9 @@ use fencepost_reference::storage::names::Offset;
 use fencepost_reference::storage::segment_files::{FileKind, FileName, FileStage};
 
 use super::VerifyError;
+use super::checkpoints::{CLEANER, Checkpoints, HIGH_WATERMARK, LOG_START};
 
-pub(super) const CLEANER_CHECKPOINT: &str = "cleaner-offset-checkpoint";
-const CHECKPOINTS: [&str; 3] = [CLEANER_CHECKPOINT, "replication-offset-checkpoint", "log-start-offset-checkpoint"];
+const CHECKPOINTS: [&str; 3] = [CLEANER, HIGH_WATERMARK, LOG_START];
 
 /// Tells whether a file was written to or replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub(super) struct Stamp {
 }
 
 impl Stamp {
-    fn of(metadata: &Metadata) -> Self {
+    pub(super) fn of(metadata: &Metadata) -> Self {
         #[cfg(unix)]
         let inode = std::os::unix::fs::MetadataExt::ino(metadata);
         #[cfg(not(unix))]
@@ -64,7 +64,7 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    pub(super) fn read(path: &Path) -> Result<Self, VerifyError> {
+    pub(super) fn read(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
         let failed = |source| VerifyError::Io { path: path.to_owned(), source };
         // The checkpoints come first, so that the log of a running broker can only be ahead of them.
         let home = path_in_log_dir(path).map_err(failed)?;
@@ -73,10 +73,10 @@ impl Listing {
         let mut has_malformed_checkpoint = false;
         let [first_dirty, high_watermark, log_start] = CHECKPOINTS.map(|name| {
             let file = parent.join(name);
-            let partition = topic_partition(&home)?;
-            let offset = if_present(open(&file).and_then(io::read_to_string)).transpose()?.and_then(|text| {
-                has_malformed_checkpoint |= !is_well_formed(&text);
-                checkpoint(&text, partition)
+            let (topic, partition) = topic_partition(&home)?;
+            let offset = checkpoints.read(&file).transpose()?.and_then(|checkpoint| {
+                has_malformed_checkpoint |= !checkpoint.is_well_formed;
+                checkpoint.offset(&format!("{topic}-{partition}"))
             });
             offset.map_err(|error| bad_checkpoints.push((file, error))).ok()?
         });
@@ -151,24 +151,6 @@ fn path_in_log_dir(path: &Path) -> io::Result<PathBuf> {
 pub(crate) fn topic_partition(path: &Path) -> Option<(&str, u32)> {
     let (topic, partition) = path.file_name()?.to_str()?.rsplit_once('-')?;
     Some((topic, partition.parse().ok()?))
-}
-
-/// The partition's offset in a checkpoint file. Other partitions' lines may be damaged.
-fn checkpoint(text: &str, (topic, partition): (&str, u32)) -> io::Result<Option<i64>> {
-    if text.lines().next().is_some_and(|version| version != "0") {
-        return Err(damaged("the first line is not the version 0"));
-    }
-    let prefix = format!("{topic} {partition} ");
-    let offset = text.lines().rev().find_map(|line| line.strip_prefix(&prefix));
-    offset.map(|offset| offset.parse().map_err(|_| damaged(format!("`{offset}` is not an offset")))).transpose()
-}
-
-/// True if a checkpoint file is empty, or has as many `TOPIC PARTITION OFFSET` lines as its second line says.
-fn is_well_formed(text: &str) -> bool {
-    let is_entry = |line: &str| line.split(' ').skip(1).map(|field| field.parse::<i64>().is_ok()).eq([true; 2]);
-    let mut lines = text.lines().skip(1);
-    let count = lines.next().and_then(|count| count.parse().ok());
-    text.is_empty() || (count == Some(lines.clone().count()) && lines.all(is_entry))
 }
 
 /// Opens a regular file for reading. A pipe or a device could block forever.

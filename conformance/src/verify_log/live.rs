@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use super::VerifyError;
+use super::checkpoints::Checkpoints;
 use super::inspection::Inspection;
 use super::listing::Listing;
 use super::problems::Problem;
@@ -20,10 +21,11 @@ const GRACE: Duration = Duration::from_millis(500);
 /// `progress` receives the bytes read and the total.
 pub(crate) fn inspect(
     path: &Path,
+    checkpoints: &mut Checkpoints,
     stop: &AtomicBool,
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<Inspection, VerifyError> {
-    let mut listing = Listing::read(path)?;
+    let mut listing = Listing::read(path, checkpoints)?;
     let mut earlier: Vec<Problem> = Vec::new();
     let mut attempts = 0;
     loop {
@@ -48,9 +50,9 @@ pub(crate) fn inspect(
                 GRACE.saturating_sub(last_write.and_then(|time| time.elapsed().ok()).unwrap_or_default()),
             );
         }
-        let current = Listing::read(path)?;
-        let checkpoints = |listing: &Listing| [listing.first_dirty, listing.high_watermark, listing.log_start];
-        if current.files == listing.files && checkpoints(&current) == checkpoints(&listing) {
+        let current = Listing::read(path, checkpoints)?;
+        let offsets = |listing: &Listing| [listing.first_dirty, listing.high_watermark, listing.log_start];
+        if current.files == listing.files && offsets(&current) == offsets(&listing) {
             return Ok(inspection);
         }
         if attempts == ATTEMPTS {

@@ -3,6 +3,7 @@
 //! [`pass::verify`] checks the eight [`Rule`]s in one scan. The `verify-log` command also reports missing data and wrong
 //! indexes or checkpoints, repeats a scan that a running broker has disturbed, and compares replicas.
 
+pub(crate) mod checkpoints;
 pub(crate) mod compare;
 mod contents;
 pub mod directory;
@@ -13,6 +14,7 @@ pub(crate) mod inspection;
 pub mod keys;
 pub(crate) mod listing;
 pub(crate) mod live;
+pub(crate) mod log_dir;
 pub mod pass;
 mod problems;
 pub mod report;

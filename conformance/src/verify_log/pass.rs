@@ -3,6 +3,7 @@
 use std::io::ErrorKind;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use super::checkpoints::Checkpoints;
 use super::listing::Listing;
 use super::problems::{Check, Problem};
 use super::scan::scan;
@@ -12,7 +13,8 @@ use super::{Directory, Finding, Report, VerifyError};
 pub fn verify(directory: &Directory, stop: &AtomicBool, progress: &mut dyn FnMut(u64)) -> Result<Report, VerifyError> {
     let &Directory { ref path, ref segments, first_dirty, high_watermark, log_start, .. } = directory;
     let segment_gone = || VerifyError::Io { path: path.clone(), source: ErrorKind::NotFound.into() };
-    let mut listing = Listing { first_dirty, high_watermark, log_start, ..Listing::read(path)? };
+    let mut listing =
+        Listing { first_dirty, high_watermark, log_start, ..Listing::read(path, &mut Checkpoints::default())? };
     listing.segments.retain(|file| segments.iter().any(|segment| segment.base == file.base));
     if listing.segments.len() < segments.len().max(1) {
         return Err(segment_gone());

@@ -2,20 +2,22 @@
 //!
 //! Damage never ends the pass. The checks that it affects are marked as incomplete, so that one cause gives one finding.
 
+use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use fencepost_reference::storage::batch_reader::LogBatch;
 use fencepost_reference::storage::error::{BatchError, Fault};
 use fencepost_reference::storage::segment_files::FileKind;
 
+use super::checkpoints::CLEANER;
 use super::contents::Contents;
 use super::epochs::Epochs;
 use super::gaps::Gaps;
 use super::indexes::{self, Index};
 use super::inspection::Inspection;
-use super::listing::{CLEANER_CHECKPOINT, Listing, SegmentFile};
+use super::listing::{Listing, SegmentFile};
 use super::problems::{Check, Problem, Problems, TORN_WRITE};
 use super::report::{Counts, Report};
 use super::segment_reader::{DECOMPRESSED_LIMIT, Item, SegmentReader, leader_epoch};
@@ -33,6 +35,8 @@ pub(super) fn scan(listing: &Listing, stop: &AtomicBool, progress: &mut dyn FnMu
         contents: Contents::new(listing, epochs.as_ref().ok().and_then(Epochs::start)),
         epochs: Epochs::default(),
         gaps: Gaps::default(),
+        orphans: listing.orphans().collect(),
+        unfinished: listing.unfinished(),
         indexes: Vec::new(),
         next: None,
         log_end: 0,
@@ -68,6 +72,8 @@ struct Scan<'a> {
     contents: Contents<'a>,
     epochs: Epochs,
     gaps: Gaps,
+    orphans: BTreeSet<i64>,
+    unfinished: Vec<PathBuf>,
     /// Those of the current segment.
     indexes: Vec<Index>,
     /// The lowest offset that the next batch may have. It is unknown after damage.
@@ -115,8 +121,8 @@ impl Scan<'_> {
         if let Some(end) = self.next.filter(|end| *end < segment.base) {
             self.gaps.between_segments.push(end..segment.base);
             let may_lack_markers = Some(segment.base) > listing.first_dirty
-                || listing.orphans().any(|base| (end..segment.base).contains(&base))
-                || !listing.unfinished().is_empty();
+                || self.orphans.range(end..segment.base).next().is_some()
+                || !self.unfinished.is_empty();
             if may_lack_markers && self.contents.transactions.forget_open() {
                 self.problems.skip(Rule::S8, "a transaction is open at a gap between segments");
             }
@@ -260,7 +266,7 @@ impl Scan<'_> {
             None => Some("no entry in cleaner-offset-checkpoint"),
             Some(first_dirty) if self.next.is_some_and(|end| first_dirty > end) => {
                 let text = format!("the cleaner checkpoint {first_dirty} is above the log end offset {}", self.log_end);
-                let file = listing.parent.join(CLEANER_CHECKPOINT);
+                let file = listing.parent.join(CLEANER);
                 problems.add(Problem::new(Check::Checkpoints, &file, 0, Some(first_dirty), text));
                 Some("the cleaner checkpoint is above the log end")
             }
@@ -290,7 +296,7 @@ impl Scan<'_> {
             high_watermark: listing.high_watermark,
             log_end: self.log_end,
             first_open: self.contents.transactions.first_open(),
-            unfinished: listing.unfinished(),
+            unfinished: std::mem::take(&mut self.unfinished),
             counts: Counts { keys: self.contents.keys.count() as u64, ..self.counts },
             findings: Vec::new(),
         };

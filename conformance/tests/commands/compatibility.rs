@@ -34,6 +34,7 @@ fn reproducing_another_variants_bug_fails() {
 
 #[test]
 fn an_unknown_release_or_one_without_the_protocol_never_passes() {
-    assert_contains(&replay("4.4", 2), "expected kafka-VERSION");
+    assert_contains(&replay("4.40", 2), "expected a Kafka release");
+    assert_contains(&replay("4.4.0 my-trace.yaml", 0), "Compared with kafka-4.4.");
     assert_contains(&replay("kafka-3.9 my-trace.yaml", 2), "no fencing variant for kafka-3.9");
 }

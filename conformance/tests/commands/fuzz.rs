@@ -18,6 +18,22 @@ fn a_planted_mutant_is_found_shrunk_and_saved() {
 }
 
 #[test]
+fn an_edited_trace_is_kept() {
+    let sandbox = Sandbox::new();
+    let fuzz = "fencepost-conformance fuzz --mutant abort-commits --out new";
+    sandbox.run(&format!("{fuzz}; for file in new/*; do echo '# mine' >> $file; done; {fuzz}"), 1);
+    assert_eq!(sandbox.run("ls new | wc -l; cat new/* | grep -c mine", 0), "2\n1\n");
+}
+
+#[test]
+fn the_report_says_what_was_not_tested() {
+    let fuzz = |variant| Sandbox::new().run(&format!("fencepost-conformance fuzz --count 1 --variant {variant}"), 0);
+    assert_contains(&fuzz("4.3.1"), "compaction (kafka-4.1): 1 agreed");
+    assert_contains(&fuzz("no-fencing"), "compaction: not tested");
+    assert_contains(&fuzz("no-fencing"), "compared with itself");
+}
+
+#[test]
 fn the_seed_decides_the_sequences() {
     let run = |seed| Sandbox::new().run(&format!("fencepost-conformance fuzz --count 5 --seed {seed}"), 0);
     assert_eq!(run(7), run(7));
@@ -30,7 +46,7 @@ fn a_run_that_compares_nothing_is_an_error() {
         ("--target 'python3 faulty.py fence' --count 2", "0 agreed, 2 inconclusive"),
         ("--variant kafka-9", "unknown variant"),
         ("--mutant typo", "unknown mutant"),
-        ("--out missing", "cannot write"),
+        ("--out kafka-logs/t-0/new", "cannot write"),
     ] {
         assert_contains(&Sandbox::new().run(&format!("fencepost-conformance fuzz {arguments}"), 2), message);
     }

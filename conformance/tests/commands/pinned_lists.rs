@@ -54,3 +54,32 @@ fn a_users_own_trace_is_never_excused_as_new() {
     sandbox.write("own.yaml", &trace.replace(BUG, "fencing/own"));
     sandbox.replay("fence", &format!("own.yaml {CHECK}"), 1);
 }
+
+#[test]
+fn an_update_keeps_an_edit_that_is_made_during_the_run() {
+    let (sandbox, _) = pinned();
+    sandbox.write("editing.sh", "sed -i 's/# why/# edited/' list.yaml");
+    sandbox.run(
+        &format!(
+            "fencepost-conformance replay {UPDATE} --target 'sh -c \". ./editing.sh; exec python3 faulty.py fence\"'"
+        ),
+        0,
+    );
+    assert_contains(&sandbox.read("list.yaml"), "# edited");
+}
+
+#[test]
+fn an_update_reports_what_it_removes() {
+    let (sandbox, _) = pinned();
+    assert_contains(&sandbox.replay("skip newer-epoch", UPDATE, 0), "No longer pinned");
+    assert_contains(&sandbox.run(&format!("fencepost-conformance replay {UPDATE}"), 0), "Its reason was: known");
+}
+
+#[test]
+fn a_list_that_lost_lines_is_refused() {
+    let (sandbox, _) = pinned();
+    for damage in ["'/known: |/q'", "'/count:/d; /known: |/q'", "'/known: |/,$d'", "'$d'"] {
+        sandbox.run(&format!("sed {damage} list.yaml > cut.yaml"), 0);
+        assert_contains(&sandbox.replay("fence", &format!("{PASSING} --expect cut.yaml"), 2), "restore the list");
+    }
+}

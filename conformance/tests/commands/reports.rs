@@ -32,11 +32,60 @@ fn a_nonzero_exit_is_a_failure_in_every_format() {
 fn output_paths_are_checked_before_the_driver_starts() {
     let sandbox = Sandbox::new();
     sandbox.write("list.yaml", "# mine\n");
-    for output in ["--junit no/r.xml", "--expect no/l.yaml --update-expect", "--expect list.yaml --json ./list.yaml"] {
+    for output in [
+        "--junit my-trace.yaml/r.xml",
+        "--expect kafka-logs/t-0/l.yaml --update-expect",
+        "--expect list.yaml --json ./list.yaml",
+        "--expect new.yaml --update-expect --json new.yaml",
+        "--json my-trace.yaml",
+        "--markdown faulty.py",
+        "--junit r --json ./r",
+        "--json /dev/stdin - < my-trace.yaml",
+    ] {
         sandbox.run(&format!("fencepost-conformance replay --target 'touch started' {output}"), 2);
         assert!(!sandbox.path("started").exists(), "{output}");
     }
     assert_eq!(sandbox.read("list.yaml"), "# mine\n");
+    assert_eq!(sandbox.read("my-trace.yaml"), TRACE);
+    assert!(!sandbox.path("new.yaml").exists() && !sandbox.path("kafka-logs/t-0/l.yaml").exists());
+}
+
+#[test]
+fn every_command_replaces_its_own_reports_and_nothing_else() {
+    let sandbox = Sandbox::new();
+    for (command, exit) in [
+        ("replay my-trace.yaml --junit new/r.xml --markdown new/r.md --json", 0),
+        ("replay missing.yaml --junit new/r.xml --markdown new/r.md --json", 2),
+        ("serve missing.yaml --json", 2),
+        ("verify-log kafka-logs --json", 0),
+        ("verify-log kafka-logs/t-0 --json", 0),
+        ("verify-log missing --json", 2),
+    ] {
+        for (path, is_refused) in
+            [("new/r.json", false), ("new/r.json", false), ("my-trace.yaml", true), ("kafka-logs/t-0/r", true)]
+        {
+            let output =
+                sandbox.run(&format!("fencepost-conformance {command} {path}"), if is_refused { 2 } else { exit });
+            assert_eq!(output.contains("cannot write"), is_refused, "{output}");
+        }
+    }
+    assert_eq!(sandbox.read("my-trace.yaml"), TRACE);
+}
+
+#[test]
+fn properties_in_the_wrong_place_are_not_repeated() {
+    let sandbox = Sandbox::new();
+    sandbox.write("client.properties", "security.protocol=SSL\nssl.key.password=made-up\n");
+    for arguments in [
+        // The properties are read before any connection is made.
+        "--bootstrap 127.0.0.1:0 --command-config \"$(cat client.properties)\"",
+        "--expect \"$(cat client.properties)\"",
+        "--expect client.properties",
+        "client.properties",
+    ] {
+        let output = sandbox.run(&format!("fencepost-conformance replay {PASSING} {arguments} {REPORTS}"), 2);
+        assert!(!(output + &sandbox.read("r.xml")).contains("made-up"), "{arguments}");
+    }
 }
 
 #[test]
@@ -59,10 +108,11 @@ fn a_failed_write_to_standard_output_is_an_error() {
 #[test]
 fn a_failed_report_keeps_the_old_file_and_shows_in_the_other_reports() {
     let sandbox = Sandbox::new();
-    sandbox.write("r.json", "old");
+    let old = r#"{"totals": {}, "fingerprints": []}"#;
+    sandbox.write("r.json", old);
     let line = format!("trap '' XFSZ; ulimit -f 2; fencepost-conformance replay my-trace.yaml {REPORTS}");
     assert_contains(&sandbox.run(&line, 2), "1 passed");
-    assert_eq!(sandbox.read("r.json"), "old");
+    assert_eq!(sandbox.read("r.json"), old);
     assert_contains(&sandbox.read("r.md"), "cannot write r.json");
 }
 

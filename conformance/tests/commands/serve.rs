@@ -44,7 +44,7 @@ fn each_planted_bug_gets_its_outcome() {
 #[test]
 fn a_program_that_only_prints_passes_no_trace() {
     for line in ["error truncated", "read 0 r0"] {
-        assert_contains(&serve(&format!("-- yes {line}"), 1), "= 0 passed");
+        assert_contains(&serve(&format!("-- yes {line}"), 2), "before it sent any Kafka request");
     }
 }
 
@@ -66,7 +66,7 @@ fn a_crash_is_attributed_to_the_client() {
 #[test]
 fn the_children_of_the_program_are_killed() {
     // The child holds the pipe of the report open as descriptor 3, so its line would arrive if it survived.
-    let report = serve(&format!("{CONTROL} -- sh -c '(sleep 60; echo survived >&3) & echo error' 3>&1"), 1);
+    let report = serve(&format!("{CONTROL} -- sh -c '(sleep 60; echo survived >&3) & echo error' 3>&1"), 2);
     assert!(!report.contains("survived"));
 }
 
@@ -104,4 +104,12 @@ fn without_a_command_it_prints_the_address_and_judges_the_fetches() {
     let report = server.wait_with_output().unwrap();
     assert_eq!(report.status.code(), Some(1));
     assert_contains(&String::from_utf8_lossy(&report.stdout), "records skipped silently (offsets 3, 4)");
+}
+
+#[test]
+fn a_programs_control_characters_are_escaped() {
+    let sandbox = Sandbox::new();
+    sandbox.write("loud.sh", &format!("{CONSUMER} alarm | sed -u 's/^error/& \x1b[2J/'"));
+    let report = sandbox.run(&format!("fencepost-conformance serve {CONTROL} -- sh loud.sh"), 1);
+    assert!(report.contains("note      printed `error \\u{1b}[2J") && !report.contains('\x1b'), "{report}");
 }

@@ -235,20 +235,37 @@ fn a_batch_that_is_larger_than_the_buffer_is_read() {
     assert_eq!((report.findings.len(), report.counts.keys), (0, 2));
 }
 
+/// The checksum covers neither the base offset nor the leader epoch. `pass::verify` reads no epochs, and the command
+/// compares them with `leader-epoch-checkpoint`.
+#[test]
+fn damage_to_any_byte_but_a_leader_epoch_is_a_finding() {
+    const LEADER_EPOCH: std::ops::Range<usize> = 12..16;
+    let log = sound();
+    let path = log.file(0, "log");
+    let bytes = std::fs::read(&path).expect("the file");
+    let mut start = 0;
+    while start < bytes.len() {
+        let length = 12 + usize::from(bytes[start + 11]);
+        for (at, mask) in (0..length).flat_map(|at| [1, 0x10, 0x80].map(|mask| (at, mask))) {
+            Log::damage(&path, start + at, bytes[start + at] ^ mask);
+            let report = log.verify();
+            assert_eq!(
+                report.has_faults(),
+                !LEADER_EPOCH.contains(&at),
+                "byte {at} of the batch at {start}: {report:?}"
+            );
+            Log::damage(&path, start + at, bytes[start + at]);
+        }
+        start += length;
+    }
+}
+
 proptest! {
     #[test]
-    fn whatever_byte_is_damaged_it_is_a_finding_or_changes_nothing_that_is_read(at in 0..480_usize, byte: u8) {
-        let log = sound();
-        let path = log.file(0, "log");
-        let length = std::fs::read(&path).expect("the file").len();
-        Log::damage(&path, at % length, byte);
-        let _ = log.verify();
-    }
-
-    #[test]
     fn arbitrary_bytes_are_a_report(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
-        let log = Log::new(&[(0, &[bytes])], &[], None);
-        let _ = log.verify();
+        // An active segment may be padded with zeros.
+        let is_padding = bytes.iter().all(|byte| *byte == 0);
+        prop_assert_eq!(Log::new(&[(0, &[bytes])], &[], None).verify().has_faults(), !is_padding);
     }
 }
 

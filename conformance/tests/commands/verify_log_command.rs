@@ -176,3 +176,39 @@ fn replicas_diverge_where_compaction_retention_and_lag_explain_nothing() {
         }
     }
 }
+
+#[test]
+fn a_partition_that_the_checkpoints_list_must_exist() {
+    for change in ["cd ..; rm -r orders-0", "cd ..; rm -r *-0"] {
+        assert_eq!(verify(&changed(change), "logs", 4)["missing"][0], "logs/orders-0");
+    }
+    for deleted in
+        ["mv orders-0 orders-0.1234-delete", "rm -r orders-0; printf '0\\n0\\n' > recovery-point-offset-checkpoint"]
+    {
+        assert_eq!(verify(&changed(&format!("cd ..; {deleted}")), "logs", 0)["missing"], json!([]));
+    }
+}
+
+#[test]
+fn a_comparison_of_nothing_does_not_pass() {
+    let empty = "rm 0* ../*-checkpoint; : > 00000000000000000000.log";
+    for (change, arguments, exit, text) in [
+        (empty, "other --compare logs", 4, "no offset in common"),
+        (&format!("{empty}; cp -r . ../../copy-0"), "copy-0 --compare logs/orders-0", 4, "No record was compared"),
+        ("sed -i s/8Xw/AAA/ partition.metadata", "other --compare logs", 4, "topic ids are"),
+        (": > partition.metadata", "other --compare logs", 4, "no topic_id"),
+        ("ln -s logs ../../link", "logs --compare link", 2, "the same directory"),
+        ("cd ..; rm -r orders-0 replication*", "logs --compare other", 0, "other/orders-0: not compared"),
+        ("cp -r . ../orders-1; sed -i s/8Xw/AAA/ partition.metadata", "logs", 1, "DIFFERENT TOPIC IDS"),
+    ] {
+        let line = format!("cp -r \"$CRATE/tests/data/log-dir\" other; fencepost-conformance verify-log {arguments}");
+        assert_contains(&changed(change).run(&line, exit), text);
+    }
+}
+
+#[test]
+fn a_directory_name_cannot_add_a_line_to_the_report() {
+    let sandbox = changed("cp -r . \"$(printf '../a\\nforged\\033-0')\"; mkdir \"$(printf '../b\\nforged')\"");
+    let report = sandbox.run("fencepost-conformance verify-log logs", 0);
+    assert!(!report.contains("\nforged") && !report.contains('\x1b'), "{report}");
+}

@@ -4,6 +4,7 @@ use std::io::{self, Read, Write};
 use std::net::{TcpStream, ToSocketAddrs};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -14,6 +15,7 @@ use rustls::pki_types::ServerName;
 use rustls::{ClientConfig, ClientConnection};
 
 use super::error::{Error, Result, check};
+use super::tls;
 use crate::codec::{self, CodecError};
 use crate::replay::annotation::MISSING_API;
 use crate::targets::{Fault, FaultKind};
@@ -23,25 +25,35 @@ const FRAME_LIMIT: usize = 4 << 20;
 const MAX_AGE: Duration = Duration::from_secs(30);
 /// A broker that expects SASL responds to `ApiVersions` and closes the connection at the second request.
 const HANDSHAKE_REQUESTS: i32 = 2;
+/// The time left for a response after a signal. A topic whose creation is abandoned at once might not get deleted.
+const INTERRUPTED_TIMEOUT: Duration = Duration::from_secs(3);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 pub(super) struct Connection {
     address: String,
     socket: TcpStream,
     tls: Option<ClientConnection>,
     timeout: Duration,
+    cancelled: Arc<AtomicBool>,
     opened: Instant,
     correlation_id: i32,
     apis: Vec<ApiVersion>,
 }
 
 impl Connection {
-    pub(super) fn open(address: &str, tls: Option<&Arc<ClientConfig>>, timeout: Duration) -> Result<Self> {
+    pub(super) fn open(
+        address: &str,
+        tls: Option<&Arc<ClientConfig>>,
+        timeout: Duration,
+        cancelled: &Arc<AtomicBool>,
+    ) -> Result<Self> {
         let failed = |error| Fault::new(FaultKind::NotStarted, format!("cannot connect to {address}: {error}"));
         let mut connection = Self {
             address: address.to_owned(),
             socket: connect(address, timeout).map_err(failed)?,
             tls: tls.map(|config| start_tls(address, config)).transpose().map_err(failed)?,
             timeout,
+            cancelled: Arc::clone(cancelled),
             opened: Instant::now(),
             correlation_id: 0,
             apis: Vec::new(),
@@ -99,7 +111,8 @@ impl Connection {
             stream.write_all(frame)?;
             codec::read_frame(stream, FRAME_LIMIT)
         }
-        let mut socket = WithDeadline { socket: &self.socket, deadline: Instant::now() + self.timeout };
+        let mut socket =
+            WithDeadline { socket: &self.socket, deadline: Instant::now() + self.timeout, cancelled: &self.cancelled };
         match &mut self.tls {
             Some(tls) => on(&mut rustls::Stream::new(tls, &mut socket), frame),
             None => on(&mut socket, frame),
@@ -116,7 +129,11 @@ impl Connection {
             _ => (FaultKind::Garbage, error.to_string()),
         };
         let mut message = format!("{} request to {} failed: {problem}", api_name(key), self.address);
-        if self.correlation_id <= HANDSHAKE_REQUESTS {
+        if let CodecError::Io(error) = error
+            && let Some(advice) = tls::advice(error)
+        {
+            message.extend([". ", advice]);
+        } else if self.correlation_id <= HANDSHAKE_REQUESTS {
             message += ". Check that this is a Kafka listener, and that --command-config has its TLS and SASL settings";
         }
         Fault::new(kind, message).into()
@@ -148,16 +165,20 @@ fn start_tls(address: &str, config: &Arc<ClientConfig>) -> io::Result<ClientConn
 struct WithDeadline<'a> {
     socket: &'a TcpStream,
     deadline: Instant,
+    cancelled: &'a AtomicBool,
 }
 
 impl Read for WithDeadline<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         loop {
+            if self.cancelled.load(Ordering::Relaxed) {
+                self.deadline = self.deadline.min(Instant::now() + INTERRUPTED_TIMEOUT);
+            }
             let left = self.deadline.saturating_duration_since(Instant::now());
             if left.is_zero() {
                 return Err(io::ErrorKind::TimedOut.into());
             }
-            self.socket.set_read_timeout(Some(left))?;
+            self.socket.set_read_timeout(Some(left.min(POLL_INTERVAL)))?;
             match self.socket.read(buffer) {
                 Err(error) if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::Interrupted) => {}
                 result => return result,

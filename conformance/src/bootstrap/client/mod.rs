@@ -2,6 +2,7 @@
 
 mod connection;
 pub(super) mod error;
+mod jaas;
 mod properties;
 mod sasl;
 mod tls;
@@ -43,6 +44,7 @@ pub(crate) struct Client {
     request_timeout: Duration,
     retry_timeout: Duration,
     cancelled: Arc<AtomicBool>,
+    is_cleaning_up: bool,
     idle: Arc<Mutex<BTreeMap<Address, Vec<Connection>>>>,
 }
 
@@ -62,6 +64,7 @@ impl Client {
             request_timeout,
             retry_timeout,
             cancelled,
+            is_cleaning_up: false,
             idle: Arc::default(),
         };
         let mut errors = Vec::new();
@@ -93,7 +96,7 @@ impl Client {
 
     /// A client for cleaning up, which ignores Ctrl-C.
     pub(super) fn uninterruptible(&self) -> Self {
-        Self { cancelled: Arc::default(), ..self.clone() }
+        Self { is_cleaning_up: true, ..self.clone() }
     }
 
     pub(super) fn bootstrap(&self) -> &str {
@@ -118,16 +121,23 @@ impl Client {
     fn with_connection<T>(&self, broker: &str, call: impl FnOnce(&mut Connection) -> Result<T>) -> Result<T> {
         self.check_cancelled()?;
         let idle = lock(&self.idle).get_mut(broker).and_then(Vec::pop).filter(Connection::is_fresh);
-        let mut connection = idle.map_or_else(|| self.open(broker), Ok)?;
-        let result = call(&mut connection);
-        if !matches!(result, Err(Error::Fault(_))) {
-            lock(&self.idle).entry(broker.to_owned()).or_default().push(connection);
+        let result = idle.map_or_else(|| self.open(broker), Ok).and_then(|mut connection| {
+            let result = call(&mut connection);
+            if !matches!(result, Err(Error::Fault(_))) {
+                lock(&self.idle).entry(broker.to_owned()).or_default().push(connection);
+            }
+            result
+        });
+        if matches!(result, Err(Error::Fault(_))) {
+            // An interruption shortens the wait for a response, which is no fault of the broker.
+            self.check_cancelled()?;
         }
         result
     }
 
     fn open(&self, broker: &str) -> Result<Connection> {
-        let mut connection = Connection::open(broker, self.security.tls.as_ref(), self.request_timeout)?;
+        let mut connection =
+            Connection::open(broker, self.security.tls.as_ref(), self.request_timeout, &self.cancelled)?;
         if let Some(sasl) = &self.security.sasl {
             sasl.authenticate(&mut connection)?;
         }
@@ -161,7 +171,7 @@ impl Client {
     }
 
     fn check_cancelled(&self) -> Result<()> {
-        if self.cancelled.load(Ordering::Relaxed) {
+        if self.cancelled.load(Ordering::Relaxed) && !self.is_cleaning_up {
             return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted").into());
         }
         Ok(())

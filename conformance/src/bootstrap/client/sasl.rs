@@ -9,6 +9,7 @@ use rsasl::prelude::{Mechname, SASLClient, SASLConfig};
 
 use super::connection::Connection;
 use super::error::{Error, check};
+use super::jaas;
 use crate::targets::{Fault, FaultKind};
 
 const MECHANISMS: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
@@ -24,7 +25,7 @@ impl Sasl {
         let mechanism = MECHANISMS.into_iter().find(|known| known.eq_ignore_ascii_case(name));
         let mechanism = mechanism.ok_or_else(|| format!("sasl.mechanism must be one of {}", MECHANISMS.join(", ")))?;
         let option = |name| {
-            let value = properties.get("sasl.jaas.config").and_then(|jaas| jaas_option(jaas, name));
+            let value = properties.get("sasl.jaas.config").and_then(|config| jaas::option(config, name));
             value.ok_or_else(|| format!("sasl.jaas.config needs {name}=\"...\""))
         };
         let config = SASLConfig::with_credentials(None, option("username")?, option("password")?);
@@ -58,37 +59,6 @@ impl Sasl {
             if state.is_finished() {
                 return Ok(());
             }
-        }
-    }
-}
-
-/// An option of `MODULE FLAG name="value" ...;`. JAAS quotes values as a shell does, and allows spaces around `=`.
-fn jaas_option(jaas: &str, wanted: &str) -> Option<String> {
-    let mut words = shlex::split(jaas.strip_suffix(';').unwrap_or(jaas))?.into_iter().skip(2);
-    while let Some(mut option) = words.next() {
-        while option.split_once('=').is_none_or(|(_, value)| value.is_empty()) {
-            option += &words.next()?;
-        }
-        if let Some((_, value)) = option.split_once('=').filter(|(name, _)| *name == wanted) {
-            return Some(value.to_owned());
-        }
-    }
-    None
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn jaas_values_may_contain_separators_and_quotes() {
-        for (options, password) in [
-            (r#"username="u" password="a b;=\"c";"#, Some("a b;=\"c")),
-            ("password = 'p==' username = u ;", Some("p==")),
-            (r#"username="password=x";"#, None),
-            (r#"password="unclosed;"#, None),
-        ] {
-            assert_eq!(jaas_option(&format!("Module required {options}"), "password").as_deref(), password);
         }
     }
 }

@@ -3,10 +3,11 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{WebPkiServerVerifier, verify_server_name};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
 use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 
 pub(super) const TRUSTED: &str = "ssl.truststore.certificates";
@@ -14,22 +15,21 @@ pub(super) const CHAIN: &str = "ssl.keystore.certificate.chain";
 pub(super) const KEY: &str = "ssl.keystore.key";
 
 pub(super) fn config(properties: &HashMap<String, String>) -> Result<ClientConfig, String> {
-    let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(match properties.get(TRUSTED) {
+    let trusted = match properties.get(TRUSTED) {
         Some(text) => certificates(text),
         None => rustls_native_certs::load_native_certs().certs,
-    });
+    };
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates(trusted.iter().cloned());
     #[allow(deprecated, reason = "a test client needs no post-quantum key exchange, and ring builds much faster")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
     let verifier = verifier.map_err(|_| "the truststore has no PEM certificate; check ssl.truststore.location")?;
     let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
     let builder = builder.expect("the provider supports the default versions");
-    let builder = if properties.get("ssl.endpoint.identification.algorithm").is_some_and(String::is_empty) {
-        builder.dangerous().with_custom_certificate_verifier(Arc::new(AnyHostName(verifier)))
-    } else {
-        builder.with_webpki_verifier(verifier)
-    };
+    let checks_host_name = !properties.get("ssl.endpoint.identification.algorithm").is_some_and(String::is_empty);
+    let verifier = Verifier { chain: verifier, trusted, checks_host_name };
+    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
     match (properties.get(CHAIN), properties.get(KEY)) {
         (None, None) => Ok(builder.with_no_client_auth()),
         (Some(chain), Some(key)) => {
@@ -59,11 +59,33 @@ fn with_line_breaks(pem: &str) -> String {
     pem.split("-----").map(part).collect()
 }
 
-/// Verifies the certificate chain but not the host name.
-#[derive(Debug)]
-struct AnyHostName(Arc<WebPkiServerVerifier>);
+/// Says how to get a certificate that works, if `error` is the rejection of the broker's certificate.
+pub(super) fn advice(error: &std::io::Error) -> Option<&'static str> {
+    let Error::InvalidCertificate(problem) = error.get_ref()?.downcast_ref()? else { return None };
+    Some(match problem {
+        CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
+            "The broker's certificate must name its host as a subject alternative name. A common name is not enough. \
+             Add `-addext subjectAltName=DNS:HOST` to `openssl req` and `-copy_extensions copy` to `openssl x509`, or \
+             set ssl.endpoint.identification.algorithm to an empty value"
+        }
+        // rustls has no variant for this error, and does not export the type that it wraps.
+        other if format!("{other:?}").contains("UnsupportedCertVersion") => {
+            "The broker's certificate must be X.509 version 3. Sign it with an extension: \
+             `openssl x509 -req ... -extfile <(echo subjectAltName=DNS:HOST)`"
+        }
+        _ => "Check that the broker's certificate is current, and that the truststore has it or its issuer",
+    })
+}
 
-impl ServerCertVerifier for AnyHostName {
+/// Verifies a chain as usual. Like Java, it also accepts a certificate that is itself in the truststore.
+#[derive(Debug)]
+struct Verifier {
+    chain: Arc<WebPkiServerVerifier>,
+    trusted: Vec<CertificateDer<'static>>,
+    checks_host_name: bool,
+}
+
+impl ServerCertVerifier for Verifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,
@@ -72,11 +94,17 @@ impl ServerCertVerifier for AnyHostName {
         ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
+        let result = if self.trusted.iter().any(|trusted| trusted.as_ref() == certificate.as_ref()) {
+            verify_server_name(&ParsedCertificate::try_from(certificate)?, name)
+                .map(|()| ServerCertVerified::assertion())
+        } else {
+            self.chain.verify_server_cert(certificate, intermediates, name, ocsp, now)
+        };
         // rustls checks the name last.
-        match self.0.verify_server_cert(certificate, intermediates, name, ocsp, now) {
+        match result {
             Err(Error::InvalidCertificate(
                 CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
-            )) => Ok(ServerCertVerified::assertion()),
+            )) if !self.checks_host_name => Ok(ServerCertVerified::assertion()),
             result => result,
         }
     }
@@ -87,7 +115,7 @@ impl ServerCertVerifier for AnyHostName {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.0.verify_tls12_signature(message, certificate, signature)
+        self.chain.verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -96,10 +124,10 @@ impl ServerCertVerifier for AnyHostName {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.0.verify_tls13_signature(message, certificate, signature)
+        self.chain.verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.0.supported_verify_schemes()
+        self.chain.supported_verify_schemes()
     }
 }

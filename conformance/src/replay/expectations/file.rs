@@ -1,5 +1,8 @@
 //! The text of an expectation list. An update keeps all comments, and the formatting of unchanged entries.
 
+use std::collections::HashSet;
+use std::fmt::Write as _;
+
 use fencepost_fixtures::validated;
 use fencepost_fixtures::yaml::{self, YamlError};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -32,7 +35,7 @@ impl<'de> Deserialize<'de> for Item {
         validated::mapping(deserializer, "an entry", |mut fields: Fields| {
             let required = |value: Option<String>, name| value.ok_or_else(|| format!("missing field `{name}`"));
             match fields.pinned.take() {
-                Some(pinned) if fields == Fields::default() => Ok(Self::Pins { pinned }),
+                Some(pinned) if fields == Fields::default() => pinned.check().map(|()| Self::Pins { pinned }),
                 Some(_) => Err("`pinned` must be a separate item of the list".to_owned()),
                 None => Ok(Self::Entry(Entry {
                     trace: required(fields.trace, "trace")?,
@@ -120,18 +123,24 @@ fn is_blank_or_comment(line: &str) -> bool {
 
 /// The comments of `text`, one per line.
 ///
-/// The parser does not report comments. A `#` starts one if the value stays the same without the rest of its line.
+/// The parser does not report comments. Each `#` therefore gets a numbered mark, and starts a comment if the parsed value
+/// lacks that mark.
 fn comments(text: &str) -> String {
-    let value = |text: &str| yaml::from_str::<serde_json::Value>(text).ok();
-    let whole = value(text);
+    const MARK: char = '\u{e000}';
+    let follows_space = |start: &usize| text[..*start].chars().next_back().is_none_or(char::is_whitespace);
+    let starts: Vec<usize> = text.match_indices('#').map(|(start, _)| start).filter(follows_space).collect();
+    let (mut marked, mut copied) = (String::new(), 0);
+    for &start in &starts {
+        let _ = write!(marked, "{}{MARK}{start}{MARK}", &text[copied..=start]);
+        copied = start + 1;
+    }
+    let value = yaml::from_str::<serde_json::Value>(&(marked + &text[copied..])).unwrap_or_default().to_string();
+    let in_value: HashSet<usize> = value.split(MARK).filter_map(|part| part.parse().ok()).collect();
     let (mut found, mut end) = (String::new(), 0);
-    for (start, _) in text.match_indices('#') {
-        let (before, rest) = text.split_at(start);
-        let (comment, after) = rest.split_at(rest.find('\n').unwrap_or(rest.len()));
-        let follows_space = before.chars().next_back().is_none_or(char::is_whitespace);
-        if start >= end && follows_space && value(&[before, after].concat()) == whole {
-            found.extend([comment, "\n"]);
-            end = start + comment.len();
+    for start in starts {
+        if start >= end && !in_value.contains(&start) {
+            end = text[start..].find('\n').map_or(text.len(), |length| start + length);
+            found.extend([&text[start..end], "\n"]);
         }
     }
     found

@@ -7,6 +7,7 @@
 //! A list can also pin the traces that the target compares. It is then stale if one of them becomes inconclusive.
 
 mod file;
+mod index;
 mod pins;
 mod shared_reasons;
 
@@ -23,6 +24,7 @@ use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 use crate::targets::Place;
 use file::{Block, Item};
+use index::{Entries, Results};
 use pins::Pins;
 
 /// The largest list, in bytes.
@@ -53,9 +55,9 @@ pub struct Entry {
 
 impl Entry {
     /// The entries that replace this one. A wildcard that no longer fits all its traces becomes one entry per trace.
-    fn updated(&self, results: &[&TraceResult]) -> Vec<Self> {
+    fn updated(&self, results: &Results<'_>) -> Vec<Self> {
         let (mut entries, mut changed) = (Vec::new(), false);
-        for result in results.iter().filter(|result| pattern::matches(&self.trace, result.id.as_str())) {
+        for result in results.matching(self) {
             let mut entry = Self { trace: result.id.to_string(), ..self.clone() };
             if let Some(Verdict::Failed(failure)) = &result.verdict {
                 (entry.step, entry.message) = (step_of(failure.at), failure.message());
@@ -151,7 +153,7 @@ impl Expectations {
         })
     }
 
-    fn pins(&self) -> impl Iterator<Item = (&Pins, Option<usize>)> {
+    fn pins(&self) -> impl DoubleEndedIterator<Item = (&Pins, Option<usize>)> {
         self.blocks.iter().filter_map(|block| match &block.item {
             Some(Item::Pins { pinned }) => Some((pinned, block.line)),
             _ => None,
@@ -163,9 +165,29 @@ impl Expectations {
         line.map_or_else(|| path.to_string(), |line| format!("{path}:{line}"))
     }
 
-    /// True if `id` is a built-in trace that was added after the list was pinned, and has no entry.
-    pub(crate) fn is_new(&self, id: &TraceId) -> bool {
-        self.pins().any(|(pins, _)| pins.is_new(id.as_str())) && self.entry(id).is_none()
+    fn index(&self) -> Entries<'_> {
+        Entries::new(self.entries().map(|(entry, _)| entry))
+    }
+
+    /// The built-in traces that were added after the list was pinned, and have no entry.
+    pub(crate) fn new_among<'a>(&self, ids: impl Iterator<Item = &'a TraceId>) -> BTreeSet<&'a TraceId> {
+        let (entries, pins) = (self.index(), self.pins().next());
+        ids.filter(|id| pins.is_some_and(|(pins, _)| pins.is_new(id.as_str())) && entries.get(id).is_none()).collect()
+    }
+
+    /// True if the list pins `id`.
+    pub(crate) fn requires(&self, id: &TraceId) -> bool {
+        // The pins are usually the last item.
+        self.pins().next_back().is_some_and(|(pins, _)| pins.requires(id.as_str()))
+    }
+
+    /// The entries of which `updated` has nothing left.
+    pub(crate) fn entries_removed_by(&self, updated: &Self) -> Vec<&Entry> {
+        let kept: BTreeSet<&str> = updated.entries().map(|(entry, _)| entry.trace.as_str()).collect();
+        let is_kept = |trace: &str| {
+            kept.contains(trace) || (pattern::has_wildcard(trace) && kept.iter().any(|id| pattern::matches(trace, id)))
+        };
+        self.entries().map(|(entry, _)| entry).filter(|entry| !is_kept(&entry.trace)).collect()
     }
 
     /// Compares the results with the list. Where only some traces were `filtered` out of all, an entry that names none of
@@ -173,16 +195,16 @@ impl Expectations {
     #[must_use]
     pub fn check(&self, results: &[&TraceResult], filtered: bool) -> Checked {
         let mut checked = Checked::default();
+        let (entries, indexed) = (self.index(), Results::new(results));
         for (entry, line) in self.entries() {
-            let matching: Vec<&&TraceResult> =
-                results.iter().filter(|result| pattern::matches(&entry.trace, result.id.as_str())).collect();
+            let matching = indexed.matching(entry);
             let mut stale = |what: String| {
                 checked.stale.push(format!("{}: {}: {what}", self.place(line), entry.trace));
             };
             if entry.reason.trim().is_empty() || entry.reason == UNEXPLAINED {
                 stale("no reason is given".to_owned());
             }
-            if let Some(id) = self.dangling_reference(entry) {
+            if let Some(id) = entries.dangling_reference(entry) {
                 stale(format!("the reason refers to {id}, which has no entry with a reason of its own"));
             }
             if matching.is_empty() && !filtered {
@@ -218,7 +240,7 @@ impl Expectations {
             for result in results {
                 if let Some(Verdict::Inconclusive(reason)) = &result.verdict
                     && pins.requires(result.id.as_str())
-                    && self.entry(&result.id).is_none()
+                    && entries.get(&result.id).is_none()
                 {
                     let place = self.place(line);
                     checked.stale.push(format!("{place}: {} is pinned but was not compared: {reason}", result.id));
@@ -236,27 +258,29 @@ impl Expectations {
 
     /// As [`Self::updated`]. After a `filtered` run a wildcard entry is kept, since it may match other traces too.
     pub(crate) fn with_entries_for(&self, results: &[&TraceResult], filtered: bool) -> Self {
-        let mut blocks = Vec::new();
+        let (mut blocks, indexed) = (Vec::new(), Results::new(results));
         for block in &self.blocks {
             blocks.extend(block.replaced_by(match &block.item {
                 Some(Item::Entry(entry)) if !(filtered && pattern::has_wildcard(&entry.trace)) => {
-                    entry.updated(results).into_iter().map(Item::Entry).collect()
+                    entry.updated(&indexed).into_iter().map(Item::Entry).collect()
                 }
                 other => other.iter().cloned().collect(),
             }));
         }
         let mut list = Self { path: self.path.clone(), blocks };
         list.inherit_reasons(self);
-        let mut reasons = list.new_reasons(results);
+        let (mut reasons, mut added) = (list.new_reasons(results), Vec::new());
         for result in results {
             if let Some(Verdict::Failed(failure)) = &result.verdict
                 && let Some(reason) = reasons.remove(&result.id)
             {
                 let trace = result.id.to_string();
                 let entry = Entry { trace, step: step_of(failure.at), message: failure.message(), reason, link: None };
-                list.blocks.insert(list.pins_index().unwrap_or(list.blocks.len()), Block::new(Item::Entry(entry)));
+                added.push(Block::new(Item::Entry(entry)));
             }
         }
+        let end = list.pins_index().unwrap_or(list.blocks.len());
+        list.blocks.splice(end..end, added);
         list
     }
 

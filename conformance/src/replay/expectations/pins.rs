@@ -14,6 +14,9 @@ use crate::replay::runner::TraceResult;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Pins {
+    /// The number of hashes in `known`. It comes first, so that a list that is cut short still has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    count: Option<usize>,
     /// Ids or patterns of the traces that must be compared.
     compared: Vec<String>,
     /// Exceptions to `compared`.
@@ -25,6 +28,18 @@ pub(super) struct Pins {
 }
 
 impl Pins {
+    /// A trace whose hash was lost would count as new, and its failure would not fail the run.
+    pub(super) fn check(&self) -> Result<(), String> {
+        let problem = match (self.known.as_ref().map(|known| known.0.len()), self.count) {
+            (Some(0), _) => "`known` is empty".to_owned(),
+            (found, Some(count)) if found != Some(count) => {
+                format!("`known` has {} hashes, but `count` is {count}", found.unwrap_or(0))
+            }
+            _ => return Ok(()),
+        };
+        Err(format!("{problem}; restore the list, or delete its `pinned` item and run --update-expect"))
+    }
+
     /// True if the trace must be compared.
     pub(super) fn requires(&self, id: &str) -> bool {
         let any = |patterns: &[String]| patterns.iter().any(|pattern| pattern::matches(pattern, id));
@@ -63,6 +78,7 @@ impl Pins {
             }
             pins.known.get_or_insert_default().0.extend(compared.iter().chain(others).map(|id| hash(id)));
         }
+        pins.count = pins.known.as_ref().map(|known| known.0.len());
         (!pins.compared.is_empty()).then_some(pins)
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::TraceId;
 
 use super::file::Item;
+use super::index::Entries;
 use super::{Entry, Expectations, UNEXPLAINED};
 use crate::replay::cause;
 use crate::replay::runner::TraceResult;
@@ -18,20 +19,22 @@ impl Entry {
     }
 }
 
-impl Expectations {
-    fn explanation(&self, id: &TraceId) -> Option<&Entry> {
-        self.entry(id).filter(|entry| entry.refers_to().is_none())
+impl<'a> Entries<'a> {
+    fn explanation(&self, id: &TraceId) -> Option<&'a Entry> {
+        self.get(id).filter(|entry| entry.refers_to().is_none())
     }
 
     /// The trace that `entry` refers to, if that trace has no entry with a reason of its own.
     pub(super) fn dangling_reference(&self, entry: &Entry) -> Option<TraceId> {
         entry.refers_to().filter(|id| self.explanation(id).is_none())
     }
+}
 
+impl Expectations {
     /// The reasons for the failures that have no entry yet. Only the first of each cause asks for an explanation.
     pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> BTreeMap<&'a TraceId, String> {
-        let mut reasons = BTreeMap::new();
-        for failures in cause::group(results.iter().copied().filter(|result| self.entry(&result.id).is_none())) {
+        let (mut reasons, entries) = (BTreeMap::new(), self.index());
+        for failures in cause::group(results.iter().copied().filter(|result| entries.get(&result.id).is_none())) {
             let first = &failures[0].0.id;
             reasons.extend(failures.iter().map(|(result, _)| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());
@@ -42,9 +45,10 @@ impl Expectations {
     /// Moves the reason of each entry that was removed from `old` to the first entry that refers to it.
     pub(super) fn inherit_reasons(&mut self, old: &Self) {
         let mut heirs: BTreeMap<TraceId, String> = BTreeMap::new();
+        let (entries, old) = (self.index(), old.index());
         let blocks = self.blocks.iter().flat_map(|block| {
             if let Some(Item::Entry(entry)) = &block.item
-                && let Some(id) = self.dangling_reference(entry)
+                && let Some(id) = entries.dangling_reference(entry)
                 && let Some(removed) = old.explanation(&id)
             {
                 let mut entry = entry.clone();
