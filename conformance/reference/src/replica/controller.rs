@@ -4,6 +4,7 @@
 use super::alter_partition::validate_alter_partition;
 use super::election::{ElectedFrom, ElectionKind, PartitionState, elect, target_elr};
 use super::error::ErrorCode;
+use super::high_watermark::effective_min_isr;
 use super::message::{AlterPartitionRequest, AlteredPartition, Content, Message};
 use super::metadata::{BrokerRecord, MetadataRecord, PartitionRecord, Registrations};
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, PartitionEpoch};
@@ -245,7 +246,8 @@ impl Controller {
         }
         target.recovering = before.recovering && !change.recovered;
         if self.setup.elr {
-            target.elr = target_elr(before, &target.isr, self.setup.min_isr, &change.lost_disk);
+            let min_isr = effective_min_isr(self.setup.min_isr, before.replicas.len());
+            target.elr = target_elr(before, &target.isr, min_isr, &change.lost_disk);
         }
         let elected = elect(&target, kind, &self.brokers, self.setup.elr, self.setup.slip);
         target.leader = elected.leader;

@@ -14,7 +14,7 @@ use super::names::{BrokerId, Correlation, LeaderEpoch, Node, Offset};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
 use super::records::epoch_of;
-use super::rules::{Appended, BatchCut, Fencing, ReplyMatch, Truncation};
+use super::rules::{Appended, BatchCut, Fencing, ReplyMatch};
 use super::slip::Slip;
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::batch_reader::{BatchReader, LogBatch};
@@ -37,10 +37,8 @@ impl Process {
         }
         let latest = self.log.epochs().latest();
         match (entry.state, latest) {
-            (FetchState::Truncating, Some(epoch)) if self.setup.rules.truncation != Truncation::OnFetch => {
-                self.ask_epoch_end(entry, epoch);
-            }
-            (FetchState::Truncating, _) => {
+            (FetchState::Truncating, Some(epoch)) => self.ask_epoch_end(entry, epoch),
+            (FetchState::Truncating, None) => {
                 // Nothing to ask about: what is above the high watermark may be of another leader.
                 let offset = self.truncate(entry.offset)?;
                 self.future.on_truncated(offset);
@@ -281,7 +279,7 @@ impl Process {
         let target = truncation_target(own, end, rules.truncation, rules.slip);
         let offset = self.truncate(target.offset)?;
         if target.finished {
-            self.future.on_truncated(target.offset);
+            self.future.on_truncated(offset);
         }
         Ok((offset, target.finished))
     }
@@ -303,7 +301,7 @@ impl Process {
             match after_latest(own_end, listed.offset) {
                 AfterLatest::TruncateTo(end) if !self.slips(Slip::EndBeyondLeaderKept) => {
                     let offset = self.truncate(end)?;
-                    self.future.on_truncated(end);
+                    self.future.on_truncated(offset);
                     self.fetch_from(entry, offset);
                 }
                 _ => self.ask_offset(entry, Asked::Earliest, OffsetSpec::Earliest),

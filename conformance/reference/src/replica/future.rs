@@ -41,6 +41,8 @@ struct Entry {
     offset: Offset,
     leader_epoch: LeaderEpoch,
     state: FetchState,
+    /// True after a refused append. The fetcher drops the partition until the next leader epoch.
+    failed: bool,
 }
 
 impl Entry {
@@ -48,9 +50,11 @@ impl Entry {
         match rule {
             // Its own high watermark, not the current replica's (KAFKA-9087).
             FutureReplica::EpochExchange | FutureReplica::LeaderOffset => {
-                Self { offset: log.high_watermark(), leader_epoch, state: FetchState::Truncating }
+                Self { offset: log.high_watermark(), leader_epoch, state: FetchState::Truncating, failed: false }
             }
-            FutureReplica::MarkOnly => Self { offset: log.end_offset(), leader_epoch, state: FetchState::Fetching },
+            FutureReplica::MarkOnly => {
+                Self { offset: log.end_offset(), leader_epoch, state: FetchState::Fetching, failed: false }
+            }
         }
     }
 }
@@ -89,14 +93,16 @@ impl Future {
     pub(super) fn follow_epoch(&mut self, epoch: LeaderEpoch, rule: FutureReplica) {
         let Some(replica) = self.replica.as_mut().filter(|_| !self.offline) else { return };
         replica.entry = match rule {
-            FutureReplica::MarkOnly => Entry { leader_epoch: epoch, ..replica.entry },
+            FutureReplica::MarkOnly => Entry { leader_epoch: epoch, failed: false, ..replica.entry },
             _ => Entry::new(&replica.log, epoch, rule),
         };
     }
 
     /// The current replica has cut its log. Nobody is told while the disk is away.
     pub(super) fn on_truncated(&mut self, to: Offset) {
-        let Some(replica) = self.replica.as_mut().filter(|_| !self.offline) else { return };
+        let Some(replica) = self.replica.as_mut().filter(|replica| !self.offline && !replica.entry.failed) else {
+            return;
+        };
         replica.entry.offset = to.min(replica.entry.offset);
         replica.entry.state = FetchState::Truncating;
     }
@@ -147,7 +153,7 @@ impl Process {
     fn copy_round(&mut self, replica: &mut Replica) -> Result<bool, LogError> {
         // Nobody has to lead, but both have to be in the same epoch (KAFKA-9750).
         let local = LocalReplica { leader_epoch: self.leader_epoch, is_leader: true, has_log: true };
-        if check_leader_epoch(local, Some(replica.entry.leader_epoch), false).is_err() {
+        if replica.entry.failed || check_leader_epoch(local, Some(replica.entry.leader_epoch), false).is_err() {
             return Ok(false);
         }
         match replica.entry.state {
@@ -200,7 +206,13 @@ impl Process {
         }
         // At most one batch.
         let read = self.log.read(entry.offset, 0, Isolation::LogEnd)?;
-        log.append_as_follower(&read.batches, Self::clock())?;
+        match log.append_as_follower(&read.batches, Self::clock()) {
+            Err(LogError::Refused(_)) => {
+                entry.failed = true;
+                return Ok(false);
+            }
+            appended => appended?,
+        };
         entry.offset = log.end_offset();
         log.set_high_watermark(self.log.high_watermark());
         if self.slips(Slip::FutureHighWatermarkUnbounded) {

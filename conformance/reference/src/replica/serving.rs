@@ -222,8 +222,9 @@ impl Process {
             self.effects.answer = Some(Answer::Refused(error)).filter(|_| acks != Acks::None);
             return Ok(());
         }
+        // The header of a compressed batch in an old format has only its last offset.
+        let base = self.log.end_offset();
         let appended = self.append_as_leader(values)?;
-        let base = appended.first_offset;
         match acks {
             // Nothing is ever said.
             Acks::None => {}

@@ -146,7 +146,7 @@ impl Broker {
             let epoch = if setting.is_old_format(start.leader) { UNDEFINED } else { 0 };
             let record = Record::written(epoch, start.leader, count, false);
             log.append(record);
-            if leads {
+            if leads && setting.bounds.starts_committed() {
                 *place = record;
             }
         }
@@ -156,18 +156,19 @@ impl Broker {
         if keeps && (dated || marks) {
             epochs.assign(0, 0, &mut Trail::default());
         }
-        let high = log.end;
+        let high = if setting.bounds.starts_committed() { log.end } else { 0 };
         let remote = |broker: u8| {
             if leads && broker != me && start.isr & bit(broker) != 0 {
-                Remote { end: high, caught_up: true, end_at_fetch: UNDEFINED, broker_epoch: 1 }
+                Remote { end: log.end, caught_up: true, end_at_fetch: UNDEFINED, broker_epoch: 1 }
             } else {
                 Remote::UNKNOWN
             }
         };
         let entry = Entry {
             phase: Phase::Fetching,
-            offset: high,
-            last: epochs.latest(),
+            offset: log.end,
+            // A follower in an old format caches no epochs, but remembers that of the last batch that it fetched.
+            last: log.iter().last().map_or(UNDEFINED, |(_, record)| record.epoch()),
             epoch: 0,
             delayed: false,
             rounds: rounds(&epochs),

@@ -187,6 +187,10 @@ impl Controller {
     /// A broker comes up again, with a new broker epoch. The old one's session ends first, where it has not yet.
     pub fn register(&mut self, setting: &Setting, broker: u8, broker_epoch: u8, lost: bool) -> Ruling {
         let mut ruling = Ruling::default();
+        // Kafka's controller assigns broker epochs itself, so a dead process's late registration cannot lower one.
+        if broker_epoch < self.now.broker_epochs[usize::from(broker)] {
+            return ruling;
+        }
         if self.now.is_active(broker) && !setting.has(Mutant::RegistersUnfenced) {
             ruling.trail.mark(Label::RegisterFences);
             let next = self.without(setting, broker, true, &mut ruling.trail);

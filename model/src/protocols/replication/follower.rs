@@ -29,6 +29,8 @@ impl Turn<'_> {
             return;
         }
         self.broker.entry = match self.setting.rules(self.me).truncation {
+            // Before KIP-101, a new epoch with the same leader does not restart a failed partition.
+            Truncation::HighWatermark if !new_leader && self.broker.entry.phase == Phase::Failed => self.broker.entry,
             Truncation::HighWatermark => {
                 if new_leader {
                     self.mark(Label::FollowHighWatermark);

@@ -39,7 +39,7 @@ pub struct Future {
     pub high: Offset,
     /// Whether it has to truncate before it copies on.
     pub truncating: bool,
-    /// Where to fall back to then: its high watermark, or the mark.
+    /// Where to fall back to then: its high watermark, or the mark. [`UNDEFINED`] after a failed append.
     pub fallback: Offset,
     /// Moves that began.
     pub moves: u8,
@@ -64,6 +64,13 @@ impl Future {
     }
 }
 
+impl Future {
+    /// True if an append has failed. Its fetcher then drops the partition until the next leader epoch.
+    fn has_failed(&self) -> bool {
+        self.fallback == UNDEFINED
+    }
+}
+
 impl Turn<'_> {
     /// A move to another disk begins.
     pub(super) fn alter_log_dirs(&mut self) {
@@ -79,13 +86,15 @@ impl Turn<'_> {
         let future = &mut self.broker.future;
         if future.disk == Disk::Here && asks {
             (future.truncating, future.fallback) = (true, future.high);
+        } else if future.has_failed() {
+            future.fallback = 0;
         }
     }
 
     /// The current replica has truncated to this offset.
     pub(super) fn mark_future(&mut self, to: Offset) {
         let future = &mut self.broker.future;
-        if future.disk != Disk::Here {
+        if future.disk != Disk::Here || future.has_failed() {
             return;
         }
         let offset = if future.truncating { future.fallback } else { future.log.end };
@@ -110,6 +119,9 @@ impl Turn<'_> {
 
     /// One round of its fetcher: it truncates, or copies a batch, or takes the current replica's place.
     pub(super) fn copy(&mut self) {
+        if self.broker.future.has_failed() {
+            return;
+        }
         if self.broker.future.truncating {
             self.truncate_future();
             return;
@@ -118,6 +130,11 @@ impl Turn<'_> {
         if self.broker.future.log.end > end {
             // Out of range (2.7): the current replica's log ends below.
             self.cut_future(end);
+            return;
+        }
+        if self.broker.log.base_of(self.broker.future.log.end) < self.broker.future.log.end {
+            // The next batch starts below the future log's end (1.7).
+            self.broker.future.fallback = UNDEFINED;
             return;
         }
         self.copy_batch();
@@ -129,7 +146,7 @@ impl Turn<'_> {
     fn truncate_future(&mut self) {
         let Future { log, epochs, high, fallback, .. } = self.broker.future;
         let rule = self.setting.rules(self.me).future;
-        let latest = epochs.latest();
+        let latest = self.usable(epochs).latest();
         let (to, finished) = if rule == FutureReplica::Marked || latest == UNDEFINED {
             (fallback, true)
         } else {
@@ -138,15 +155,18 @@ impl Turn<'_> {
             self.truncation_target(Replica { end: log.end, fallback, high, epochs }, reply)
         };
         self.cut_future(to);
-        self.broker.future.truncating = !finished;
-        if finished {
-            self.broker.future.fallback = 0;
-        }
+        let future = &mut self.broker.future;
+        (future.truncating, future.fallback) = (!finished, if finished { 0 } else { future.log.end });
     }
 
     fn cut_future(&mut self, to: Offset) {
         let future = &mut self.broker.future;
-        let cut = future.log.cut(to);
+        let cut = to < future.log.end;
+        if cut {
+            // As in the current log, a batch is removed whole and leaves a hole (2.8).
+            future.log.cut(future.log.base_of(to));
+            future.log.end_at(to);
+        }
         future.epochs.truncate_from_end(future.log.end);
         future.high = future.high.min(future.log.end);
         if cut {

@@ -78,9 +78,17 @@ impl Turn<'_> {
         }
     }
 
+    /// Before KIP-101 a broker has no epoch cache. The model keeps one all the same, and must not consult it.
+    pub(super) fn usable(&self, epochs: Epochs) -> Epochs {
+        if self.setting.rules(self.me).truncation == Truncation::HighWatermark { Epochs::default() } else { epochs }
+    }
+
     /// Where an epoch ends in the own log.
     pub(super) fn own_epoch_end(&mut self, epoch: Epoch) -> EpochEnd {
-        let (epochs, end) = (self.broker.epochs, self.broker.log.end);
+        let (epochs, end) = (self.usable(self.broker.epochs), self.broker.log.end);
+        if self.setting.rules(self.me).truncation == Truncation::AsksOnce && epoch < epochs.oldest() {
+            return EpochEnd::UNDEFINED;
+        }
         self.epoch_end_in(&epochs, end, epoch)
     }
 
@@ -109,9 +117,14 @@ impl Turn<'_> {
             _ => {}
         }
         match answer {
-            Fetched::Records { records, .. } if records.start >= records.end && self.park(from, sent) => {
-                self.mark(Label::FetchParked);
-                return;
+            Fetched::Records { records, .. } if records.has_no_records() => {
+                if self.park(from, sent) {
+                    self.mark(Label::FetchParked);
+                    return;
+                }
+                // Abandoned fetches fill every place. This one expires at once, and reads again as on any expiry.
+                self.mark(Label::FetchAnswered);
+                answer = self.read(from, sent);
             }
             Fetched::Records { .. } => self.mark(Label::FetchAnswered),
             _ => {}
@@ -136,7 +149,7 @@ impl Turn<'_> {
             }
             let answer = self.read(from, sent);
             match answer {
-                Fetched::Records { records, .. } if records.start >= records.end => continue,
+                Fetched::Records { records, .. } if records.has_no_records() => continue,
                 Fetched::Records { .. } => self.mark(Label::ParkedAnswered),
                 _ => self.mark(Label::ParkedRefused),
             }
@@ -387,7 +400,7 @@ impl Turn<'_> {
         } else if let Err(refusal) = self.check_leader_epoch(epoch, required) {
             Err(refusal)
         } else if old {
-            Ok(self.broker.epochs.end_of_kip101(sent.last, self.broker.log.end))
+            Ok(self.usable(self.broker.epochs).end_of_kip101(sent.last, self.broker.log.end))
         } else {
             Ok(self.own_epoch_end(sent.last))
         };

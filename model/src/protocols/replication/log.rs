@@ -127,6 +127,11 @@ impl Log {
         (self.start..self.end).filter_map(|offset| Some((offset, self.get(offset)?)))
     }
 
+    /// True if the log is empty, or only has a hole.
+    pub(super) fn has_no_records(&self) -> bool {
+        self.iter().next().is_none()
+    }
+
     /// Whether so many more records fit.
     #[must_use]
     pub fn has_room_for(&self, records: u8) -> bool {
@@ -155,6 +160,11 @@ impl Log {
     /// Lets the log end at `offset`, with a hole where there are no records.
     pub fn end_at(&mut self, offset: Offset) {
         self.end = self.end.max(offset);
+    }
+
+    /// Removes a hole at the end. The log end offset is not stored, so a restart finds it after the last batch.
+    pub(super) fn close_hole_at_end(&mut self) {
+        self.end = self.iter().last().map_or(self.start, |(offset, _)| offset + 1);
     }
 
     /// Drops all that is below `offset`.

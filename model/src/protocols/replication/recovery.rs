@@ -45,7 +45,10 @@ impl Turn<'_> {
         let broker = &mut *self.broker;
         broker.up = true;
         broker.broker_epoch += 1;
-        let lost = broker.log.cut(keep);
+        let lost = broker.log.iter().any(|(offset, _)| offset >= keep);
+        // A log that is shorter than it was when it was closed gets recovered as after a crash.
+        broker.clean &= !broker.log.cut(keep);
+        broker.log.close_hole_at_end();
         broker.lost |= lost;
         match damage {
             None => {}

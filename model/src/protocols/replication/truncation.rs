@@ -94,7 +94,7 @@ impl Turn<'_> {
             }
         }
         if finished {
-            self.mark_future(to);
+            self.mark_future(on);
         }
         on
     }

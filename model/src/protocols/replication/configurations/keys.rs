@@ -38,7 +38,12 @@ impl Tunable for Replication {
             Key::flag("elr", &mut bounds.elr, "The controller keeps eligible leader replicas (KIP-966)")
                 .kafka_as("eligible.leader.replicas.version", positive),
             Key::choice("start.leader", &mut bounds.start.leader, BROKERS.iter().copied().zip(0..), "The first leader"),
-            Key::number("start.records", &mut bounds.start.records, 0..=4, "Committed records at the start"),
+            Key::number(
+                "start.records",
+                &mut bounds.start.records,
+                0..=4,
+                "Records at the start; committed if start.isr meets min_isr",
+            ),
             Key::set("start.isr", &mut bounds.start.isr, BROKERS, "The ISR at the start"),
             Key::flag("start.checkpointed", &mut bounds.start.checkpointed, "High watermarks start checkpointed"),
             Key::per_broker("writes", &mut bounds.writes, 4, "Records that each broker appends as the leader"),

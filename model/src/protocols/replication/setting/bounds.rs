@@ -143,6 +143,11 @@ impl Bounds {
     pub fn effective_min_isr(&self) -> u32 {
         u32::from(self.min_isr.min(self.brokers))
     }
+
+    /// False if the first ISR is too small for the high watermark to rise. The first records then have `acks=1`.
+    pub(crate) fn starts_committed(&self) -> bool {
+        self.start.isr.count_ones() >= self.effective_min_isr()
+    }
 }
 
 pub(crate) const fn led_by(leader: u8, records: u8, isr: u8) -> Start {

@@ -28,7 +28,8 @@ impl Rendering<'_> {
     /// What a message says in a trace; none where it is no message of a trace.
     pub(super) fn content(&mut self, envelope: &Envelope<Msg>) -> Option<Content> {
         let setting = &self.world.protocol.setting;
-        let src = setting.rules(envelope.src);
+        // The controller has no rules, and sends no request that depends on them.
+        let src = setting.rules(if envelope.src < self.brokers() { envelope.src } else { envelope.dst });
         // A request says what its sender says; an older receiver does not look at all of it.
         let fenced = src.fence == Fence::Current;
         let carried = |yes: bool, epoch: Epoch| i32::from(if yes { epoch } else { UNDEFINED });

@@ -25,7 +25,7 @@ use crate::protocols::rendering::{MessageNames, bare_step, parsed};
 use crate::protocols::replication::broker::{Broker, Effect};
 use crate::protocols::replication::controller::{Image, members};
 use crate::protocols::replication::log::Offset;
-use crate::protocols::replication::message::{Msg, Sent, Timer};
+use crate::protocols::replication::message::{Fetched, Msg, Sent, Timer};
 use crate::protocols::replication::replica_state::Parked;
 use crate::protocols::replication::{Done, Replication};
 
@@ -126,9 +126,10 @@ impl<'a> Rendering<'a> {
         let mut setup = vec![Setup::Do { at: all.clone(), operation: metadata }];
         let leader = name(start.leader);
         let log = self.broker(start.leader).log;
+        let acks = if self.world.protocol.setting.bounds.starts_committed() { Acks::All } else { Acks::Leader };
         for (number, LogRecord(_, _, record)) in self.log(&log).into_iter().enumerate() {
             let id = parsed(&format!("s{number}"));
-            let produce = Operation::Produce(Produce { id, records: vec![record], acks: Acks::All });
+            let produce = Operation::Produce(Produce { id, records: vec![record], acks });
             setup.push(Setup::Do { at: vec![leader.clone()], operation: produce });
         }
         let to: Vec<BrokerName> = all.iter().filter(|broker| **broker != leader).cloned().collect();
@@ -216,7 +217,7 @@ impl<'a> Rendering<'a> {
                 // It is lost, and nobody sees it.
             }
             (Action::Deliver(envelope), Some(Done::Broker(effect))) => {
-                self.at_broker(&before, envelope.dst, Some(envelope), operation, &effect);
+                self.delivered(&before, envelope, operation, effect);
             }
             (Action::Timeout(id, _), Some(Done::Broker(effect))) => {
                 self.at_broker(&before, *id, None, operation, &effect);
@@ -246,6 +247,10 @@ impl<'a> Rendering<'a> {
     fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8) {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
+        if last == now {
+            // A later process of the broker has registered already.
+            return;
+        }
         if now.is_active(broker) && last.index > now.index + 1 {
             let mut between = before.actors.controller.clone();
             between.fence(&self.world.protocol.setting, broker);
@@ -254,6 +259,29 @@ impl<'a> Rendering<'a> {
         }
         let registers = Registers { broker: name(broker), broker_epoch: i64::from(broker_epoch), unclean: true };
         self.controlled(&now, &last, Operation::Register(registers), BTreeMap::new());
+    }
+
+    /// A fetch that finds no place to wait is one step of the model. In a trace, it waits and then expires.
+    fn delivered(
+        &mut self,
+        before: &WorldState<Replication>,
+        envelope: &Envelope<Msg>,
+        operation: Operation,
+        mut effect: Effect,
+    ) {
+        let expired = effect.sends.iter().position(|(to, reply)| match (envelope.msg, reply) {
+            (Msg::Fetch { sent, .. }, Msg::FetchReply { sent: answered, answer: Fetched::Records { records, .. } }) => {
+                (*to, sent) == (envelope.src, *answered) && records.has_no_records()
+            }
+            _ => false,
+        });
+        let reply = expired.map(|place| effect.sends.remove(place));
+        self.at_broker(before, envelope.dst, Some(envelope), operation.clone(), &effect);
+        if let (Some(reply), Msg::Fetch { sent, .. }, Operation::Deliver(name)) = (reply, envelope.msg, operation) {
+            self.parked.insert((envelope.dst, envelope.src, sent), name.clone());
+            let expiry = Effect { sends: [reply].into_iter().collect(), ..Effect::default() };
+            self.at_broker(before, envelope.dst, None, Operation::Expire(name), &expiry);
+        }
     }
 
     fn at_broker(
