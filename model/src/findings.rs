@@ -65,6 +65,16 @@ pub static FINDINGS: &[Finding] = &[
         path: "0/0/1/0/0/3/0/0/0/2/5/3/5/1/8/9",
     },
     Finding {
+        name: "stale-future-replica",
+        alias: None,
+        title: "A move between log directories replaces acknowledged records with truncated ones",
+        impact: "Data loss",
+        configuration: "replication/kafka-4.4/stale-future-replica",
+        smaller_configuration: None,
+        properties: &["P1d", "P1a", "P1b", "P1c", "P4e"],
+        path: "0/2/3/0/0/3/2/1/1/2/1/0/0/1/1/1/0/0/0/0/0/0/1",
+    },
+    Finding {
         name: "stale-abort-entry",
         alias: Some("N2"),
         title: "A deleted key comes back after compaction",

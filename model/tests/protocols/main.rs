@@ -8,6 +8,7 @@ mod matrix;
 mod models;
 mod mutants;
 mod parity;
+mod replication_bounds;
 mod replication_moves;
 mod replication_tables;
 mod states;

@@ -2,6 +2,7 @@
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::observe::FutureState;
+use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
 
 use crate::cluster::{A, B, Cluster, oracle, record};
@@ -158,4 +159,22 @@ fn a_crash_leaves_it_where_it_was_and_it_goes_on() {
     cluster.metadata(A, vec![record(Some(A), 2, &[A])]);
     copy_all(&mut cluster);
     assert_eq!((cluster.state(A).future, cluster.log(A).len()), (None, 3));
+}
+
+#[test]
+fn a_future_replica_that_ends_inside_a_batch_stops_copying() {
+    let mut cluster = Cluster::new(2, 1, ReplicationRules::FutureReplicaMarked.rules());
+    cluster.lead(&[A, B], A, 1, &[A, B]);
+    cluster.mail.clear();
+    cluster.write(A, &["r0", "r1"]);
+    cluster.input(A, Input::AlterLogDirs);
+    cluster.input(A, Input::Copy);
+    cluster.input(A, Input::DiskOffline);
+    cluster.lead(&[A, B], B, 2, &[B]);
+    cluster.produce(B, &["s0", "s1"], Acks::Leader);
+    cluster.settle(&[A, B]);
+    cluster.input(A, Input::DiskOnline);
+    copy_all(&mut cluster);
+    assert_eq!(cluster.log(A), ["s0/2", "s1/2"]);
+    assert_eq!(texts(&cluster.state(A).future.expect("the move has not ended")), ["r0/1"]);
 }

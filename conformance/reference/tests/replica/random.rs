@@ -112,14 +112,8 @@ fn the_schedules_find_what_is_broken() {
 }
 
 #[test]
-#[ignore = "tells what is found by chance, in minutes"]
-fn what_the_schedules_find() {
-    let late = Setting { flushes_late: true, ..Setting::new(2, 1, oracle()) };
-    println!("written late: {:?}", search(&late, 3000));
-    for rules in ReplicationRules::ALL {
-        println!("{}: {:?}", rules.name(), search(&Setting::new(2, 1, rules.rules()), 3000));
-    }
-    for slip in Slip::ALL {
-        println!("{slip}: {:?}", search(&Setting::new(2, 1, oracle().with(*slip)), 1000));
+fn the_schedules_find_the_bugs_of_older_protocols() {
+    for rules in [ReplicationRules::HighWatermark, ReplicationRules::Kip101] {
+        assert!(search(&Setting::new(2, 1, rules.rules()), 600).is_some(), "{}", rules.name());
     }
 }

@@ -146,6 +146,14 @@ fn fetching_from_where_the_log_was_really_cut_goes_on() {
 }
 
 #[test]
+fn a_batch_in_an_old_format_is_acknowledged_at_its_first_offset() {
+    let mut cluster = Cluster::with_setup(1, 1, oracle(), |setup| setup.old_message_format = true);
+    cluster.lead(&[A], A, 0, &[A]);
+    cluster.produce(A, &["r0", "r1"], Acks::All);
+    assert_eq!(cluster.answers.last().map(|(_, answer)| *answer), Some(Ok(0)));
+}
+
+#[test]
 fn a_wrapper_of_the_old_format_is_taken_though_it_begins_below() {
     let mut cluster = Cluster::with_setup(2, 1, oracle(), |setup| setup.old_message_format = true);
     cluster.lead(&[A, B], A, 0, &[A, B]);

@@ -14,6 +14,7 @@ use super::rules::{KnownRecord, RemoteState};
 impl Turn<'_> {
     /// Applies the controller's records up to `image`.
     pub(super) fn apply(&mut self, image: &Image) {
+        self.note_metadata();
         let broker = &mut *self.broker;
         broker.index = image.index;
         broker.inactive = image.fenced | image.shutting;

@@ -4,7 +4,7 @@
 //! decision of an actor depends on them.
 
 use super::bounds::Setting;
-use super::broker::Turn;
+use super::broker::{Broker, Turn};
 use super::controller::{Controller, Image, bit};
 use super::epochs::Epochs;
 use super::log::{Log, Offset, Record};
@@ -22,9 +22,19 @@ pub mod wrong {
     pub const P7B: u8 = 8;
 }
 
+/// A further bit of `Broker::wrong`: the broker has lost records, and may not have registered since.
+const UNREPORTED_LOSS: u8 = 16;
+
 /// P7b: how many diverging responses a follower may receive in a row.
 pub(super) fn rounds(epochs: &Epochs) -> u8 {
     u8::try_from(epochs.len()).unwrap_or(u8::MAX) + 1
+}
+
+impl Broker {
+    /// The ghost value that a registration carries.
+    pub(super) fn has_unreported_loss(&self) -> bool {
+        self.wrong & UNREPORTED_LOSS != 0
+    }
 }
 
 impl Turn<'_> {
@@ -39,6 +49,19 @@ impl Turn<'_> {
                 broker.wrong |= wrong::P1A;
             }
         }
+    }
+
+    /// The assumption LOSSY: the broker starts. If it crashes again before it registers, the next registration reports the loss.
+    pub(super) fn note_start(&mut self, lost: bool) {
+        self.broker.lost |= lost;
+        if lost {
+            self.broker.wrong |= UNREPORTED_LOSS;
+        }
+    }
+
+    /// The assumption LOSSY: a broker receives metadata only after it has registered.
+    pub(super) fn note_metadata(&mut self) {
+        self.broker.wrong &= !UNREPORTED_LOSS;
     }
 
     /// P1d: `offsets` has one bit per acknowledged batch, at the batch's last offset.

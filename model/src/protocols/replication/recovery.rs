@@ -49,7 +49,8 @@ impl Turn<'_> {
         // A log that is shorter than it was when it was closed gets recovered as after a crash.
         broker.clean &= !broker.log.cut(keep);
         broker.log.close_hole_at_end();
-        broker.lost |= lost;
+        self.note_start(lost);
+        let broker = &mut *self.broker;
         match damage {
             None => {}
             Some(Damage::Empty) => broker.epochs.clear(),
@@ -74,7 +75,7 @@ impl Turn<'_> {
         let trimmed = before != broker.epochs;
         broker.clean = false;
         broker.high = broker.checkpoint.clamp(broker.log.start, broker.log.end);
-        let register = Msg::Register { broker_epoch: broker.broker_epoch, lost };
+        let register = Msg::Register { broker_epoch: broker.broker_epoch, lost: broker.has_unreported_loss() };
         if lost {
             self.mark(Label::Lost);
         }

@@ -2,7 +2,8 @@
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::replication::bounds::{Bounds, Start};
+use crate::protocols::replication::bounds::{Bounds, Start, led_by};
+use crate::protocols::replication::rules::KAFKA;
 
 const MARKED: &str = "future-replica-marked";
 const ASKS_ONCE: &str = "future-replica-asks-once";
@@ -30,4 +31,17 @@ pub(super) fn moves(list: &mut List) {
     list.add(Full, "both-move", bounds)
         .about("2.10: both replicas move, a disk goes away, and another leader is elected")
         .under(&[MARKED, ASKS_ONCE, ORACLE]);
+    let bounds = Bounds {
+        min_isr: 2,
+        start: led_by(1, 1, 0b11),
+        chosen: 4,
+        epochs: 4,
+        writes: [1, 2, 0, 0],
+        offsets: 3,
+        moves: 0b10,
+        ..Bounds::BASE
+    };
+    list.add(Full, "stale-future-replica", bounds)
+        .about("2.10: the current replica truncates to an epoch that its leader did not name, and the future one is not told")
+        .under(&[KAFKA, ORACLE]);
 }

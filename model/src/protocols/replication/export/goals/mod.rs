@@ -55,6 +55,7 @@ const BROKEN: &[Broken] = &[
 const UNREPAIRED: &[Broken] = &[
     ("proposal-kept/epoch-checkpoint-damaged", &["P3'", "P4b", "P4e"], &["KAFKA-10432", "LeaderEpochCheckpointFile"]),
     ("proposal-kept/middle-of-a-batch", &["P3", "P4b"], &["PR #4882", "UnifiedLog#truncateTo"]),
+    ("kafka-4.4/stale-future-replica", &["P1d"], &["KIP-595", "ReplicaFetcherThread#truncate"]),
 ];
 
 pub(crate) fn goals() -> Vec<Goal> {
