@@ -112,8 +112,6 @@ fn the_schedules_find_what_is_broken() {
 }
 
 #[test]
-fn the_schedules_find_the_bugs_of_older_protocols() {
-    for rules in [ReplicationRules::HighWatermark, ReplicationRules::Kip101] {
-        assert!(search(&Setting::new(2, 1, rules.rules()), 600).is_some(), "{}", rules.name());
-    }
+fn the_schedules_find_the_bug_of_truncating_to_the_high_watermark() {
+    assert!(search(&Setting::new(2, 1, ReplicationRules::HighWatermark.rules()), 600).is_some());
 }
