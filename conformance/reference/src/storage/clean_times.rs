@@ -42,6 +42,11 @@ impl CleanTimes {
         }
     }
 
+    /// Forgets the rounds that ended above `offset`. They would date the tombstones that are written after a truncation.
+    pub(super) fn truncate(&mut self, offset: Offset) {
+        self.pairs.retain(|(end, _)| *end <= offset);
+    }
+
     /// Where it is written down, of the log in this directory.
     #[must_use]
     pub fn path(directory: &Path) -> PathBuf {

@@ -9,12 +9,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use super::checkpoint::{CheckpointFile, CheckpointKind, TopicPartition};
+use super::clean_times::CleanTimes;
 use super::fs::FileSystem;
 use super::log::Log;
 use super::log_error::LogError;
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
-use super::rules::{CheckpointClamp, Worth};
+use super::rules::{CheckpointClamp, Removal, Worth};
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
@@ -128,12 +129,18 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
 
 /// Whether a clean batch has a horizon that has passed.
 fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, LogError> {
+    // The round would copy the active segment.
+    if first_dirty > log.active_base() {
+        return Ok(false);
+    }
+    let inclusive = !log.rules().cleaner.slips(Mutation::StaysAtTheHorizon);
+    let has_passed = |horizon: Millis| horizon < now || inclusive && horizon == now;
     for segment in log.segments().filter(|segment| segment.base() < first_dirty) {
         let path = segment.path(FileKind::Log);
         for batch in segment.batches(&**log.fs(), 0) {
             let batch = batch?;
             let view = batch.view(&path)?;
-            if view.base_offset() < first_dirty && view.delete_horizon().is_some_and(|horizon| horizon <= now) {
+            if view.base_offset() < first_dirty && view.delete_horizon().is_some_and(has_passed) {
                 return Ok(true);
             }
         }
@@ -325,6 +332,11 @@ impl CleanerManager {
             return Ok(());
         }
         let fs = &**log.fs();
+        if matches!(log.rules().cleaner.removal, Removal::CheckpointPair | Removal::CheckpointList) {
+            let mut times = CleanTimes::read(fs, log.directory())?;
+            times.truncate(offset);
+            times.write(fs, log.directory())?;
+        }
         let mut checkpoints = self.checkpoints(fs)?;
         match checkpoints.get_mut(log.partition()) {
             Some(first_dirty) if *first_dirty > offset => *first_dirty = offset,

@@ -132,18 +132,13 @@ impl Log {
         now: Millis,
     ) -> Result<Vec<u8>, AppendError> {
         let wanted = self.config.compression.filter(|_| origin == AppendOrigin::Client && !batch.is_control());
+        let clears = self.rules.cleaner.client_horizon == ClientHorizon::Cleared && origin == AppendOrigin::Client;
         let mut bytes = match wanted {
-            Some(codec) if codec != batch.compression()? => {
-                let mut header = batch.header()?;
-                header.compression = codec;
-                let builder = BatchBuilder::new(header).last_offset(batch.last_offset()).records(records);
-                builder.build()?
-            }
+            Some(codec) if codec != batch.compression()? => rebuilt(batch, codec, records)?,
+            // Its timestamps are deltas from the horizon, so clearing the bit alone would leave them longer than needed.
+            _ if clears && batch.delete_horizon().is_some() => rebuilt(batch, batch.compression()?, records)?,
             _ => batch.bytes().to_vec(),
         };
-        if self.rules.cleaner.client_horizon == ClientHorizon::Cleared && origin == AppendOrigin::Client {
-            batch_builder::clear_delete_horizon(&mut bytes)?;
-        }
         if self.config.timestamp_type == TimestampType::LogAppendTime && !batch.is_control() {
             let kind = TimestampType::LogAppendTime;
             batch_builder::set_max_timestamp(&mut bytes, kind, now)?;
@@ -257,6 +252,13 @@ impl Log {
         let indexes_full = active.offset_index().is_full() || active.time_index().is_full();
         Ok(full || indexes_full || active.waited(&*self.fs, now, timestamp)? > self.config.max_segment_ms().0)
     }
+}
+
+/// The batch written again with this codec, and without a delete horizon.
+fn rebuilt(batch: &RecordBatch<'_>, codec: Compression, records: Vec<Record>) -> Result<Vec<u8>, AppendError> {
+    let mut header = batch.header()?;
+    header.compression = codec;
+    Ok(BatchBuilder::new(header).last_offset(batch.last_offset()).records(records).build()?)
 }
 
 /// The batches of an append: each whole, and nothing after the last.

@@ -53,6 +53,10 @@ impl Log {
             return Err(LogError::OffsetOutOfRange { asked: from, log_start, end });
         }
         let mut fetched = Fetched { batches: Vec::new(), aborted: Vec::new(), upper_bound };
+        // `LocalLog#read` returns nothing from the bound on, even if a batch spans it.
+        if from >= upper_bound {
+            return Ok(fetched);
+        }
         let first = self.segments.range(..=from).next_back().map_or(from, |(base, _)| *base);
         for segment in self.segments.range((Bound::Included(first), Bound::Unbounded)).map(|(_, segment)| segment) {
             if segment.base() >= upper_bound {

@@ -224,8 +224,12 @@ fn clean_since(record: &RecordView<'_>) -> Option<Millis> {
 /// something.
 pub fn note_clean_tombstones(batch: &LogBatch<'_>, retained: &mut [RecordView<'_>], pass: &Pass<'_>) -> bool {
     let mut changed = false;
-    if pass.rules.removal == Removal::RecordHeader && !batch.is_control() && !batch.is_legacy() {
-        for record in retained.iter_mut().filter(|record| record.is_tombstone() && record.offset <= pass.first_dirty) {
+    if pass.rules.removal == Removal::RecordHeader
+        && !batch.is_control()
+        && !batch.is_legacy()
+        && batch.last_offset() <= pass.first_dirty
+    {
+        for record in retained.iter_mut().filter(|record| record.is_tombstone()) {
             if clean_since(record).is_none() {
                 let value = Some(Cow::Owned(pass.now.0.to_be_bytes().to_vec()));
                 record.headers.push(HeaderView { key: Cow::Borrowed(CLEAN_SINCE_HEADER), value });

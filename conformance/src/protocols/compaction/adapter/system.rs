@@ -63,6 +63,10 @@ impl System {
             Operation::ClockMs(now) => {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.clock(*now)).map(|()| None)
             }
+            // So is the topic's configuration.
+            Operation::Alter(alter) => {
+                self.replicas.iter_mut().try_for_each(|(_, replica)| replica.alter(alter)).map(|()| None)
+            }
             Operation::Fetch(NoFields {}) => self.fetch(place),
             Operation::Append(append) => self.append(place, append),
             Operation::EndTransaction(end) => self.end_transaction(place, end),
@@ -139,9 +143,12 @@ impl System {
             Operation::DeleteSegments(_) => {
                 replica.partition()?.retain()?;
             }
-            Operation::Alter(alter) => replica.alter(alter)?,
             Operation::ExpireProducers(_) => replica.partition()?.expire_producers(),
-            Operation::Append(_) | Operation::EndTransaction(_) | Operation::ClockMs(_) | Operation::Fetch(_) => {}
+            Operation::Append(_)
+            | Operation::EndTransaction(_)
+            | Operation::ClockMs(_)
+            | Operation::Alter(_)
+            | Operation::Fetch(_) => {}
         }
         Ok(None)
     }
