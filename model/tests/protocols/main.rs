@@ -1,5 +1,6 @@
 //! Tests of the protocol models.
 
+mod compaction_bounds;
 mod compaction_findings;
 mod consumer_budgets;
 mod fencing_rows;

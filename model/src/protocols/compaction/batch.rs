@@ -12,6 +12,9 @@ pub const CLIENT_BIT: u8 = 0xff;
 pub const UNKEYED: u8 = 3;
 /// The key that a marker has where a slip gives it one: the number of its type.
 const RECORD: u8 = 1;
+/// The bits of `Batch::head` that say which marker the batch's transaction has lost.
+const LOST_COMMIT: u8 = 1 << 5;
+const LOST_ABORT: u8 = 1 << 6;
 
 /// What a batch is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -107,6 +110,22 @@ impl Batch {
     #[must_use]
     pub fn is_transactional_data(&self) -> bool {
         self.head & 3 == Kind::Transactional as u8
+    }
+
+    /// The marker that ended this batch's transaction before a truncation removed it. This is the coordinator's knowledge,
+    /// and no part of the batch's bytes.
+    pub(super) fn lost_marker(&self) -> Option<Kind> {
+        match self.head & (LOST_COMMIT | LOST_ABORT) {
+            0 => None,
+            LOST_COMMIT => Some(Kind::Commit),
+            _ => Some(Kind::Abort),
+        }
+    }
+
+    pub(super) fn with_lost_marker(mut self, marker: Option<Kind>) -> Self {
+        self.head &= !(LOST_COMMIT | LOST_ABORT);
+        self.head |= marker.map_or(0, |kind| if kind == Kind::Commit { LOST_COMMIT } else { LOST_ABORT });
+        self
     }
 
     /// The last offset that it was written with.

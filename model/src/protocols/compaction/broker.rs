@@ -170,11 +170,12 @@ impl Broker {
             }
             Timer::Crash { moment, replays } => self.crash(setting, moment, replays, trail),
             Timer::Truncate { to } => {
-                let clamps = self.world.compacts || setting.rules.clamp == ClampRule::Always;
-                self.cut(setting, to, clamps, trail);
+                self.truncate(setting, to, trail);
+                self.world.cuts += 1;
             }
             Timer::Lose { to } => {
-                self.cut(setting, self.log.recovered_end(to), setting.rules.clamp == ClampRule::Always, trail);
+                self.load(setting, to, true, trail);
+                self.world.cuts += 1;
             }
             Timer::SwitchPolicy => {
                 self.world.compacts = !self.world.compacts;
@@ -186,8 +187,8 @@ impl Broker {
                 self.pairs.clear();
                 self.world.forgets += 1;
             }
-            Timer::Expire { producer } => {
-                self.log.producers[usize::from(producer - 1)] = super::log::Producer::default();
+            Timer::Expire { .. } => {
+                self.log.expire_producers(bounds.expiry, self.clock);
                 trail.mark(Label::Expired);
             }
             Timer::DeleteOldest => {
@@ -251,13 +252,10 @@ impl Broker {
 
     fn append(&mut self, setting: &Setting, batch: Batch, trail: &mut Trail) {
         self.log.append(&setting.rules, setting.mutant, batch, self.clock, trail);
-        if setting.bounds.asks_for_times() {
+        if setting.bounds.records_times() {
             self.log.times.resize(self.log.end.into(), self.clock);
         }
-        if setting.bounds.expiry.is_none() {
-            // Nobody asks when a producer wrote last.
-            self.log.producers.iter_mut().for_each(|producer| producer.seen = 0);
-        }
+        self.drop_unused_times(setting);
         if !setting.bounds.lagging && self.role == Role::Leader {
             self.log.raise_high(self.log.end);
         }
@@ -289,12 +287,19 @@ impl Broker {
         if first != NONE {
             self.truth.decide(&self.log, producer, first, commit);
         }
-        let epoch = &mut self.world.epochs[usize::from(producer - 1)];
-        if setting.bounds.protocol == 2 {
-            *epoch += 1;
+        let bump = u8::from(setting.bounds.protocol == 2);
+        let epoch = if let Some(data) = self.log.reopened(producer).filter(|_| first != NONE) {
+            // The coordinator sends the lost marker again.
+            data.epoch + bump
+        } else {
+            let epoch = &mut self.world.epochs[usize::from(producer - 1)];
+            *epoch += bump;
+            *epoch
+        };
+        for batch in self.log.batches.iter_mut().filter(|batch| batch.producer() == producer) {
+            *batch = batch.with_lost_marker(None);
         }
-        let marker = Batch::marker(self.log.end, commit, producer, *epoch);
-        self.append(setting, marker, trail);
+        self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
     }
 
     fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
@@ -314,24 +319,56 @@ impl Broker {
                 self.note_swap(setting, &before, &output, &round);
             }
         }
-        self.round = None;
         if replays {
             trail.mark(Label::Replayed);
-            self.log.rebuild_active_index(&setting.rules);
-            let seen = self.log.producers.map(|producer| producer.seen);
-            self.log.producers = self.log.replayed(&setting.rules, trail);
-            for (producer, seen) in self.log.producers.iter_mut().zip(seen) {
-                producer.seen = if producer.exists { seen } else { 0 };
-            }
+        }
+        self.load(setting, self.log.end, replays, trail);
+    }
+
+    /// The broker starts after a crash, and finds the log up to `lost`.
+    fn load(&mut self, setting: &Setting, lost: u8, replays: bool, trail: &mut Trail) {
+        self.round = None;
+        let log = &mut self.log;
+        let end = log.end;
+        log.recover_end(lost, self.clock);
+        // Loading deletes the snapshots at or below the log start.
+        if replays || log.active() <= log.start {
+            log.rebuild_from_batches(&setting.rules, trail);
+        } else {
+            log.rebuild_from_snapshot(setting.bounds.expiry, self.clock);
+        }
+        if log.end <= log.start {
+            log.producers = Default::default();
+        }
+        log.expire_producers(setting.bounds.expiry, self.clock);
+        self.drop_unused_times(setting);
+        if self.log.end < end {
+            // A start cannot tell that records were lost, unless the checkpoint is beyond them.
+            let clamps = setting.rules.clamp == ClampRule::Always && self.log.checkpoint > self.log.end;
+            self.after_cut(clamps, trail);
         }
     }
 
-    /// The end of the log is cut off.
-    fn cut(&mut self, setting: &Setting, to: u8, clamps: bool, trail: &mut Trail) {
+    /// `LogManager#truncateTo`.
+    fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+        let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
+        let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
+        let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
         self.round = None;
         self.log.truncate(&setting.rules, to, self.clock);
-        self.truth.forget_from(to);
-        self.world.cuts += 1;
+        // The new time would only multiply the states where nothing reads it.
+        if let Some(active) =
+            self.log.segments.last_mut().filter(|_| shrinks && (by_file || setting.bounds.min_lag > 0))
+        {
+            active.mtime = self.clock;
+        }
+        self.drop_unused_times(setting);
+        self.after_cut(clamps, trail);
+    }
+
+    /// The end of the log was cut off. `clamps` lowers the checkpoint to the active segment.
+    fn after_cut(&mut self, clamps: bool, trail: &mut Trail) {
+        self.truth.forget_from(self.log.end);
         let active = self.log.active();
         match self.log.checkpoint {
             NONE => {}
@@ -348,6 +385,13 @@ impl Broker {
         }
     }
 
+    /// Without an expiry, nothing reads when a producer last wrote.
+    fn drop_unused_times(&mut self, setting: &Setting) {
+        if setting.bounds.expiry.is_none() {
+            self.log.producers.iter_mut().for_each(|producer| producer.seen = 0);
+        }
+    }
+
     /// A consumer's fetch (3.5): the batch at the position, or the next one.
     #[must_use]
     pub fn read(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
@@ -357,7 +401,8 @@ impl Broker {
         };
         let time = self.clock;
         let from = from.max(self.log.start);
-        let Some(batch) = self.log.batches.iter().find(|batch| batch.last() >= from && batch.base < end) else {
+        let Some(batch) = self.log.batches.iter().find(|batch| batch.last() >= from && batch.base.max(from) < end)
+        else {
             return Msg::Fetched { batch: None, next: end.max(from), end, time };
         };
         if batch.base > from {
@@ -374,7 +419,8 @@ impl Broker {
             (true, _) => Label::ReadAborted,
             _ => Label::ReadRecord,
         });
-        let seen = (!records.is_empty()).then(|| Batch::data(batch.base, Kind::Plain, 0, 0, &records));
+        let first = batch.records().map(|(at, _)| batch.base + at).find(|offset| *offset >= from);
+        let seen = first.filter(|_| !records.is_empty()).map(|first| Batch::data(first, Kind::Plain, 0, 0, &records));
         Msg::Fetched { batch: seen, next: batch.next(), end, time }
     }
 
@@ -395,7 +441,7 @@ impl Broker {
             if batch.late == 1 {
                 let starts = setting.rules.tombstones == HorizonRule::RecordHeader && !batch.is_control();
                 let delay = if starts { self.world.retention } else { 0 };
-                batch.late = if batch.horizon == 0 { 0 } else { batch.horizon + delay + 1 };
+                batch.late = if matches!(batch.horizon, 0 | CLIENT_BIT) { 0 } else { batch.horizon + delay + 1 };
             }
             self.append(setting, batch, trail);
         }

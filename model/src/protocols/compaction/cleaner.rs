@@ -63,6 +63,7 @@ impl Broker {
         swap(&mut self.log, &output);
         trail.mark(Label::Swapped);
         self.note_swap(setting, &before, &output, &round);
+        assert!(output.end > round.next, "a group must advance the round");
         round.next = output.end;
         self.round = Some(round);
     }
@@ -82,11 +83,11 @@ impl Broker {
             trail.mark(Label::OpenAcross);
         }
         match setting.rules.tombstones {
-            HorizonRule::CheckpointPair => self.pairs = SmallVec::from_slice(&[(round.cleaned_to, self.clock)]),
+            HorizonRule::CheckpointPair => self.pairs = SmallVec::from_slice(&[(round.cleaned_to, round.now)]),
             HorizonRule::CheckpointList
                 if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
             {
-                self.pairs.push((round.cleaned_to, self.clock));
+                self.pairs.push((round.cleaned_to, round.now));
             }
             _ => {}
         }

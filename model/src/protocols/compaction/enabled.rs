@@ -1,6 +1,6 @@
 //! What may happen at a replica, in the order of [`Timer`]: a pure function of its state and the bounds.
 
-use super::batch::NONE;
+use super::batch::{Batch, Kind, NONE};
 use super::bounds::{Grain, Setting};
 use super::broker::{Broker, Role};
 use super::log_selection;
@@ -41,7 +41,10 @@ fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
         return;
     }
     let first = u8::from(!bounds.plain);
-    for producer in first..=bounds.producers {
+    // A producer waits until the coordinator has written its lost marker again.
+    let lost_marker =
+        |producer| (broker.world.cuts > 0).then(|| log.reopened(producer)).flatten().and_then(Batch::lost_marker);
+    for producer in (first..=bounds.producers).filter(|producer| lost_marker(*producer).is_none()) {
         for key in 0..bounds.keys {
             if bounds.values {
                 each(Timer::Write { producer, key, tombstone: false });
@@ -67,7 +70,9 @@ fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     }
     if !bounds.idempotent {
         for producer in 1..=bounds.producers {
-            if bounds.empty_transactions || log.producer(producer).open != NONE {
+            if let Some(marker) = lost_marker(producer) {
+                each(Timer::End { producer, commit: marker == Kind::Commit });
+            } else if bounds.empty_transactions || log.producer(producer).open != NONE {
                 each(Timer::End { producer, commit: false });
                 each(Timer::End { producer, commit: true });
             }
@@ -145,19 +150,18 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if broker.round.is_none() && world.forgets < bounds.forgets && log.checkpoint != NONE {
         each(Timer::Forget);
     }
-    if let Some(expiry) = bounds.expiry {
-        for producer in 1..=bounds.producers {
-            let known = log.producer(producer);
-            if known.exists && known.open == NONE && broker.clock >= known.seen + expiry {
-                each(Timer::Expire { producer });
-            }
-        }
+    // One check removes all expired producers.
+    if let Some(producer) = (1..=bounds.producers).find(|id| log.producer(*id).is_expired(bounds.expiry, broker.clock))
+    {
+        each(Timer::Expire { producer });
     }
-    if bounds.deletes && broker.round.is_none() && log.segments.len() > 1 && log.segments[1].base <= log.high {
+    // The model does not pass the log start to the follower, so the leader deletes only finished records that both have.
+    let deletable = if bounds.replicas > 1 { log.stable().min(broker.replicated) } else { log.high };
+    if bounds.deletes && broker.round.is_none() && log.segments.len() > 1 && log.segments[1].base <= deletable {
         each(Timer::DeleteOldest);
     }
     if bounds.deletes_records && broker.round.is_none() {
-        (log.start + 1..=log.high).for_each(|to| each(Timer::DeleteRecords { to }));
+        (log.start + 1..=deletable).for_each(|to| each(Timer::DeleteRecords { to }));
     }
     let caught_up = broker.replicated == log.end && log.high == log.end;
     if bounds.elects && !world.elected && caught_up && broker.round.is_none() {

@@ -22,6 +22,11 @@ pub struct Truth {
     pub slack: [u8; MAX_KEYS],
 }
 
+/// A batch's bit in [`Truth::aborted`]. The steps that a trace adds to a path can write beyond the 16 offsets of the model.
+fn bit(batch: &Batch) -> u16 {
+    1_u16.checked_shl(batch.base.into()).unwrap_or(0)
+}
+
 impl Truth {
     /// Bytes that identify it.
     #[must_use]
@@ -37,7 +42,7 @@ impl Truth {
     /// Whether these data were aborted.
     #[must_use]
     pub fn is_aborted(&self, batch: &Batch) -> bool {
-        self.aborted >> batch.base & 1 == 1
+        self.aborted & bit(batch) != 0
     }
 
     /// Whether the batch's records are committed.
@@ -70,7 +75,7 @@ impl Truth {
         }
         for batch in log.batches.iter().filter(|batch| batch.base >= first && batch.producer() == producer) {
             if batch.kind() == Kind::Transactional {
-                self.aborted |= 1 << batch.base;
+                self.aborted |= bit(batch);
             }
         }
     }
@@ -110,7 +115,7 @@ impl Truth {
         if alone {
             let mut there = 0_u16;
             for batch in log.batches.iter().filter(|batch| batch.is_transactional_data()) {
-                there |= 1 << batch.base;
+                there |= bit(batch);
             }
             self.aborted &= there;
         }

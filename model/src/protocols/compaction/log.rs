@@ -148,7 +148,7 @@ impl Log {
     /// The last stable offset.
     #[must_use]
     pub fn stable(&self) -> u8 {
-        self.high.min(self.first_unstable())
+        self.high.min(self.first_unstable().max(self.start))
     }
 
     /// Whether the active segment has a batch.
@@ -165,10 +165,18 @@ impl Log {
     /// Raises the high watermark.
     pub fn raise_high(&mut self, to: u8) {
         self.high = to;
-        // Where only a part is replicated, the oldest undecided transaction is held to be one whose marker is above.
-        if to == self.end {
-            for producer in &mut self.producers {
-                producer.undecided = NONE;
+        for (id, producer) in (1..).zip(&mut self.producers).filter(|(_, producer)| producer.undecided != NONE) {
+            let from = std::mem::replace(&mut producer.undecided, NONE);
+            let mut first = from;
+            for batch in self.batches.iter().filter(|batch| batch.producer() == id && batch.base >= from) {
+                if !batch.is_control() {
+                    first = first.min(batch.base);
+                } else if batch.base < to {
+                    first = NONE;
+                } else if first != NONE {
+                    producer.undecided = first;
+                    break;
+                }
             }
         }
     }
@@ -177,10 +185,13 @@ impl Log {
     pub fn append(&mut self, rules: &CompactionRules, mutant: Mutant, batch: Batch, clock: u8, trail: &mut Trail) {
         if batch.producer() != 0 {
             let mut producer = *self.producer(batch.producer());
-            let first = producer.open;
+            let (first, epoch) = (producer.open, producer.exists.then_some(producer.epoch));
             learn(&mut producer, rules, &batch, trail);
             let data_only = mutant == Mutant::ExpiresByData && batch.is_control() && producer.seen != 0;
-            if !data_only {
+            // An emptied marker counts as activity only if it raises the epoch.
+            let ignored =
+                batch.is_control() && batch.is_empty() && [epoch, Some(UNKNOWN)].contains(&Some(producer.epoch));
+            if !data_only && !ignored {
                 producer.seen = clock;
             }
             if batch.is_control() && !batch.is_empty() && first != NONE {
@@ -202,58 +213,26 @@ impl Log {
     #[must_use]
     pub fn replayed(&self, rules: &CompactionRules, trail: &mut Trail) -> [Producer; MAX_PRODUCERS] {
         let mut producers = [Producer::default(); MAX_PRODUCERS];
-        for batch in self.batches.iter().filter(|batch| batch.producer() != 0) {
+        for batch in self.replayed_batches().filter(|batch| batch.producer() != 0) {
             learn(&mut producers[usize::from(batch.producer() - 1)], rules, batch, trail);
         }
         producers
     }
 
-    /// Rebuilds the active segment's transaction index, as a recovery without producer snapshots does (`LogSegment#recover`).
-    ///
-    /// A transaction then starts at its first remaining batch. It has no entry if the cleaner removed all of its batches.
-    pub(super) fn rebuild_active_index(&mut self, rules: &CompactionRules) {
-        let active = self.active();
-        let mut replay = Self::new(0);
-        for batch in &self.batches {
-            replay.append(rules, Mutant::None, *batch, 0, &mut Trail::default());
-        }
-        self.aborted.retain(|entry| entry.last < active);
-        self.aborted.extend(replay.aborted.into_iter().filter(|entry| entry.last >= active));
-    }
-
-    /// The log end offset that recovery finds after everything from `lost` on is gone (`LogSegment#readNextOffset`).
-    ///
-    /// It is below `lost` if the cleaner left a gap there.
-    pub(super) fn recovered_end(&self, lost: u8) -> u8 {
-        let last_batch_end = self.batches.iter().rfind(|batch| batch.next() <= lost).map_or(0, Batch::next);
-        last_batch_end.max(self.segments[self.segment_of(lost)].base).max(self.start)
-    }
-
-    /// Drops everything from `to` on, as a follower does that parted from its leader, or a start that lost the end.
-    pub fn truncate(&mut self, rules: &CompactionRules, to: u8, clock: u8) {
-        self.batches.retain(|batch| batch.base < to);
-        self.aborted.retain(|entry| entry.last < to);
-        self.segments.retain(|segment| segment.base <= to);
-        if self.segments.is_empty() {
-            self.segments.push(Segment { base: to, mtime: clock });
-        }
-        self.end = to;
-        self.times.truncate(to.into());
-        self.high = self.high.min(to);
-        let old = self.producers;
-        self.producers = self.replayed(rules, &mut Trail::default());
-        for (new, old) in self.producers.iter_mut().zip(&old) {
-            new.seen = if new.exists { old.seen } else { 0 };
-        }
-    }
-
     /// Deletes the oldest segment, which is not the active one.
     pub fn delete_oldest(&mut self) {
         self.segments.remove(0);
-        self.start = self.segments[0].base;
-        let start = self.start;
-        self.batches.retain(|batch| batch.base >= start);
-        self.aborted.retain(|entry| entry.last >= start);
+        let base = self.segments[0].base;
+        self.batches.retain(|batch| batch.base >= base);
+        self.aborted.retain(|entry| entry.last >= base);
+        self.start = self.start.max(base);
+    }
+
+    /// The time by which `min.compaction.lag.ms` judges a segment (`LogSegment#largestTimestamp`). Without write times, the
+    /// modification time stands in for it, which is the same unless the segment was truncated.
+    pub(super) fn largest_time(&self, at: usize) -> u8 {
+        let last = self.segment_batches(at).last().map_or(0, |batch| self.written_at(batch.base));
+        if last == 0 { self.segments[at].mtime } else { last }
     }
 
     /// Appends bytes that identify the log.

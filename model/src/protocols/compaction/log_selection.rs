@@ -4,6 +4,7 @@
 //! Kafka; the maximum lag is KIP-354. The other log has nothing but what the choice needs: one clean batch, and batches of
 //! the same key that are dirty until it is cleaned.
 
+use super::batch::Batch;
 use super::bounds::Setting;
 use super::broker::Broker;
 use super::labels::{Label, Trail};
@@ -23,13 +24,19 @@ impl Share {
     /// The log's, between F and U.
     #[must_use]
     pub fn of(log: &Log, from: u8, bound: u8) -> Self {
+        Self::weighed(log, from, bound, |_| 1)
+    }
+
+    /// Like [`Self::of`], with a weight for each batch.
+    #[inline]
+    pub(super) fn weighed(log: &Log, from: u8, bound: u8, weight: impl Fn(&Batch) -> u16) -> Self {
         let base = |at: usize| log.segments.get(at).map_or(log.end, |segment| segment.base);
         let next_base = |offset: u8| base(log.segments.partition_point(|segment| segment.base < offset));
         let (clean_offsets, dirty_offsets) = (base(0)..next_base(from), base(log.segment_of(from))..next_base(bound));
         let (mut clean, mut dirty) = (0, 0);
         for batch in &log.batches {
-            clean += u16::from(clean_offsets.contains(&batch.base));
-            dirty += u16::from(dirty_offsets.contains(&batch.base));
+            clean += u16::from(clean_offsets.contains(&batch.base)) * weight(batch);
+            dirty += u16::from(dirty_offsets.contains(&batch.base)) * weight(batch);
         }
         Self { dirty, total: clean + dirty }
     }

@@ -48,6 +48,7 @@
 //! A batch has one record, or two with the first two keys, and a value is its offset. Sizes count batches, and time is a small
 //! number. The only record timestamp is that of a segment's first batch. Old formats and compression are left out. The high
 //! watermark moves to the log end in one step. Every dirty log is cleanable, and a second log is only a count of dirty batches.
+//! There are no producer snapshots (see `reload.rs`), and a leader deletes only records that its follower already has.
 //!
 //! A result says nothing about larger bounds, real time, the bytes of a rebuilt batch or truncation by leader epoch.
 //!
@@ -86,6 +87,7 @@ pub mod properties;
 pub mod reader;
 pub mod recopy;
 pub mod recovery;
+mod reload;
 pub mod round;
 mod setting;
 pub mod transactions;

@@ -160,7 +160,7 @@ impl Pass<'_> {
         if left.is_empty() {
             return;
         }
-        if batch.is_transactional_data() && self.truth.is_aborted(batch) {
+        if batch.is_transactional_data() && self.truth.is_aborted(batch) && batch.base >= self.log.start {
             output.wrong |= bit::L3;
         }
         if batch.horizon != 0 && left.horizon != batch.horizon {
@@ -232,4 +232,41 @@ pub fn finished(log: &Log, round: &Round) -> u32 {
         wrong |= bit::L5;
     }
     wrong
+}
+
+/// No mutant alters a record or swaps groups out of order, so these tests show that S4 and S14 can fail.
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::compaction::bounds::Bounds;
+    use crate::protocols::compaction::configurations::rules;
+    use crate::protocols::compaction::message::Timer;
+    use crate::protocols::compaction::mutant::Mutant;
+    use crate::protocols::compaction::recopy::swap;
+
+    /// Cleans a value and its tombstone, and judges the output after `damage` has changed it.
+    fn violations(damage: impl Fn(&Log, &mut Output)) -> u32 {
+        let setting = Setting { rules: rules("kafka-4.4").unwrap(), mutant: Mutant::None, bounds: Bounds::BASE };
+        let mut broker = Broker::new(&setting, 0);
+        let write = |tombstone| Timer::Write { producer: 0, key: 0, tombstone };
+        for timer in [write(false), write(true), Timer::Roll, Timer::StartRound, Timer::BuildMap { entries: 3 }] {
+            broker.time_out(&setting, timer);
+        }
+        let (mut output, round) = broker.rewritten(&setting, &mut Trail::default()).unwrap();
+        damage(&broker.log, &mut output);
+        let mut after = broker.log.clone();
+        swap(&mut after, &output);
+        swapped(&broker.truth, &broker.log, &after, &output, &round)
+    }
+
+    #[test]
+    fn a_renumbered_record_violates_s4() {
+        assert_eq!(violations(|_, _| {}), 0);
+        assert_eq!(violations(|_, output| output.batches[0].base = 0), bit::S4);
+    }
+
+    #[test]
+    fn a_value_that_stays_below_its_stamped_tombstone_violates_s14() {
+        assert_eq!(violations(|log, output| output.batches.insert(0, log.batches[0])), bit::S14);
+    }
 }

@@ -126,7 +126,7 @@ impl Pass<'_> {
         let mutant = self.setting.mutant;
         let upper = if mutant == Mutant::IndexOfMapped { end.min(self.round.cleaned_to) } else { end };
         let index = self.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
-        waiting(index.filter(|entry| entry.last >= base && entry.first < upper))
+        waiting(index.filter(|entry| entry.last >= base.max(self.log.start) && entry.first < upper))
     }
 
     /// Rewrites one segment.

@@ -84,8 +84,8 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
     trail.mark(if stable < active { Label::BoundStable } else { Label::BoundActive });
     if setting.bounds.min_lag > 0 {
         let young = clock.saturating_sub(setting.bounds.min_lag);
-        let closed = &log.segments[log.segment_of(from)..log.segments.len() - 1];
-        if let Some(segment) = closed.iter().find(|segment| segment.mtime > young)
+        let mut closed = log.segment_of(from)..log.segments.len() - 1;
+        if let Some(segment) = closed.find(|at| log.largest_time(*at) > young).map(|at| log.segments[at])
             && segment.base < bound
         {
             trail.mark(Label::BoundLag);
@@ -111,17 +111,18 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
     if inside && matches!(setting.mutant, Mutant::EmptyRangeCleaned | Mutant::StartInsideActive) {
         return Some((from, log.active()));
     }
-    let passed = |rule: Worth| {
-        rule == Worth::PassedHorizon
-            && log
-                .batches
-                .iter()
-                .take_while(|batch| batch.last() < from)
-                .any(|batch| batch.horizon != 0 && batch.horizon <= clock && !batch.is_empty())
+    let passed = |batch: &Batch| match batch.horizon {
+        0 => false,
+        horizon if setting.mutant == Mutant::StaysAtHorizon => horizon < clock,
+        horizon => horizon <= clock,
     };
-    if passed(setting.rules.worth) {
+    // The round copies every segment that starts below the first dirty offset, and must not copy the active one.
+    if setting.rules.worth == Worth::PassedHorizon
+        && from <= log.active()
+        && log.batches.iter().take_while(|batch| batch.base < from).any(passed)
+    {
         trail.mark(Label::ChosenHorizon);
-        return Some((from, from));
+        return Some((from, bound));
     }
     None
 }
@@ -170,7 +171,7 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         trail.mark(Label::MapInside);
     }
     let least = match setting.rules.aborted {
-        AbortedRule::WholeSegment => segment,
+        AbortedRule::WholeSegment => segment.max(log.start),
         AbortedRule::FromFirstDirty => round.from.max(segment),
     };
     let index = log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);

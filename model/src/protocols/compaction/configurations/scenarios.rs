@@ -29,6 +29,14 @@ pub(super) fn findings(list: &mut List) {
     let long = Bounds { keys: 2, offsets: 3, clock: 3, grain: Grain::Steps, reader: READER, ..Bounds::BASE };
     list.add(Smoke, "long-round", long).about(LONG_ROUND).under(&[KAFKA, "repaired-n3"]);
     list.add(Full, "long-round", long).about(LONG_ROUND).under(&["repaired-n1", ORACLE]);
+    // The fixes delay the horizon, so they need more rounds than the bugs do before they remove a tombstone.
+    let removal = Bounds { keys: 2, offsets: 4, retention: 1, clock: 2, rolls: 1, reader: READER, ..Bounds::PARTIAL };
+    list.add(Full, "early-stamp-until-removal", removal)
+        .about("N1 with enough cleaning rounds for the fixes to remove the tombstone")
+        .under(&[KAFKA, "repaired-n1", "repaired-n3", ORACLE]);
+    list.add(Full, "long-round-until-removal", Bounds { grain: Grain::Steps, ..removal })
+        .about("N3 with enough cleaning rounds for the fix to remove the tombstone")
+        .under(&["repaired-n1", "repaired-n3", ORACLE]);
     list.add(Smoke, "idle", Bounds { offsets: 3, rolls: 1, clock: 3, watch: true, ..Bounds::TRANSACTION })
         .about("N4: a delete horizon passes while the log receives no writes")
         .under(&[KAFKA, "horizon-makes-dirty", ORACLE]);

@@ -12,16 +12,17 @@ use fencepost_fixtures::compaction::{
     Read, State, SwapStep, TransactionResult,
 };
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::variants::CompactionRules;
+use fencepost_fixtures::variants::{ClientHorizon, CompactionRules};
 
 use super::replica::{self, BASE_MS, Replica};
 use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::broker::{Broker, Role};
+use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::compaction::recovery::Moment;
-use crate::protocols::compaction::round::Round;
+use crate::protocols::compaction::round::{self, Round};
 
 /// What comes of an operation.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -47,6 +48,7 @@ pub struct Interpreter {
     pub replicas: Vec<Replica>,
     names: Vec<BrokerName>,
     segment_bytes: Option<u32>,
+    dirty_percent: u8,
 }
 
 impl Interpreter {
@@ -87,7 +89,8 @@ impl Interpreter {
             stable_at: BTreeMap::new(),
         });
         let replicas = replicas.collect();
-        let mut made = Self { setting, replicas, names, segment_bytes: configure.segment_bytes };
+        let dirty_percent = configure.min_cleanable_dirty_percent.unwrap_or(0);
+        let mut made = Self { setting, replicas, names, segment_bytes: configure.segment_bytes, dirty_percent };
         made.set_policy(configure.cleanup_policy.as_deref());
         Ok(made)
     }
@@ -125,6 +128,11 @@ impl Interpreter {
     /// One input.
     pub fn apply(&mut self, at: Option<&BrokerName>, operation: &Operation) -> Result<Reply, String> {
         let place = self.place(at)?;
+        if self.replicas.len() > 1 {
+            // A trace does not show when a leader learns how far its follower is.
+            let everywhere = self.replicas.iter().map(|replica| replica.broker.log.end).min().unwrap_or(0);
+            self.replicas.iter_mut().for_each(|replica| replica.broker.replicated = everywhere);
+        }
         match operation {
             Operation::Append(append) => {
                 self.lead(place);
@@ -165,8 +173,8 @@ impl Interpreter {
                 self.set_policy(cleanup_policy.as_deref());
             }
             Operation::DeleteRecords(to) => {
-                let log = &mut self.replica_mut(place)?.0.broker.log;
-                log.start = log.start.max(replica::offset(*to)?);
+                let to = self.within_log(place, (*to).max(self.replica(place)?.broker.log.start.into()))?;
+                self.time_out(place, Timer::DeleteRecords { to })?;
             }
             Operation::DeleteSegments(_) => {
                 let (Replica { broker, .. }, setting) = self.replica_mut(place)?;
@@ -174,23 +182,22 @@ impl Interpreter {
                 while broker.log.segments.get(1).is_some_and(|segment| segment.base <= start) {
                     broker.time_out(setting, Timer::DeleteOldest);
                 }
-                broker.log.start = start;
             }
-            Operation::ExpireProducers(_) => {
-                let (replica, setting) = self.replica_mut(place)?;
-                let broker = &mut replica.broker;
-                for producer in [1, 2] {
-                    let known = broker.log.producer(producer);
-                    let old = setting.bounds.expiry.is_some_and(|expiry| broker.clock >= known.seen + expiry);
-                    if known.exists && known.open == NONE && old {
-                        broker.time_out(setting, Timer::Expire { producer });
-                    }
-                }
+            Operation::ExpireProducers(_) => self.time_out(place, Timer::Expire { producer: 1 })?,
+            Operation::Roll(_) if !self.replica(place)?.broker.log.can_roll() => {
+                return Err("the active segment is empty".to_owned());
             }
             Operation::Roll(_) => self.time_out(place, Timer::Roll)?,
             Operation::FinishRound(_) => self.time_out(place, Timer::FinishRound)?,
-            Operation::AbortRound(_) => self.time_out(place, Timer::AbortRound)?,
-            Operation::Truncate(to) => self.time_out(place, Timer::Truncate { to: replica::offset(*to)? })?,
+            Operation::AbortRound(_) => {
+                // Kafka stores where the round started. That has no effect, but a trace shows it.
+                let broker = &mut self.replica_mut(place)?.0.broker;
+                if let Some(round) = broker.round.filter(|_| broker.log.checkpoint == NONE) {
+                    broker.log.checkpoint = round.from;
+                }
+                self.time_out(place, Timer::AbortRound)?;
+            }
+            Operation::Truncate(to) => self.time_out(place, Timer::Truncate { to: self.within_log(place, *to)? })?,
             Operation::LoseCheckpoint(_) => {
                 if self.replica(place)?.broker.round.is_some() {
                     return Err("a round goes on".to_owned());
@@ -208,6 +215,12 @@ impl Interpreter {
         let (replica, setting) = self.replica_mut(place)?;
         replica.broker.time_out(setting, timer);
         Ok(())
+    }
+
+    fn within_log(&self, place: usize, offset: i64) -> Result<u8, String> {
+        let log = &self.replica(place)?.broker.log;
+        let inside = replica::offset(offset).ok().filter(|offset| (log.start..=log.end).contains(offset));
+        inside.ok_or_else(|| format!("offset {offset} is outside the log"))
     }
 
     /// Who is written to leads.
@@ -274,7 +287,10 @@ impl Interpreter {
                 u32::try_from(name.as_str().len()).unwrap_or(u32::MAX)
             })
         };
-        self.make_room(place, 61 + values.iter().map(|value| 8 + text(value)).sum::<u32>())?;
+        // The timestamp is stored as a delta from the client's horizon, and from two ticks on takes a second byte.
+        let keeps_horizon = horizon_ms.is_some() && self.setting.rules.client_horizon == ClientHorizon::Kept;
+        let long_delta = u32::from(keeps_horizon && replica.broker.clock > 2);
+        self.make_room(place, 61 + long_delta + values.iter().map(|value| 8 + text(value)).sum::<u32>())?;
         let (replica, setting) = self.replica_mut(place)?;
         setting.bounds.idempotent = !transactional;
         let broker = &mut replica.broker;
@@ -305,10 +321,16 @@ impl Interpreter {
     }
 
     fn start_round(&mut self, place: usize) -> Result<Option<Round>, String> {
+        let percent = self.dirty_percent;
         let (replica, setting) = self.replica_mut(place)?;
-        if replica.broker.round.is_some() || !replica.broker.world.compacts {
+        let broker = &replica.broker;
+        if broker.round.is_some() || !broker.world.compacts {
             return Ok(None);
         }
+        // The model weighs batches and a trace weighs bytes. No log is above 100 per cent.
+        let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
+        let dirty = replica.is_dirtier_than(setting.rules.tombstones, range, percent);
+        setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
         Ok(replica.broker.time_out(setting, Timer::StartRound).round)
     }
 
@@ -350,7 +372,11 @@ impl Interpreter {
 
     fn crash(&mut self, place: usize, crash: &Crash) -> Result<(), String> {
         let limit = self.segment_bytes;
+        let lost = crash.loses_from.map(|from| self.within_log(place, from)).transpose()?;
         let (replica, setting) = self.replica_mut(place)?;
+        if crash.during_swap.is_some() && !replica.broker.round.as_ref().is_some_and(Round::has_group) {
+            return Err("no group is left".to_owned());
+        }
         setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
         let moment = match crash.during_swap {
             None => Moment::Between,
@@ -360,12 +386,16 @@ impl Interpreter {
             Some(SwapStep::AllDeleted) => Moment::AllDeleted,
             Some(SwapStep::Renamed) => Moment::Renamed,
         };
-        let timer = match crash.loses_from {
-            Some(from) => Timer::Lose { to: replica::offset(from)? },
+        let timer = match lost {
+            Some(to) => Timer::Lose { to },
             None => Timer::Crash { moment, replays: crash.loses_snapshots },
         };
         replica.broker.time_out(setting, timer);
-        replica.broker.log.high = replica.broker.log.start;
+        let log = &mut replica.broker.log;
+        log.high = log.start;
+        if crash.loses_snapshots || log.active() <= log.start {
+            replica.reindex_active(&setting.rules);
+        }
         Ok(())
     }
 
@@ -375,11 +405,22 @@ impl Interpreter {
         let (Some(leader), Some(follower), 1) = (replicas.next(), replicas.next(), place) else {
             return Err("only the second replica copies".to_owned());
         };
-        let (from, high) = (follower.broker.log.end, follower.broker.log.high);
+        let (from, high, clock) = (follower.broker.log.end, follower.broker.log.high, follower.broker.clock);
+        if from < leader.broker.log.start {
+            return Err("the model has no follower below its leader's log start".to_owned());
+        }
+        let new = leader.broker.log.batches.iter().filter(|batch| batch.last() >= from);
+        let active = follower.broker.log.batches_of(follower.broker.log.segments.len() - 1);
+        let bytes = |replica: &Replica, batch: &Batch| replica.bytes_under(setting.rules.tombstones, *batch);
+        let had: u32 = active.map(|batch| bytes(follower, batch)).sum();
+        let new: u32 = new.map(|batch| bytes(leader, batch)).sum();
+        if had > 0 && self.segment_bytes.is_some_and(|limit| had + new > limit) {
+            return Err("the model has no follower that rolls a full segment".to_owned());
+        }
         let mut first = None;
         loop {
             let asked = leader.broker.receive(&setting, Msg::Replicate { from: follower.broker.log.end });
-            let Some(Msg::Replicated { batch: Some(batch), high, truth }) = asked.sends else { break };
+            let Some(Msg::Replicated { batch: Some(batch), truth, .. }) = asked.sends else { break };
             if batch.kind() == Kind::Abort {
                 let stable = follower.stable_beside(batch.producer(), batch.base);
                 follower.stable_at.insert(batch.base, stable);
@@ -387,14 +428,16 @@ impl Interpreter {
             let offsets = batch.base..batch.next();
             follower.values.extend(leader.values.range(offsets.clone()).map(|(at, value)| (*at, value.clone())));
             follower.sequences.extend(leader.sequences.range(offsets).map(|(at, sequence)| (*at, *sequence)));
+            // The batch and its producer keep the leader's timestamp.
+            follower.broker.clock = leader.broker.log.written_at(batch.base);
+            // The high watermark stays, because a trace says when it rises.
             follower.broker.receive(&setting, Msg::Replicated { batch: Some(batch), high, truth });
             first = first.or(Some(batch.base));
         }
-        // A trace says when the high watermark rises.
-        follower.broker.log.high = high;
-        for (copy, original) in follower.broker.log.times.iter_mut().zip(&leader.broker.log.times).skip(from.into()) {
-            *copy = *original;
+        if let Some(active) = follower.broker.log.segments.last_mut().filter(|_| first.is_some()) {
+            active.mtime = clock;
         }
+        follower.broker.clock = clock;
         let last = follower.broker.log.end.saturating_sub(1);
         Ok(first.filter(|first| *first >= from).map_or_else(Reply::default, |first| appended(first, last)))
     }

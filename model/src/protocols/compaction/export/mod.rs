@@ -9,16 +9,18 @@ pub mod plan;
 pub mod replica;
 pub mod steps;
 
-use fencepost_fixtures::compaction::{Compaction as Vocabulary, State};
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::compaction::{Compaction as Vocabulary, Configure, State};
 use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
-use fencepost_fixtures::variants::{CompactionRules, Rules, Variant};
+use fencepost_fixtures::variants::{CompactionRules, Rules, Variant, Worth};
 use fencepost_fixtures::{Document, KafkaError};
 
 use self::interpreter::{Interpreter, Reply};
 use self::plan::Planned;
-use self::steps::{Rendering, configure};
+use self::steps::{Rendering, configure, map_sizes};
 use super::Compaction;
-use super::bounds::Setting;
+use super::bounds::{Bounds, Setting};
 use super::configurations::{ORACLE, rules};
 use super::message::{Msg, Timer};
 use super::mutant::Mutant;
@@ -31,27 +33,78 @@ use crate::protocols::exporter::{Exporter, Rendered};
 /// The steps of a trace.
 pub type Behaved = Behaviour<Vocabulary>;
 
-/// Renders a path in the first size of segments in which the cleaner merges what the model merges.
+/// Renders a path under the first configuration in which the trace's log does what the model's log does.
+///
+/// A trace has one offset map size, and weighs bytes where the model counts batches. Without a dirty ratio, every round of
+/// the model is possible, so the last attempts leave the ratio out.
 fn render(world: &World<Compaction>, walk: &Walk<Compaction>, harm: &[Planned]) -> Result<Behaved, String> {
-    let setting = &world.protocol.setting;
+    render_noting(world, walk, harm, &mut 0)
+}
+
+/// Like [`render`]. After an error, `followed` is the number of steps that the best attempt could follow.
+fn render_noting(
+    world: &World<Compaction>,
+    walk: &Walk<Compaction>,
+    harm: &[Planned],
+    followed: &mut usize,
+) -> Result<Behaved, String> {
     let planned = plan::plan(&world.protocol, walk)?;
-    let mut refused = Vec::new();
-    for exact in [true, false] {
-        let mut size = None;
-        loop {
-            let mut rendering = Rendering::new(&world.protocol, configure(setting, walk, size)?, exact)?;
-            match rendering.follow(walk, &planned).and_then(|()| rendering.append(walk, harm)) {
-                Ok(()) => return Ok(rendering.behaviour),
-                Err(message) if !refused.contains(&message) => refused.push(message),
-                Err(_) => {}
+    let first = configure(&world.protocol.setting, walk, None)?;
+    let mut maps = BTreeSet::from([first.map_entries]);
+    maps.extend(map_sizes(walk).into_iter().map(u32::from));
+    let mut ratios = vec![first.min_cleanable_dirty_percent, None];
+    ratios.dedup();
+    let mut problem = None;
+    for min_cleanable_dirty_percent in ratios {
+        for &map_entries in &maps {
+            for exact in [true, false] {
+                let mut segment_bytes = None;
+                for _ in 0..2 {
+                    let configure =
+                        Configure { map_entries, min_cleanable_dirty_percent, segment_bytes, ..first.clone() };
+                    let mut rendering = Rendering::new(&world.protocol, configure, exact)?;
+                    match rendering.follow(walk, &planned).and_then(|()| rendering.append(walk, harm)) {
+                        Ok(()) => return Ok(rendering.behaviour),
+                        Err(message) => problem = Some(message),
+                    }
+                    *followed = rendering.followed().max(*followed);
+                    segment_bytes = Some(rendering.largest_segment());
+                }
             }
-            size = match size {
-                None => Some(rendering.largest_segment()),
-                Some(_) => break,
-            };
         }
     }
-    Err(refused.join("; "))
+    Err(format!("{}. {}", problem.expect("there was an attempt"), advice(&world.protocol.setting.bounds, maps.len())))
+}
+
+/// Names the key that lets the model do something that a trace cannot say.
+fn advice(bounds: &Bounds, map_sizes: usize) -> &'static str {
+    if map_sizes > 1 {
+        "A trace has one offset map size: set map_least to map_most"
+    } else if bounds.replicas > 1 {
+        "A trace's replicas share one clock, and its follower copies everything in one fetch: set replicas=1"
+    } else if bounds.empty_transactions && bounds.protocol == 2 {
+        "A trace's marker takes its epoch from the log: set empty_transactions=false"
+    } else if bounds.truncations > 0 && bounds.producers > 0 {
+        "A trace restarts the broker after a truncation, which closes a gap at the log end: use losses instead of truncations"
+    } else {
+        "A trace merges segments by bytes, and the model by batches: set capacity=16"
+    }
+}
+
+/// The counterexample to L7 is a round that does not happen, so its trace must have the dirty ratio.
+fn render_uncleaned(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved, String> {
+    let bounds = &world.protocol.setting.bounds;
+    if bounds.other > 0 || bounds.max_lag.is_some() {
+        return Err(
+            "a trace has one log, and the model does not roll by the maximum lag: set other=0 and max_lag=none"
+                .to_owned(),
+        );
+    }
+    let behaviour = render(world, walk, &plan::try_round())?;
+    match behaviour.steps.last() {
+        Some(Step { answer: None, .. }) => Ok(behaviour),
+        _ => Err("the log is dirty enough by bytes, although it is not by batches: raise dirty_percent".to_owned()),
+    }
 }
 
 /// Renders as much of a path as a trace has words for: a follower that copies less than there is, or segments that no
@@ -59,9 +112,10 @@ fn render(world: &World<Compaction>, walk: &Walk<Compaction>, harm: &[Planned]) 
 fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved, String> {
     let mut beginning = walk.to_vec();
     loop {
-        match render(world, &beginning, &[]) {
+        let mut followed = 0;
+        match render_noting(world, &beginning, &[], &mut followed) {
             Err(_) if beginning.len() > 1 => {
-                beginning.pop();
+                beginning.truncate((beginning.len() - 1).min(followed + 1));
                 if let Some((_, action)) = beginning.last_mut() {
                     *action = None;
                 }
@@ -72,13 +126,14 @@ fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved
 }
 
 /// What shows the harm, where the last step of the path does not show it itself.
-fn harm(goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
+fn harm(setting: &Setting, goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
     let (Aim::Violation(property), Some((state, _))) = (&goal.aim, walk.last()) else { return Vec::new() };
     match *property {
         // Where no round shows it, the next one does.
         "S12" | "S13" if !cleaned_last(walk) => plan::clean_all(state),
         "S1" | "S2" | "S8" | "S9" | "S10" | "S11" | "S13" => plan::read_all(state),
         "S16" | "S16'" => plan::replay(state),
+        "L6" if setting.rules.worth == Worth::PassedHorizon => plan::try_round(),
         _ => Vec::new(),
     }
 }
@@ -180,7 +235,12 @@ impl Exporter for Compaction {
     }
 
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        goal.map_or_else(|| longest(world, walk), |goal| render(world, walk, &harm(goal, walk))).map(Rendered::new)
+        let behaviour = match goal {
+            None => longest(world, walk),
+            Some(Goal { aim: Aim::Violation("L7"), .. }) => render_uncleaned(world, walk),
+            Some(goal) => render(world, walk, &harm(&world.protocol.setting, goal, walk)),
+        };
+        behaviour.map(Rendered::new)
     }
 
     fn render_twin(
@@ -189,7 +249,7 @@ impl Exporter for Compaction {
         walk: &Walk<Self>,
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String> {
-        let harm = harm(goal, walk);
+        let harm = harm(&world.protocol.setting, goal, walk);
         let twin = render(fixed, &repeat(fixed, walk), &harm)?;
         let differs = render(world, walk, &harm)?.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome));
         Ok(differs.then(|| Rendered::new(twin)))

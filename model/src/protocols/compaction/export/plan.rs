@@ -12,7 +12,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::{NONE, UNKEYED, UNKNOWN};
-use crate::protocols::compaction::bounds::Isolation;
+use crate::protocols::compaction::bounds::{Bounds, Isolation};
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
@@ -47,7 +47,12 @@ pub fn plan(protocol: &Compaction, walk: &Walk<Compaction>) -> Result<Vec<Planne
         let fetches = fetches.map(|copy| (number, copy.ends + 1, 1, vec![Operation::Fetch(NOTHING)]));
         planned.extend(fetches.map(|(from, to, at, operations)| Planned { at, steps: (from, to), operations }));
         let Some(action) = action else { continue };
-        let Some((at, operations)) = step(protocol, state, action)? else { continue };
+        let Some((at, mut operations)) = step(protocol, state, action)? else { continue };
+        if matches!(action, Action::Timeout(_, Timer::Truncate { .. } | Timer::Lose { .. }))
+            && snapshots_matter(walk, number)
+        {
+            lose_snapshots(&mut operations);
+        }
         planned.push(Planned { at, steps: (number, number + 1), operations });
     }
     Ok(whole_rounds(planned))
@@ -195,23 +200,49 @@ fn append(protocol: &Compaction, broker: &Broker, producer: u8, records: Vec<New
     Ok(made)
 }
 
+/// The topic's policy while it is compacted. Kafka refuses `DeleteRecords` unless it also contains `delete`.
+pub(super) fn compacting_policy(bounds: &Bounds) -> Vec<CleanupPolicy> {
+    let deletes = (bounds.deletes || bounds.deletes_records).then_some(CleanupPolicy::Delete);
+    std::iter::once(CleanupPolicy::Compact).chain(deletes).collect()
+}
+
+/// True if a producer snapshot can know more than the batches that a truncation at step `number` leaves.
+fn snapshots_matter(walk: &Walk<Compaction>, number: usize) -> bool {
+    let logs = || walk[..=number].iter().map(|(state, _)| &state.actors.broker.log);
+    let removes = |action: &Option<ActionOf<Compaction>>| {
+        use Timer::{Clean, CleanGroup, Crash, DeleteOldest, DeleteRecords};
+        matches!(
+            action,
+            Some(Action::Timeout(_, Clean { .. } | CleanGroup | Crash { .. } | DeleteOldest | DeleteRecords { .. }))
+        )
+    };
+    let log = &walk[number].0.actors.broker.log;
+    logs().any(|log| log.producers.iter().any(|producer| producer.exists))
+        && (log.high < log.end || walk[..number].iter().any(|(_, action)| removes(action)))
+}
+
+/// The model rebuilds the producers from the log alone after a truncation, so the trace must lose the snapshots too.
+fn lose_snapshots(operations: &mut Vec<Operation>) {
+    match operations.as_mut_slice() {
+        [Operation::Truncate(_)] => {
+            operations.push(Operation::Crash(Crash { loses_snapshots: true, ..Crash::default() }))
+        }
+        [Operation::Crash(crash)] if crash.loses_from.is_some() => crash.loses_snapshots = true,
+        _ => {}
+    }
+}
+
 fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Operation>, String> {
     let end = broker.log.end;
+    let bounds = &protocol.setting.bounds;
+    let policy = |policy| Operation::Alter(Alter { cleanup_policy: Some(policy), ..Alter::default() });
+    let (delete, compact) = (|| policy(vec![CleanupPolicy::Delete]), || policy(compacting_policy(bounds)));
     // Where the policy contains compact, a record without a key is refused.
     if matches!(timer, Timer::WriteUnkeyed) {
         let unkeyed = Operation::Append(append(protocol, broker, 0, vec![record(UNKEYED, false, end)?])?);
-        let policy = |policy| Operation::Alter(Alter { cleanup_policy: Some(vec![policy]), ..Alter::default() });
-        let (before, after) = (policy(CleanupPolicy::Delete), policy(CleanupPolicy::Compact));
-        return Ok(if broker.world.compacts { vec![before, unkeyed, after] } else { vec![unkeyed] });
+        return Ok(if broker.world.compacts { vec![delete(), unkeyed, compact()] } else { vec![unkeyed] });
     }
     let plain = |producer, records| append(protocol, broker, producer, records).map(Operation::Append);
-    let alter = |retention: Option<i64>, policy: Option<CleanupPolicy>| {
-        Operation::Alter(Alter {
-            delete_retention_ms: retention,
-            cleanup_policy: policy.map(|policy| vec![policy]),
-            ..Alter::default()
-        })
-    };
     Ok(vec![match timer {
         Timer::Write { producer, key, tombstone } => plain(producer, vec![record(key, tombstone, end)?])?,
         Timer::WritePair { first, second } => plain(0, vec![record(0, first, end)?, record(1, second, end + 1)?])?,
@@ -251,17 +282,18 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
         }),
         Timer::Truncate { to } => Operation::Truncate(to.into()),
         Timer::Lose { to } => Operation::Crash(Crash { loses_from: Some(to.into()), ..Crash::default() }),
-        Timer::SwitchPolicy if broker.world.compacts => alter(None, Some(CleanupPolicy::Delete)),
-        Timer::SwitchPolicy => alter(None, Some(CleanupPolicy::Compact)),
+        Timer::SwitchPolicy if broker.world.compacts => delete(),
+        Timer::SwitchPolicy => compact(),
         Timer::Alter => {
-            let retention = protocol.setting.bounds.altered.unwrap_or(broker.world.retention);
-            alter(Some(replica::span_ms(retention)), None)
+            let retention = replica::span_ms(bounds.altered.unwrap_or(broker.world.retention));
+            Operation::Alter(Alter { delete_retention_ms: Some(retention), ..Alter::default() })
         }
         Timer::Forget => Operation::LoseCheckpoint(NOTHING),
         Timer::DeleteRecords { to } => Operation::DeleteRecords(to.into()),
         Timer::Expire { .. } => Operation::ExpireProducers(NOTHING),
         Timer::DeleteOldest => {
             let start = broker.log.segments.get(1).map_or(broker.log.start, |segment| segment.base);
+            let start = start.max(broker.log.start);
             return Ok(vec![Operation::DeleteRecords(start.into()), Operation::DeleteSegments(NOTHING)]);
         }
     }])
@@ -274,6 +306,11 @@ pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let from = state.actors.brokers().nth(at).map_or(0, |broker| broker.log.start.into());
     let read = Read { isolation: SeenIsolation::ReadCommitted, from, batches: None };
     vec![Planned { at, steps: (0, 0), operations: vec![Operation::Read(read)] }]
+}
+
+/// The cleaner looks for work.
+pub(super) fn try_round() -> Vec<Planned> {
+    vec![Planned { at: 0, steps: (0, 0), operations: vec![Operation::Clean(NOTHING)] }]
 }
 
 /// A round over all that is there, and a consumer after it.

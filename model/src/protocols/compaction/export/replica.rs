@@ -9,12 +9,15 @@ use fencepost_fixtures::compaction::{
     AbortedTransaction, Batch as SeenBatch, LogRecord, ProducerState, State, TransactionResult,
 };
 use fencepost_fixtures::names::{ProducerName, RecordName};
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_fixtures::variants::{CompactionRules, HorizonRule};
 
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
 use crate::protocols::compaction::bounds::{Isolation, Setting};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::log::is_listed;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::log::{Log, is_listed};
+use crate::protocols::compaction::log_selection::Share;
+use crate::protocols::compaction::mutant::Mutant;
 
 /// What the clock shows when the model's begins.
 pub const BASE_MS: i64 = 5000;
@@ -91,6 +94,11 @@ pub fn offset(offset: i64) -> Result<u8, String> {
     u8::try_from(offset).ok().filter(|offset| *offset < UNKNOWN).ok_or_else(|| format!("offset {offset} is too high"))
 }
 
+fn stable_beside(log: &Log, producer: u8, marker: u8) -> u8 {
+    let others = (1..).zip(&log.producers).filter(|(other, _)| *other != producer);
+    others.map(|(_, other)| other.open).filter(|open| *open != NONE).min().unwrap_or(marker + 1)
+}
+
 /// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
@@ -131,8 +139,19 @@ impl Replica {
     /// The last stable offset that goes with an ABORT of `producer` at `marker`.
     #[must_use]
     pub fn stable_beside(&self, producer: u8, marker: u8) -> u8 {
-        let others = (1..).zip(&self.broker.log.producers).filter(|(other, _)| *other != producer);
-        others.map(|(_, other)| other.open).filter(|open| *open != NONE).min().unwrap_or(marker + 1)
+        stable_beside(&self.broker.log, producer, marker)
+    }
+
+    /// Recomputes the last stable offsets in the active segment's transaction index after a replay without snapshots.
+    pub(super) fn reindex_active(&mut self, rules: &CompactionRules) {
+        let log = &self.broker.log;
+        let mut replay = Log::new(0);
+        for batch in log.replayed_batches() {
+            if batch.is_control() && batch.base >= log.active() {
+                self.stable_at.insert(batch.base, stable_beside(&replay, batch.producer(), batch.base));
+            }
+            replay.append(rules, Mutant::None, *batch, 0, &mut Trail::default());
+        }
     }
 
     /// How many bytes a batch has.
@@ -167,7 +186,7 @@ impl Replica {
     }
 
     /// The size of a batch whose horizon is stored as `rule` says.
-    fn bytes_under(&self, rule: HorizonRule, mut batch: Batch) -> u32 {
+    pub(super) fn bytes_under(&self, rule: HorizonRule, mut batch: Batch) -> u32 {
         if rule != HorizonRule::RecordHeader || matches!(batch.horizon, 0 | CLIENT_BIT) {
             return self.bytes(&batch);
         }
@@ -189,7 +208,16 @@ impl Replica {
             size += more;
             batches += log.batches_of(at).count();
         }
-        u8::try_from(batches).unwrap_or(u8::MAX)
+        // A segment that has outgrown the limit does not even take an empty neighbour.
+        if limit.is_some_and(|limit| size > limit) { 0 } else { u8::try_from(batches).unwrap_or(u8::MAX) }
+    }
+
+    /// True if the dirty bytes between these offsets are above `percent` of the log's clean and dirty bytes (2.1).
+    pub(super) fn is_dirtier_than(&self, rule: HorizonRule, (from, bound): (u8, u8), percent: u8) -> bool {
+        let share = Share::weighed(&self.broker.log, from, bound, |batch| {
+            u16::try_from(self.bytes_under(rule, *batch)).expect("a batch has at most two records")
+        });
+        u32::from(share.dirty) * 100 > u32::from(percent) * u32::from(share.total)
     }
 
     fn record(&self, at: u8, key: u8) -> Result<LogRecord, String> {
@@ -201,7 +229,7 @@ impl Replica {
         let log = &self.broker.log;
         let end = if isolation == Isolation::ReadCommitted { log.stable() } else { log.high };
         let from = from.max(log.start);
-        let Some(batch) = log.batches.iter().find(|batch| batch.last() >= from && batch.base < end) else {
+        let Some(batch) = log.batches.iter().find(|batch| batch.last() >= from && batch.base.max(from) < end) else {
             return Ok(None);
         };
         let hidden = batch.is_control() || isolation == Isolation::ReadCommitted && is_listed(log, batch);

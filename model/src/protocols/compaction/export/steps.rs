@@ -4,18 +4,19 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::compaction::{
-    Answer, Append, CleanupPolicy, Compaction as Vocabulary, Configure, NewRecord, Operation, State,
+    Answer, Append, Compaction as Vocabulary, Configure, NewRecord, Operation, State,
 };
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
 use super::Behaved;
 use super::interpreter::{Interpreter, Reply, visible};
-use super::plan::Planned;
+use super::plan::{Planned, compacting_policy};
 use super::replica::{self, BASE_MS};
 use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, WorldState};
 use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::NONE;
 use crate::protocols::compaction::bounds::Setting;
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::{Label, Trail};
@@ -37,34 +38,31 @@ const NOTES: &[(Label, &str)] = &[
     (Label::ChosenHorizon, "Nothing is dirty: a horizon that has passed makes the log worth a round."),
 ];
 
-/// What the log is made of. A round takes the map's size from the configuration, so that all of a path must have the same.
+/// The sizes of the offset maps in a path.
+pub(super) fn map_sizes(walk: &Walk<Compaction>) -> BTreeSet<u8> {
+    let sizes = walk.iter().filter_map(|(_, action)| match action {
+        Some(Action::Timeout(_, Timer::Clean { entries } | Timer::BuildMap { entries })) => Some(*entries),
+        _ => None,
+    });
+    sizes.collect()
+}
+
+/// The trace's configuration, with the path's smallest offset map.
+///
+/// It has no `max.compaction.lag.ms`, because Kafka also rolls segments by that setting and the model does not.
 pub fn configure(setting: &Setting, walk: &Walk<Compaction>, size: Option<u32>) -> Result<Configure, String> {
     let bounds = &setting.bounds;
-    if bounds.dirty_percent > 0 || bounds.max_lag.is_some() || bounds.other > 0 {
-        return Err("what a batch weighs in a log's dirty ratio is not the same in a trace".to_owned());
-    }
-    let maps: BTreeSet<_> = walk
-        .iter()
-        .filter_map(|(_, action)| match action {
-            Some(Action::Timeout(_, Timer::Clean { entries } | Timer::BuildMap { entries })) => Some(*entries),
-            _ => None,
-        })
-        .collect();
-    if maps.len() > 1 {
-        return Err("a trace's rounds have maps of one size".to_owned());
-    }
     let names = |names: &[&str]| names.iter().map(|name| name.parse()).collect::<Result<Vec<BrokerName>, _>>();
     Ok(Configure {
         now_ms: BASE_MS,
         delete_retention_ms: replica::span_ms(bounds.retention),
-        map_entries: maps.first().copied().unwrap_or(bounds.map_most).into(),
+        map_entries: map_sizes(walk).first().copied().unwrap_or(bounds.map_most).into(),
         index_interval_bytes: if bounds.indexed { 0 } else { 4096 },
         transaction_protocol: bounds.protocol,
         min_compaction_lag_ms: (bounds.min_lag > 0).then(|| replica::span_ms(bounds.min_lag)),
         max_compaction_lag_ms: None,
-        min_cleanable_dirty_percent: None,
-        cleanup_policy: (bounds.deletes || bounds.deletes_records)
-            .then(|| vec![CleanupPolicy::Compact, CleanupPolicy::Delete]),
+        min_cleanable_dirty_percent: (bounds.dirty_percent > 0).then_some(bounds.dirty_percent),
+        cleanup_policy: Some(compacting_policy(bounds)).filter(|policy| policy.len() > 1),
         retention_ms: None,
         segment_bytes: size,
         producer_expiration_ms: bounds.expiry.map(replica::span_ms),
@@ -84,6 +82,8 @@ pub struct Rendering<'a> {
     asked: BTreeSet<KafkaError>,
     largest: u32,
     fault: Option<String>,
+    /// The number of the path's steps that the trace has followed without a fault.
+    followed: usize,
     /// The trace.
     pub behaviour: Behaved,
 }
@@ -96,13 +96,17 @@ impl<'a> Rendering<'a> {
         let start = State { log: Some(Vec::new()), ..State::default() };
         let behaviour = Behaviour { configure, setup: Vec::new(), start, steps: Vec::new() };
         let asked = BTreeSet::new();
-        Ok(Self { protocol, interpreter, names, exact, asked, largest: 0, fault: None, behaviour })
+        Ok(Self { protocol, interpreter, names, exact, asked, largest: 0, fault: None, followed: 0, behaviour })
     }
 
     /// The most that a segment had, in bytes, with a little to spare.
     #[must_use]
     pub fn largest_segment(&self) -> u32 {
         self.largest + 2
+    }
+
+    pub(super) fn followed(&self) -> usize {
+        self.followed
     }
 
     fn name(&self, at: usize) -> Option<BrokerName> {
@@ -123,6 +127,9 @@ impl<'a> Rendering<'a> {
             // What follows a fault tells how large the segments become.
             if let Err(message) = self.steps(before, one, note, true).and_then(|()| self.compare(one.at, after)) {
                 self.fault.get_or_insert(message);
+            }
+            if self.fault.is_none() {
+                self.followed = self.followed.max(one.steps.1);
             }
         }
         if let Some((last, _)) = walk.last() {
@@ -147,9 +154,28 @@ impl<'a> Rendering<'a> {
         for operation in &one.operations {
             self.set_clock(before, one.at)?;
             self.set_high(before, one.at, operation)?;
-            self.step(one.at, operation.clone(), note, accepted)?;
+            self.step(one.at, self.continued(one.at, operation.clone())?, note, accepted)?;
+            if let ([Operation::Truncate(_), _], Operation::Truncate(_), Some(step)) =
+                (one.operations.as_slice(), operation, self.behaviour.steps.last_mut())
+            {
+                // The producers depend on the snapshots until the next step loses them.
+                step.refuse.clear();
+                step.state = step.state.take().map(|state| State { producers: None, aborted: None, ..state });
+            }
         }
         Ok(())
+    }
+
+    /// Continues the sequence of a producer that the log has forgotten. A replay would take a restarted one for duplicates.
+    fn continued(&self, at: usize, mut operation: Operation) -> Result<Operation, String> {
+        if let Operation::Append(Append { producer: Some(name), epoch, sequence, .. }) = &mut operation {
+            let (replica, id) = (self.interpreter.replica(at)?, replica::producer(name)?);
+            let mut data =
+                replica.broker.log.batches.iter().filter(|batch| batch.producer() == id && !batch.is_control());
+            let last = data.rfind(|batch| replica.epoch(id).is_none() && i16::from(batch.epoch) == epoch.unwrap_or(0));
+            *sequence = last.and_then(|batch| replica.sequences.get(&batch.last())).map(|last| last + 1);
+        }
+        Ok(operation)
     }
 
     fn note(&self, walk: &Walk<Compaction>, (from, to): (usize, usize)) -> Option<&'static str> {
@@ -262,19 +288,22 @@ impl<'a> Rendering<'a> {
         let batches = |broker: &Broker| broker.log.batches.iter().map(visible).collect::<Vec<_>>();
         let bases = |broker: &Broker| broker.log.segments.iter().map(|segment| segment.base).collect::<Vec<_>>();
         let producer = |one: &Producer| (one.exists, one.epoch, one.last_data, one.open);
+        let first_dirty = |Broker { log, .. }: &Broker| {
+            if log.checkpoint == NONE { log.start } else { log.checkpoint.max(log.start) }
+        };
         let same = [
             ("batches", batches(model) == batches(told)),
             ("segments", !self.exact || bases(model) == bases(told)),
             ("aborted transactions", model.log.aborted == told.log.aborted),
             ("offsets", (model.log.start, model.log.end) == (told.log.start, told.log.end)),
-            ("checkpoint", model.log.checkpoint == told.log.checkpoint),
+            ("checkpoints", first_dirty(model) == first_dirty(told)),
             ("producers", model.log.producers.iter().map(producer).eq(told.log.producers.iter().map(producer))),
             ("rounds", model.round.is_some() == told.round.is_some()),
         ];
         match same.iter().find(|(_, same)| !same) {
             None => Ok(()),
             Some((what, _)) => {
-                Err(format!("the {what} of the trace and of the model part at step {}", self.behaviour.steps.len()))
+                Err(format!("the trace and the model have different {what} after step {}", self.behaviour.steps.len()))
             }
         }
     }

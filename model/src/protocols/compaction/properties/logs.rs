@@ -16,7 +16,11 @@ use crate::protocols::compaction::transactions::Tracker;
 pub(super) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
     (0..world.protocol.setting.bounds.keys).any(|key| {
         let gone = broker.truth.dead[usize::from(key)];
-        gone != 0 && broker.truth.newest(&broker.log, key).is_some_and(|(offset, _)| offset + 1 < gone)
+        gone != 0
+            && broker
+                .truth
+                .newest(&broker.log, key)
+                .is_some_and(|(offset, _)| (broker.log.start..gone - 1).contains(&offset))
     })
 }
 
@@ -24,7 +28,7 @@ pub(super) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
 pub(super) fn markers_outlive_data(broker: &Broker) -> bool {
     let log = &broker.log;
     broker.truth.ended == [0; 2]
-        || log.batches.iter().filter(|batch| batch.is_transactional_data()).all(|data| {
+        || log.batches.iter().filter(|batch| batch.is_transactional_data() && batch.base >= log.start).all(|data| {
             let ended = broker.truth.ended[usize::from(data.producer() - 1)];
             data.base + 1 >= ended
                 || log.batches.iter().any(|marker| {
@@ -43,7 +47,9 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
         || log
             .batches
             .iter()
-            .filter(|batch| batch.base < stable && !batch.is_empty() && broker.truth.is_aborted(batch))
+            .filter(|batch| {
+                (log.start..stable).contains(&batch.base) && !batch.is_empty() && broker.truth.is_aborted(batch)
+            })
             .filter(|batch| batch.is_transactional_data())
             .all(|batch| is_listed(log, batch))
 }
@@ -58,7 +64,9 @@ pub(super) fn isolates(broker: &Broker) -> bool {
     }
     (0..log.segments.len()).all(|at| {
         let batches = log.segment_batches(at);
-        (0..batches.len()).all(|from| response_is_right(broker, &batches[from..], stable))
+        (0..batches.len())
+            .filter(|from| batches[*from].last() >= log.start)
+            .all(|from| response_is_right(broker, &batches[from..], stable))
     })
 }
 
@@ -116,16 +124,18 @@ pub(super) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool
     live.iter().zip(&replayed).all(|(live, replayed)| {
         !live.exists
             || if sequence {
-                live.last_data == replayed.last_data || live.last_data < broker.log.start
+                // A producer that expired and then ended an empty transaction has no sequence to restore.
+                let none = live.last_data == NONE && live.epoch == replayed.epoch;
+                none || live.last_data == replayed.last_data
             } else {
-                replayed.exists && live.epoch == replayed.epoch || broker.log.start > 0
+                replayed.exists && live.epoch == replayed.epoch
             }
     })
 }
 
 pub(super) fn end_is_known(broker: &Broker) -> bool {
     let log = &broker.log;
-    broker.world.cuts > 0 || log.high <= log.start || log.batches.last().is_some_and(|batch| batch.next() >= log.high)
+    log.high <= log.start || log.batches.last().is_some_and(|batch| batch.next() >= log.high)
 }
 
 /// S18: what a round would do that has nothing to map, and for which no horizon has passed.
@@ -156,14 +166,17 @@ pub(super) fn idle_round_is_idle(setting: &Setting, broker: &Broker) -> bool {
             replicated: NONE,
             pairs: &[],
         };
-        let output = pass.clean(&mut tracker, &mut Trail::default());
+        let mut output = pass.clean(&mut tracker, &mut Trail::default());
         let same = |old: &&Batch, new: &&Batch| {
             let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
             old.image()[..3] == new.image()[..3]
                 && old.image()[4] == new.image()[4]
                 && (stamped || old.horizon == new.horizon)
         };
-        let sources = log.batches.iter().filter(|batch| output.base <= batch.base && batch.base < output.end);
+        // The same segment can also hold batches that no round has seen: dirty ones, or ones below the log start.
+        let clean = output.base.max(log.start)..output.end.min(log.checkpoint);
+        output.batches.retain(|batch| clean.contains(&batch.base));
+        let sources = log.batches.iter().filter(|batch| clean.contains(&batch.base));
         let left: SmallVec<[&Batch; 8]> = sources.collect();
         // Emptied batches may go where another batch of their producer has come since.
         let kept = left.iter().filter(|old| !old.is_empty() || output.batches.iter().any(|new| new.base == old.base));

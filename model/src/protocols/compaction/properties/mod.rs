@@ -2,28 +2,28 @@
 //!
 //! The monitor records violations inside a round in [`Broker::wrong`](super::broker::Broker::wrong).
 
+mod antecedents;
+mod conditions;
 mod convergence;
 mod logs;
 mod steps;
 
+use self::conditions::{LOWERED, NOT_COMPACTED, PRODUCER_DELETED, REOPENED, TRUNCATED};
 pub use self::convergence::is_quiescent;
 use self::convergence::{outlived, watched};
 use self::logs::{
     clean_is_stable, clean_is_unique, end_is_known, idle_round_is_idle, index_complete, isolates, markers_outlive_data,
     replays, resurrected,
 };
-use self::steps::reading;
 pub use self::steps::step_violations;
-use super::batch::{Batch, Kind, NONE};
-use super::bounds::MAX_KEYS;
-use super::broker::Broker;
+use super::batch::Kind;
 use super::labels::Trail;
 use super::monitor::bit;
-use super::round::{self, Round};
+use super::round;
 use super::{Compaction, log_selection};
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use crate::engine::world::WorldState;
 
 type State = WorldState<Compaction>;
 
@@ -31,24 +31,9 @@ fn right(state: &State, bit: u32) -> bool {
     state.actors.brokers().all(|broker| broker.wrong & bit == 0)
 }
 
-fn any_batch(state: &State, test: impl Fn(&Broker, &Batch) -> bool) -> bool {
-    state.actors.brokers().any(|broker| broker.log.batches.iter().any(|batch| test(broker, batch)))
-}
-
-fn cleaned(_: &World<Compaction>, state: &State) -> bool {
-    state.actors.brokers().any(|broker| broker.log.checkpoint != NONE)
-}
-
-fn has_aborted(_: &World<Compaction>, state: &State) -> bool {
-    any_batch(state, |broker, batch| broker.truth.is_aborted(batch) && !batch.is_empty())
-}
-
-fn stamped(_: &World<Compaction>, state: &State) -> bool {
-    any_batch(state, |_, batch| batch.due != 0)
-}
-
 /// The events after which some properties are not claimed.
-pub(super) static CONDITIONS: &[Condition<Compaction>] = &[];
+pub(super) static CONDITIONS: &[Condition<Compaction>] =
+    &[TRUNCATED, REOPENED, PRODUCER_DELETED, LOWERED, NOT_COMPACTED];
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[
@@ -88,78 +73,77 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         statement: "the latest committed record of a key is retained, unless it is a tombstone",
         assumption: "the record is not below the log start offset, and the log is not truncated",
         holds: |_, state| right(state, bit::S1),
-        applies: cleaned,
+        applies: antecedents::copies_latest_value,
     },
     Claim {
         id: "S2",
         statement: "after a key's tombstone is removed, the log holds no older committed record of that key",
         assumption: "the tombstone was the key's latest committed record; checked on the leader",
         holds: |world, state| state.actors.leaders().all(|broker| !resurrected(world, broker)),
-        applies: |_, state| state.actors.brokers().any(|broker| broker.truth.dead != [0; MAX_KEYS]),
+        applies: antecedents::removed_tombstone,
     },
     Claim {
         id: "S3",
         statement: "a consumer that reads a value and reaches its tombstone's offset within the retention time sees the tombstone or a newer record",
-        assumption: "the retention time is delete.retention.ms minus the time from the start of the cleaning round to the swap that removed the value",
-        holds: |_, state| state.violated & bit::S3 == 0,
-        applies: reading,
+        assumption: "delete.retention.ms was not lowered; the retention time is delete.retention.ms minus the time from the start of the cleaning round to the swap that removed the value",
+        holds: |world, state| LOWERED.excuses(world, state) || state.violated & bit::S3 == 0,
+        applies: |world, state| !LOWERED.excuses(world, state) && antecedents::removed_unread_tombstone(world, state),
     },
     Claim {
         id: "S3'",
         statement: "a consumer that reads a value and reaches its tombstone's offset within the full delete.retention.ms sees the tombstone or a newer record",
-        assumption: "",
-        holds: |_, state| state.violated & bit::S3_FULL == 0,
-        applies: reading,
+        assumption: "delete.retention.ms was not lowered",
+        holds: |world, state| LOWERED.excuses(world, state) || state.violated & bit::S3_FULL == 0,
+        applies: |world, state| !LOWERED.excuses(world, state) && antecedents::removed_unread_tombstone(world, state),
     },
     Claim {
         id: "S4",
         statement: "the cleaner removes records and batches, but does not reorder or alter the remaining records",
         assumption: "",
         holds: |_, state| right(state, bit::S4),
-        applies: cleaned,
+        applies: antecedents::copies_record,
     },
     Claim {
         id: "S5",
         statement: "a delete horizon never changes while its batch contains a record",
         assumption: "",
         holds: |_, state| right(state, bit::S5),
-        applies: |_, state| any_batch(state, |_, batch| batch.horizon != 0),
+        applies: antecedents::copies_horizon,
     },
     Claim {
         id: "S6",
         statement: "a tombstone gets a delete horizon only after the offset map has covered it",
         assumption: "the tombstone is the key's latest committed record",
         holds: |_, state| right(state, bit::S6),
-        applies: |_, state| any_batch(state, |_, batch| batch.horizon != 0 && batch.has_tombstone()),
+        applies: antecedents::copied_unmapped_tombstone,
     },
     Claim {
         id: "S7",
         statement: "a key's latest tombstone, or a transaction marker, stays for delete.retention.ms after the first cleaning round that retains it",
         assumption: "",
         holds: |_, state| right(state, bit::S7),
-        // A tombstone that is removed at once never gets a horizon.
-        applies: |world, state| stamped(world, state) || !right(state, bit::S7),
+        applies: |world, state| antecedents::removed_by_age(world, state) || !right(state, bit::S7),
     },
     Claim {
         id: "S8",
         statement: "a transaction marker is removed or emptied only after all data batches of its transaction",
         assumption: "checked on the leader",
         holds: |_, state| state.actors.leaders().all(markers_outlive_data),
-        applies: |_, state| state.actors.brokers().any(|broker| broker.truth.ended != [0; 2]),
+        applies: antecedents::removed_marker,
     },
     Claim {
         id: "S9",
         statement: "every aborted record in the log is covered by the transaction index",
         assumption: "checked on the leader",
         holds: |_, state| state.actors.leaders().all(index_complete),
-        applies: has_aborted,
+        applies: antecedents::serves_aborted,
     },
     Claim {
         id: "S10",
         statement: "a read_committed fetch returns every committed record in the log and no aborted record",
         assumption: "checked on the leader, from every offset",
         holds: |_, state| state.actors.leaders().all(isolates),
-        applies: has_aborted,
+        applies: antecedents::serves_aborted,
     },
     Claim {
         id: "S11",
@@ -173,59 +157,66 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
                 })
             })
         },
-        applies: |_, state| state.actors.brokers().any(|broker| !broker.log.aborted.is_empty()),
+        applies: antecedents::copies_indexed_marker,
     },
     Claim {
         id: "S12",
         statement: "neither the cleaner's upper bound nor its checkpoint exceeds the last stable offset",
-        assumption: "",
-        holds: |_, state| right(state, bit::S12) && state.actors.brokers().all(clean_is_stable),
-        applies: cleaned,
+        assumption: "no truncation has reopened a transaction below the checkpoint",
+        holds: |world, state| {
+            REOPENED.excuses(world, state) || right(state, bit::S12) && state.actors.brokers().all(clean_is_stable)
+        },
+        applies: |world, state| !REOPENED.excuses(world, state) && antecedents::could_pass_stable(world, state),
     },
     Claim {
         id: "S13",
         statement: "each key has at most one committed record below the first dirty offset",
         assumption: "",
         holds: |_, state| state.actors.brokers().all(clean_is_unique),
-        applies: cleaned,
+        applies: antecedents::copies_newer_record,
     },
     Claim {
         id: "S14",
         statement: "when a batch with a new delete horizon becomes visible, the superseded records below it are already removed",
         assumption: "",
         holds: |_, state| right(state, bit::S14),
-        applies: |_, state| any_batch(state, |_, batch| batch.horizon != 0),
+        applies: antecedents::copies_tombstone_above_superseded,
     },
     Claim {
         id: "S15",
         statement: "a crash during a swap leaves the old segments, the new segment, or the new segment followed by a suffix of the old ones",
         assumption: "",
         holds: |_, state| right(state, bit::S15),
-        applies: |world, state| {
-            world.protocol.setting.bounds.crashes
-                && state.actors.brokers().any(|broker| broker.round.as_ref().is_some_and(Round::has_group))
-        },
+        applies: antecedents::may_crash_in_a_merge,
     },
     Claim {
         id: "S16",
         statement: "replaying the log restores every producer's last sequence number",
-        assumption: "the producer has not expired",
-        holds: |world, state| state.actors.brokers().all(|broker| replays(world, broker, true)),
-        applies: |_, state| state.actors.brokers().any(|broker| broker.log.producers.iter().any(|one| one.exists)),
+        assumption: "the producer has not expired, and the log start has not passed its last batch",
+        holds: |world, state| {
+            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
+        },
+        applies: |world, state| {
+            !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, true)
+        },
     },
     Claim {
         id: "S16'",
         statement: "replaying the log restores every producer's epoch",
-        assumption: "the producer has not expired",
-        holds: |world, state| state.actors.brokers().all(|broker| replays(world, broker, false)),
-        applies: |_, state| state.actors.brokers().any(|broker| broker.log.producers.iter().any(|one| one.exists)),
+        assumption: "the producer has not expired, and the log start has not passed its last batch",
+        holds: |world, state| {
+            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
+        },
+        applies: |world, state| {
+            !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, false)
+        },
     },
     Claim {
         id: "S17",
         statement: "a follower that fetches the whole log reaches the high watermark",
         assumption: "checked on the leader; the log was not truncated",
-        holds: |_, state| state.actors.leaders().all(end_is_known),
-        applies: cleaned,
+        holds: |world, state| TRUNCATED.excuses(world, state) || state.actors.leaders().all(end_is_known),
+        applies: |world, state| !TRUNCATED.excuses(world, state) && antecedents::emptied_last_batch(world, state),
     },
     Claim {
         id: "S18",
@@ -235,57 +226,60 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
             let setting = &world.protocol.setting;
             !setting.bounds.idempotence || state.actors.brokers().all(|broker| idle_round_is_idle(setting, broker))
         },
-        applies: |world, state| world.protocol.setting.bounds.idempotence && cleaned(world, state),
+        applies: antecedents::has_clean_batch,
     },
     Claim {
         id: "L1",
         statement: "a cleaning round removes every record that its offset map supersedes, and every empty batch that is not needed",
         assumption: "the round completes; the last batch of a producer or of the log is needed",
         holds: |_, state| right(state, bit::L1),
-        applies: cleaned,
+        applies: antecedents::copies_removable,
     },
     Claim {
         id: "L2",
         statement: "once two cleaning rounds have covered a tombstone, the first round that starts delete.retention.ms later removes it",
-        assumption: "the cleaner keeps running; checked only in configurations that enable it",
-        holds: |_, state| right(state, bit::L2),
-        applies: |_, state| any_batch(state, |_, batch| batch.late > 1 && !batch.is_control()),
+        assumption: "the cleaner keeps running, and delete.retention.ms was not lowered; checked only in configurations that enable it",
+        holds: |world, state| LOWERED.excuses(world, state) || right(state, bit::L2),
+        applies: |world, state| !LOWERED.excuses(world, state) && antecedents::copies_overdue(world, state, false),
     },
     Claim {
         id: "L3",
         statement: "the first cleaning round that reads a segment removes its aborted records",
         assumption: "",
         holds: |_, state| right(state, bit::L3),
-        applies: has_aborted,
+        applies: antecedents::copies_aborted,
     },
     Claim {
         id: "L4",
         statement: "once two cleaning rounds have found no data for a marker, the first round that starts delete.retention.ms later removes it",
-        assumption: "the cleaner keeps running; checked only in configurations that enable it",
-        holds: |_, state| right(state, bit::L4),
-        applies: |_, state| any_batch(state, |_, batch| batch.late > 1 && batch.is_control()),
+        assumption: "the cleaner keeps running, and delete.retention.ms was not lowered; checked only in configurations that enable it",
+        holds: |world, state| LOWERED.excuses(world, state) || right(state, bit::L4),
+        applies: |world, state| !LOWERED.excuses(world, state) && antecedents::copies_overdue(world, state, true),
     },
     Claim {
         id: "L5",
         statement: "every cleaning round advances the first dirty offset or reaches its upper bound, and none fails",
         assumption: "",
         holds: |_, state| right(state, bit::L5),
-        applies: cleaned,
+        applies: antecedents::cleaned,
     },
     Claim {
         id: "L6",
         statement: "tombstones and markers are removed after their delete horizon, even if the log receives no more writes",
         assumption: "no write or clock tick remains, and the log is not eligible for cleaning; checked only in configurations that enable it",
         holds: |world, state| !watched(world, state) || !state.actors.brokers().any(outlived),
-        applies: |world, state| watched(world, state) && stamped(world, state),
+        applies: |world, state| {
+            watched(world, state) && (antecedents::removed_by_age(world, state) || state.actors.brokers().any(outlived))
+        },
     },
     Claim {
         id: "L7",
         statement: "every record in a closed segment is eventually cleaned",
-        assumption: "no write to this log or clock tick remains; checked only in configurations that enable it",
+        assumption: "the topic is compacted, and no write to this log or clock tick remains; checked only in configurations that enable it",
         holds: |world, state| {
             let setting = &world.protocol.setting;
             setting.bounds.patience.is_none()
+                || NOT_COMPACTED.excuses(world, state)
                 || state.actors.brokers().all(|broker| {
                     let (from, bound) = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
                     !log_selection::has_waited(setting, broker, from, bound)
@@ -295,6 +289,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         applies: |world, state| {
             let setting = &world.protocol.setting;
             setting.bounds.patience.is_some()
+                && !NOT_COMPACTED.excuses(world, state)
                 && state.actors.brokers().any(|broker| {
                     log_selection::has_waited(setting, broker, 0, broker.log.active())
                         && log_selection::is_left_alone(setting, broker)

@@ -1,7 +1,7 @@
 //! The properties about a consumer's fetch: S3 and S3'.
 
 use super::State;
-use crate::engine::world::{Action, ActionOf, World};
+use crate::engine::world::{Action, ActionOf};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Actors;
 use crate::protocols::compaction::batch::Batch;
@@ -9,14 +9,6 @@ use crate::protocols::compaction::bounds::Isolation;
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::bit;
-
-pub(super) fn reading(_: &World<Compaction>, state: &State) -> bool {
-    let broker = &state.actors.broker;
-    (0..).zip(&state.actors.reader.view).any(|(key, view): (u8, _)| {
-        view.offset != 0
-            && broker.truth.deleted_at(&broker.log, key).is_some_and(|deleted| deleted >= state.actors.reader.at)
-    })
-}
 
 /// The properties about steps that a step violates: S3 and S3', when a fetch is answered.
 #[must_use]

@@ -180,6 +180,13 @@ impl Bounds {
         self.max_lag.is_some() || self.patience.is_some()
     }
 
+    /// True if the log must store write times: for the lags, or to rebuild the producers' timestamps.
+    pub(in crate::protocols::compaction) fn records_times(&self) -> bool {
+        self.asks_for_times()
+            || self.min_lag > 0 && self.truncations + self.losses > 0
+            || self.expiry.is_some() && self.crashes
+    }
+
     /// Two keys, the second of which is only written; a map of one entry, which fills.
     pub const PARTIAL: Self = Self { map_least: 1, map_most: 1, ..Self::BASE };
 

@@ -223,6 +223,8 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         );
     list.case(Mutant::StaysAtHorizon, ("watched", watched))
         .violates(&["L2"], "What expires now is kept, and a tombstone stays a round too long")
+        // Only this variant keeps L6 without the mutant.
+        .mutant("horizon-makes-dirty", Mutant::StaysAtHorizon)
         .violates(&["L6"], "What expires now is kept, and stays for ever in an idle log");
     list.add(Smoke, "retention-of-two", Bounds { retention: 2, rolls: 2, clock: 2, ..base })
         .about(EXPOSES)
@@ -245,6 +247,8 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         &["S13"],
         "A partial round moves the first dirty offset to its bound, and what it did not map counts as clean",
     );
+    let idle = Bounds { idempotence: true, map_least: 1, map_most: 1, ..unkeyed };
+    list.case(Mutant::DirtyFromBound, ("unkeyed-idle-round", idle));
     list.case(Mutant::CheckpointFirst, ("abort", Bounds { grain: Grain::Steps, aborts: true, ..base })).violates(
         &["S13"],
         "The checkpoint is written before the groups are swapped, and an aborted round leaves what counts as clean",
@@ -256,8 +260,7 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
             &["S15"],
             "Old files are renamed last first, and after a crash an older segment comes back between newer ones",
         )
-        .violates(&["S2"], "Old files are renamed last first, and after a crash a deleted key comes back")
-        .violates(&["S7"], "Old files are renamed last first, and a client's horizon lets the tombstone go at once");
+        .violates(&["S2"], "Old files are renamed last first, and after a crash a deleted key comes back");
     list.case(Mutant::CheckpointNotReset, ("deleted-segments", Bounds { deletes: true, clock: 1, rolls: 3, ..base }));
     list.case(Mutant::StartInsideActive, ("deleted-records", deleted));
     list.case(Mutant::EmptyRangeCleaned, ("deleted-records", deleted));

@@ -20,4 +20,7 @@ pub(super) fn goals(list: &mut GoalList) {
             list.add(&id, &configuration, Aim::Violation(property), &[&["KIP-534"], sources].concat(), twin);
         }
     }
+    // The client's horizon causes this violation without the mutant. The id was released, so it stays.
+    let id = "slip/old-files-deleted-last-first/s7";
+    list.add(id, "kafka-4.4/crash", Aim::Violation("S7"), &["KIP-534"], Some("/repaired"));
 }

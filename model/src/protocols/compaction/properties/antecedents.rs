@@ -1,0 +1,202 @@
+//! The states in which a property could fail. A run that reaches none of them reports the property as not exercised.
+//!
+//! A whole round can be one step, so most of these describe the state before the round that is put to the test.
+
+use fencepost_fixtures::variants::HorizonRule;
+
+use super::State;
+use crate::engine::world::World;
+use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record};
+use crate::protocols::compaction::bounds::{MAX_KEYS, MAX_PRODUCERS};
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::{Compaction, log_selection, round};
+
+type Model = World<Compaction>;
+
+/// True if the running round, or one that can start now, has yet to copy a batch that passes `test`.
+///
+/// `test` also receives the round's time.
+fn will_copy(world: &Model, state: &State, test: impl Fn(&Broker, &Batch, u8) -> bool) -> bool {
+    let setting = &world.protocol.setting;
+    let cleaners = state.actors.brokers().take(if setting.bounds.follower_cleans { 2 } else { 1 });
+    cleaners.into_iter().any(|broker| {
+        let now = broker.round.map_or(broker.clock, |round| round.now);
+        let next = broker.round.map_or(0, |round| round.next);
+        let first = broker.log.batches.iter().find(|batch| batch.base >= next && test(broker, batch, now));
+        first.is_some_and(|batch| match &broker.round {
+            Some(round) => batch.base < round.bound.min(round.cleaned_to),
+            None => {
+                log_selection::turn(setting, broker).this
+                    && batch.base < round::bounds_of(setting, &broker.log, now, &mut Trail::default()).1
+            }
+        })
+    })
+}
+
+/// The committed records of a batch that are in the log.
+fn committed(broker: &Broker, batch: &Batch) -> impl Iterator<Item = (u8, Record)> {
+    let visible = broker.truth.is_committed(broker.log.stable(), batch);
+    batch.keyed().filter(move |(offset, _)| visible && *offset >= broker.log.start)
+}
+
+/// True if a record of `batch` replaces an older one that is still in the log.
+fn supersedes(broker: &Broker, batch: &Batch) -> bool {
+    let older = || broker.log.batches.iter().take_while(|older| older.base < batch.base);
+    committed(broker, batch)
+        .any(|(_, new)| older().flat_map(|older| committed(broker, older)).any(|(_, old)| old.key == new.key))
+}
+
+/// S1.
+pub(super) fn copies_latest_value(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |broker, batch, _| {
+        batch.keyed().any(|(offset, record)| broker.truth.newest(&broker.log, record.key) == Some((offset, false)))
+    })
+}
+
+/// S2.
+pub(super) fn removed_tombstone(_: &Model, state: &State) -> bool {
+    state.actors.brokers().any(|broker| broker.truth.dead != [0; MAX_KEYS])
+}
+
+/// S3 and S3': the consumer has read a value, and the cleaner has removed its tombstone before the consumer got there.
+pub(super) fn removed_unread_tombstone(world: &Model, state: &State) -> bool {
+    let (broker, reader) = (&state.actors.broker, &state.actors.reader);
+    let unread = |dead: u8| dead > reader.at.max(broker.log.start);
+    world.protocol.setting.bounds.retention > 0
+        && reader.view.iter().zip(broker.truth.dead).any(|(view, dead)| view.offset != 0 && unread(dead))
+}
+
+/// S4.
+pub(super) fn copies_record(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |_, batch, _| !batch.is_empty())
+}
+
+/// S5.
+pub(super) fn copies_horizon(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |_, batch, _| batch.horizon != 0)
+}
+
+fn stamps_tombstones(world: &Model) -> bool {
+    matches!(world.protocol.setting.rules.tombstones, HorizonRule::BatchHeader | HorizonRule::RecordHeader)
+}
+
+/// S6: the map filled up inside a segment, so the round copied a tombstone that it had not mapped.
+pub(super) fn copied_unmapped_tombstone(world: &Model, state: &State) -> bool {
+    stamps_tombstones(world)
+        && state.actors.brokers().any(|broker| {
+            let log = &broker.log;
+            let at = log.segment_of(log.checkpoint);
+            let unmapped = |(offset, record): (u8, Record)| record.tombstone && offset >= log.checkpoint;
+            log.checkpoint != NONE
+                && log.checkpoint > log.segments[at].base.max(log.start)
+                && log.batches_of(at).flat_map(Batch::keyed).any(unmapped)
+        })
+}
+
+/// S7 and L6: the cleaner has removed a tombstone or a marker.
+pub(super) fn removed_by_age(world: &Model, state: &State) -> bool {
+    removed_marker(world, state)
+        || state.actors.brokers().any(|broker| broker.truth.dead.iter().any(|dead| *dead > broker.log.start))
+}
+
+/// S8.
+pub(super) fn removed_marker(_: &Model, state: &State) -> bool {
+    state.actors.brokers().any(|broker| broker.truth.ended != [0; MAX_PRODUCERS])
+}
+
+fn is_aborted(broker: &Broker, batch: &Batch) -> bool {
+    broker.truth.is_aborted(batch) && !batch.is_empty() && batch.base >= broker.log.start
+}
+
+/// S9 and S10.
+pub(super) fn serves_aborted(_: &Model, state: &State) -> bool {
+    state.actors.leaders().any(|broker| {
+        broker.log.batches.iter().any(|batch| is_aborted(broker, batch) && batch.base < broker.log.stable())
+    })
+}
+
+/// S11.
+pub(super) fn copies_indexed_marker(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |broker, batch, _| {
+        batch.kind() == Kind::Abort && broker.log.aborted.iter().any(|entry| entry.last == batch.base)
+    })
+}
+
+/// S12: a closed segment has unstable records, or the log was cut after a round.
+pub(super) fn could_pass_stable(_: &Model, state: &State) -> bool {
+    state.actors.brokers().any(|broker| {
+        broker.log.stable() < broker.log.active() || broker.world.cuts > 0 && broker.log.checkpoint != NONE
+    })
+}
+
+/// S13.
+pub(super) fn copies_newer_record(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |broker, batch, _| supersedes(broker, batch))
+}
+
+/// S14.
+pub(super) fn copies_tombstone_above_superseded(world: &Model, state: &State) -> bool {
+    stamps_tombstones(world)
+        && will_copy(world, state, |broker, batch, _| {
+            let mut up_to_it = broker.log.batches.iter().take_while(|other| other.base <= batch.base);
+            batch.horizon == 0 && batch.has_tombstone() && up_to_it.any(|other| supersedes(broker, other))
+        })
+}
+
+/// S15: a swap of one segment has no order to get wrong.
+pub(super) fn may_crash_in_a_merge(world: &Model, state: &State) -> bool {
+    let setting = &world.protocol.setting;
+    let merges = |broker: &Broker| {
+        broker.rewritten(setting, &mut Trail::default()).is_some_and(|(output, _)| output.sources.len() > 1)
+    };
+    setting.bounds.crashes && state.actors.leaders().any(merges)
+}
+
+/// S16 and S16': the cleaner has emptied the batch that a replay needs, so only its header is left.
+pub(super) fn emptied_last_of_producer(state: &State, sequence: bool) -> bool {
+    state.actors.brokers().any(|broker| {
+        (1..).zip(&broker.log.producers).filter(|(_, producer)| producer.exists).any(|(id, producer)| {
+            let mut own = broker.log.batches.iter().filter(|batch| batch.producer() == id);
+            if sequence {
+                own.any(|batch| batch.last() == producer.last_data && batch.is_empty())
+            } else {
+                own.next_back().is_some_and(Batch::is_empty)
+            }
+        })
+    })
+}
+
+/// S17.
+pub(super) fn emptied_last_batch(_: &Model, state: &State) -> bool {
+    state.actors.leaders().any(|broker| broker.log.batches.last().is_some_and(Batch::is_empty))
+}
+
+/// S18.
+pub(super) fn has_clean_batch(world: &Model, state: &State) -> bool {
+    world.protocol.setting.bounds.idempotence
+        && state.actors.brokers().any(|broker| {
+            broker.log.checkpoint <= broker.log.end
+                && broker.log.batches.first().is_some_and(|batch| batch.base < broker.log.checkpoint)
+        })
+}
+
+/// L1.
+pub(super) fn copies_removable(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |broker, batch, _| batch.is_empty() || supersedes(broker, batch))
+}
+
+/// L2 for tombstones, and L4 for markers.
+pub(super) fn copies_overdue(world: &Model, state: &State, marker: bool) -> bool {
+    will_copy(world, state, |_, batch, now| batch.is_control() == marker && (2..=now + 1).contains(&batch.late))
+}
+
+/// L3.
+pub(super) fn copies_aborted(world: &Model, state: &State) -> bool {
+    will_copy(world, state, |broker, batch, _| is_aborted(broker, batch))
+}
+
+/// L5.
+pub(super) fn cleaned(_: &Model, state: &State) -> bool {
+    state.actors.brokers().any(|broker| broker.log.checkpoint != NONE)
+}

@@ -1,0 +1,46 @@
+//! The events after which some properties are not claimed, because no cleaner could keep them.
+
+use crate::engine::condition::Condition;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::NONE;
+use crate::protocols::compaction::log::Log;
+
+/// The end of the log can then be in a gap that the cleaner left.
+pub(super) const TRUNCATED: Condition<Compaction> =
+    Condition::new("after a truncation or the loss of the log's end", &["S17"], |_, state| {
+        state.actors.brokers().any(|broker| broker.world.cuts > 0)
+    });
+
+/// A truncation can remove the marker of a transaction that is already clean.
+pub(super) const REOPENED: Condition<Compaction> = Condition::new(
+    "while a truncation has reopened a transaction below the first dirty offset",
+    &["S12"],
+    |_, state| {
+        let (world, log) = (&state.actors.broker.world, &state.actors.broker.log);
+        world.cuts > 0 && log.first_unstable() < log.checkpoint && log.checkpoint <= log.high
+    },
+);
+
+/// Only a snapshot remembers such a producer.
+pub(super) const PRODUCER_DELETED: Condition<Compaction> =
+    Condition::new("after the log start has passed a producer's last batch", &["S16", "S16'"], |_, state| {
+        state.actors.brokers().any(|broker| broker.log.start > 0 && has_deleted_producer(&broker.log))
+    });
+
+/// A new horizon then gives a consumer less time than it expected, and an old one outlasts the new retention.
+pub(super) const LOWERED: Condition<Compaction> =
+    Condition::new("after delete.retention.ms was lowered", &["S3", "S3'", "L2", "L4"], |world, state| {
+        state.actors.brokers().any(|broker| broker.world.retention < world.protocol.setting.bounds.retention)
+    });
+
+pub(super) const NOT_COMPACTED: Condition<Compaction> =
+    Condition::new("while cleanup.policy is delete", &["L7"], |_, state| {
+        state.actors.brokers().any(|broker| !broker.world.compacts)
+    });
+
+fn has_deleted_producer(log: &Log) -> bool {
+    (1..).zip(&log.producers).filter(|(_, producer)| producer.exists).any(|(id, producer)| match producer.last_data {
+        NONE => !log.batches.iter().any(|batch| batch.producer() == id && batch.base >= log.start),
+        last_data => last_data < log.start,
+    })
+}

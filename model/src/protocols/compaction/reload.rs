@@ -1,0 +1,135 @@
+//! What a log keeps and rebuilds when it is truncated or loaded after a crash (2.8, 3.4).
+//!
+//! `UnifiedLog#truncateTo`, `#rebuildProducerState` and `LogLoader` in Kafka. The model stores no producer snapshots. A crash
+//! that keeps them finds the one at the active segment's base, whose content follows from the live state. An older snapshot
+//! can remember batches that are long gone, so a truncation always rebuilds the producers from the log alone.
+
+use fencepost_fixtures::variants::CompactionRules;
+
+use super::batch::{Batch, NONE};
+use super::labels::Trail;
+use super::log::{Log, Producer, Segment};
+use super::mutant::Mutant;
+
+impl Log {
+    /// Removes every batch that reaches `to`. The log ends at `to`, also if that was inside a batch.
+    pub fn truncate(&mut self, rules: &CompactionRules, to: u8, clock: u8) {
+        self.drop_from(to, clock);
+        self.rebuild_from_batches(rules, &mut Trail::default());
+    }
+
+    /// Removes the batches from `to` on, and leaves the producers as they are.
+    pub(super) fn drop_from(&mut self, to: u8, clock: u8) {
+        self.remember_decisions(to);
+        self.batches.retain(|batch| batch.next() <= to);
+        self.aborted.retain(|entry| entry.last < to);
+        self.segments.retain(|segment| segment.base <= to);
+        if self.segments.is_empty() {
+            self.segments.push(Segment { base: to, mtime: clock });
+        }
+        self.end = to;
+        self.times.truncate(to.into());
+        self.high = self.high.min(to);
+    }
+
+    /// The coordinator's decision is durable, so a transaction that loses its marker cannot end differently.
+    fn remember_decisions(&mut self, to: u8) {
+        for at in 0..self.batches.len() {
+            let data = self.batches[at];
+            let ends_it = |batch: &&Batch| batch.is_control() && batch.producer() == data.producer();
+            if data.is_transactional_data()
+                && let Some(marker) = self.batches[at..].iter().find(ends_it).filter(|marker| marker.base >= to)
+            {
+                self.batches[at] = data.with_lost_marker(Some(marker.kind()));
+            }
+        }
+    }
+
+    /// The first batch of the producer's open transaction, if that transaction had a marker that was truncated.
+    pub(super) fn reopened(&self, producer: u8) -> Option<&Batch> {
+        self.batches.iter().find(|batch| batch.producer() == producer && batch.lost_marker().is_some())
+    }
+
+    /// The log end offset that recovery finds after everything from `lost` on is gone (`LogSegment#readNextOffset`).
+    ///
+    /// It is below `lost` if the cleaner left a gap there, and can be below the log start.
+    pub(super) fn recovered_end(&self, lost: u8) -> u8 {
+        let last_batch_end = self.batches.iter().rfind(|batch| batch.next() <= lost).map_or(0, Batch::next);
+        last_batch_end.max(self.segments[self.segment_of(lost)].base)
+    }
+
+    /// Ends the log where recovery finds its end. A log that would end below its start is replaced by an empty one.
+    pub(super) fn recover_end(&mut self, lost: u8, clock: u8) {
+        let end = self.recovered_end(lost);
+        if end < self.start {
+            self.batches.clear();
+            self.aborted.clear();
+            self.segments.clear();
+            self.drop_from(self.start, clock);
+        } else if end < self.end {
+            self.drop_from(end, clock);
+        }
+    }
+
+    /// Rebuilds the producers and the active segment's transaction index without a snapshot (`LogSegment#recover`).
+    ///
+    /// A transaction then starts at its first remaining batch. It has no entry if the cleaner removed all of its batches.
+    pub(super) fn rebuild_from_batches(&mut self, rules: &CompactionRules, trail: &mut Trail) {
+        let active = self.active();
+        let mut replay = Self::new(0);
+        for batch in self.replayed_batches() {
+            replay.append(rules, Mutant::None, *batch, self.written_at(batch.base), &mut Trail::default());
+        }
+        self.aborted.retain(|entry| entry.last < active);
+        self.aborted.extend(replay.aborted.into_iter().filter(|entry| entry.last >= active));
+        self.producers = self.replayed(rules, trail);
+        for (producer, replayed) in self.producers.iter_mut().zip(replay.producers) {
+            producer.seen = if producer.exists { replayed.seen } else { 0 };
+        }
+    }
+
+    /// A replay skips what is below the log start, but recovery reads the whole active segment.
+    pub(super) fn replayed_batches(&self) -> impl Iterator<Item = &Batch> {
+        let from = self.start.min(self.active());
+        self.batches.iter().filter(move |batch| batch.last() >= from)
+    }
+
+    /// Rebuilds the producers from the snapshot at the active segment's base and the batches after it.
+    ///
+    /// That gives the live state again, except for the last data batch of a producer whose batches span an expiry.
+    pub(super) fn rebuild_from_snapshot(&mut self, expiry: Option<u8>, clock: u8) {
+        let active = self.active();
+        for (id, mut producer) in (1..).zip(self.producers) {
+            // A snapshot does not list the transactions whose marker is above the high watermark.
+            producer.undecided = NONE;
+            if let Some(expiry) = expiry.filter(|_| producer.exists) {
+                let own = || self.batches.iter().filter(|batch| batch.producer() == id);
+                let data = own().rfind(|batch| batch.base >= active && !batch.is_control());
+                let in_snapshot = own().rfind(|batch| batch.base < active);
+                if let Some(data) = data.filter(|data| data.epoch == producer.epoch) {
+                    producer.last_data = data.last();
+                } else if in_snapshot
+                    .is_some_and(|last| !last.is_transactional_data() && clock >= self.written_at(last.base) + expiry)
+                {
+                    producer.last_data = NONE;
+                }
+            }
+            self.producers[usize::from(id - 1)] = producer;
+        }
+    }
+
+    /// Removes every producer that has been idle for `expiry` ticks (`ProducerStateManager#removeExpiredProducers`).
+    pub(super) fn expire_producers(&mut self, expiry: Option<u8>, clock: u8) {
+        for producer in self.producers.iter_mut().filter(|producer| producer.is_expired(expiry, clock)) {
+            // The transaction still holds the last stable offset back.
+            *producer = Producer { undecided: producer.undecided, ..Producer::default() };
+        }
+    }
+}
+
+impl Producer {
+    /// A producer that is known only from an emptied marker has no timestamp, so it expires at once.
+    pub(super) fn is_expired(&self, expiry: Option<u8>, clock: u8) -> bool {
+        self.exists && self.open == NONE && expiry.is_some_and(|expiry| self.seen == 0 || clock >= self.seen + expiry)
+    }
+}
