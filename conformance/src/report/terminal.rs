@@ -275,7 +275,7 @@ fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
     match (shown.len(), faults.iter().filter(|result| result.was_compared()).count()) {
         (_, 0) => writeln!(out, "None of them could be compared.")?,
         (0, compared) if compared < faults.len() => {
-            writeln!(out, "The target reproduces none of the {compared} that were compared.")?
+            writeln!(out, "The target reproduces none (compared: {compared}).")?
         }
         (0, _) => writeln!(out, "The target reproduces none.")?,
         (count, _) => writeln!(out, "The target reproduces {count}:")?,
