@@ -29,7 +29,7 @@ use crate::registry::{Registry, Subject, UnknownName, matches};
 pub use crate::render::check::table as report;
 use outcome::{Outcome, Run, Unviolated};
 use own::OwnCheck;
-use plan::{Engine, Item, Results, execute, execute_with};
+use plan::{Decider, Engine, Item, Results, execute, execute_with};
 use progress::Watcher;
 use spread::Spread;
 use verdict::{Dead, Report, judge};
@@ -137,17 +137,26 @@ pub(crate) fn against(
     }));
     // Labels are looked for by the local search only, so nothing is called dead where the runs are spread.
     let whole = unfiltered && options.spread.is_none();
-    let (results, places) = match &options.spread {
+    let ((results, deciders), places) = match &options.spread {
         Some(spread) => {
             // Random walks cannot be split across workers, so each process takes them itself afterwards.
             items.sort_by_key(|item| item.subject.walks().is_some());
             let (exhaustive, sampled) = items.split_at(items.partition_point(|item| item.subject.walks().is_none()));
             let (mut results, places) = spread::execute(exhaustive, options, spread, watcher)?;
             results.extend(execute(sampled, options, false, &progress::Nothing));
-            (results, places)
+            let deciders = exhaustive.iter().map(|_| Decider::Workers).chain(sampled.iter().map(|_| Decider::Walks));
+            ((results, deciders.collect()), places)
         }
         None => (execute_with(engine, &items, options, whole, watcher), Vec::new()),
     };
+    for ((item, results), decider) in items.iter_mut().zip(&results).zip(&deciders) {
+        // The pinned counts include the states after a violation that the symbolic search does not mark.
+        if let (Some(row), Some(counted), Decider::Symbolic { other_count: true }) =
+            (&mut item.row, &results.counted, decider)
+        {
+            (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
+        }
+    }
     let mut report = judge(&items, &results);
     if let Some(spread) = &options.spread {
         let counts = results.iter().filter_map(|results| Some(results.counted.as_ref()?.progress.unique));
@@ -168,18 +177,19 @@ pub(crate) fn against(
         bless(registry, &matrices, &items, &results, &mut report, options)?;
     }
     let mut runs = Vec::<Run>::new();
-    for (item, results) in items.iter().zip(&results) {
+    for ((item, results), decider) in items.iter().zip(&results).zip(deciders) {
         let counted = results.counted.as_ref().expect("every configuration is counted");
         let first = runs.last().map_or(0, |run| run.verdicts.end);
         let verdicts = first..first + 1 + results.shortest.len();
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
         let warnings = own.map(|own| own.judge(results, &mut report.verdicts[verdicts.clone()]));
         // Workers also count the level that they are expanding and the one that they are filling.
-        let open_levels = if options.spread.is_some() { 2 } else { 0 };
-        let by_levels = counted.cut.is_some() && engine == Engine::Fencepost && item.subject.state_space().is_some();
+        let open_levels = if decider == Decider::Workers { 2 } else { 0 };
+        let by_levels = counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Workers);
         runs.push(Run {
             subject: Arc::clone(&item.subject),
             protocol: item.protocol,
+            decider,
             verdicts,
             unviolated: Unviolated::of(item.subject.as_ref(), counted),
             complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),

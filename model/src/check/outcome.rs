@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 use serde_json::json;
 
+use super::plan::Decider;
 use super::verdict::{Report, Verdict};
 use crate::engine::runs::Counted;
 use crate::protocols::keys::About;
@@ -83,6 +84,7 @@ impl Unviolated {
 pub(crate) struct Run {
     pub(crate) subject: Arc<dyn Subject>,
     pub(crate) protocol: &'static str,
+    pub(crate) decider: Decider,
     /// Its place among the report's verdicts. The first is the summary.
     pub(crate) verdicts: Range<usize>,
     /// `None` if the run was cut short.
@@ -127,6 +129,7 @@ impl Outcome {
         json["not_run"] = json!(self.not_run);
         for run in &self.runs {
             let summary = &mut json["verdicts"][run.verdicts.start];
+            summary["engine"] = json!(<&str>::from(run.decider));
             if let Some(properties) = &run.unviolated {
                 summary["exercised"] = json!(properties.exercised);
                 summary["not_exercised"] = json!(properties.not_exercised);

@@ -11,7 +11,7 @@ use crate::engine::limits::{Cut, Observer, Progress};
 use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::search::Labels;
-use crate::engine::survey::Request;
+use crate::engine::survey::{Request, Strategy};
 use crate::matrix::Row;
 use crate::registry::Subject;
 
@@ -58,12 +58,36 @@ impl Results {
 /// Which search decides a configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Engine {
-    /// One breadth-first pass with cached handlers
+    /// Start with `fencepost`, and move to `symbolic` if the search grows large
     #[default]
+    Auto,
+    /// One breadth-first pass with cached handlers
     Fencepost,
+    /// Sets of states in a decision diagram, for protocols with several actors
+    Symbolic,
     /// Stateright's checkers: slower, but the depth-first search needs less memory
     Stateright,
 }
+
+/// The search that decided a configuration.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Decider {
+    #[default]
+    Fencepost,
+    Symbolic {
+        /// True if the explicit search would count more states; see [`crate::engine::symbolic`].
+        other_count: bool,
+    },
+    Stateright,
+    Walks,
+    Workers,
+}
+
+/// A search of unknown size moves to the symbolic engine beyond this many states, which take about 0.1 seconds.
+const SYMBOLIC_BEYOND_STATES: u64 = 100_000;
+/// A configuration that is known to be at most this large stays with the explicit search, which uses all threads.
+const EXPLICIT_STATES: u64 = 20_000_000;
 
 struct Told<'a> {
     watcher: &'a dyn Watcher,
@@ -79,7 +103,7 @@ impl Observer for Told<'_> {
 
 /// Runs all that `items` need. `whole` says that they are all there are, so that what none of them reaches is dead.
 pub fn execute(items: &[Item], options: &Options, whole: bool, watcher: &dyn Watcher) -> Vec<Results> {
-    execute_with(Engine::default(), items, options, whole, watcher)
+    execute_with(Engine::default(), items, options, whole, watcher).0
 }
 
 pub(super) fn execute_with(
@@ -88,8 +112,8 @@ pub(super) fn execute_with(
     options: &Options,
     whole: bool,
     watcher: &dyn Watcher,
-) -> Vec<Results> {
-    let mut results = vec![Results::default(); items.len()];
+) -> (Vec<Results>, Vec<Decider>) {
+    let mut results = vec![<(Results, Decider)>::default(); items.len()];
     let mut jobs: Vec<_> = items.iter().zip(&mut results).enumerate().collect();
     jobs.sort_by_key(|(_, (item, _))| std::cmp::Reverse(item.weight));
     let busy = options.threads.clamp(1, items.len().max(1));
@@ -108,16 +132,25 @@ pub(super) fn execute_with(
         }
     });
     watcher.end();
-    results
+    results.into_iter().unzip()
 }
 
-fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told: &Told<'_>) -> Results {
+fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told: &Told<'_>) -> (Results, Decider) {
     let (subject, limits) = (&told.item.subject, &options.limits);
     let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
-    let request =
-        Request { label_states: full.or(smoke).unwrap_or(0), spare_threads: Some(spare), ..Request::new(limits, told) };
-    let survey = subject.state_space().filter(|_| engine == Engine::Fencepost).map(|space| space.survey(&request));
+    let strategy = match engine {
+        Engine::Auto if !(1..=EXPLICIT_STATES).contains(&told.item.weight) => Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+        Engine::Symbolic => Strategy::Symbolic,
+        _ => Strategy::Explicit,
+    };
+    let request = Request {
+        strategy,
+        label_states: full.or(smoke).unwrap_or(0),
+        spare_threads: Some(spare),
+        ..Request::new(limits, told)
+    };
+    let survey = subject.state_space().filter(|_| engine != Engine::Stateright).map(|space| space.survey(&request));
     let mut results = if let Some(survey) = &survey {
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
@@ -130,7 +163,13 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     };
     results.smoke_labels = smoke.map(labels);
     results.full_labels = full.map(labels);
-    results
+    let decider = match survey.map(|survey| survey.symbolic) {
+        Some(Some(findings)) => Decider::Symbolic { other_count: findings.unmarked },
+        Some(None) => Decider::Fencepost,
+        None if subject.walks().is_some() => Decider::Walks,
+        None => Decider::Stateright,
+    };
+    (results, decider)
 }
 
 /// Adds the shortest counterexample of each property that failed or is expected to.

@@ -212,7 +212,9 @@ pub fn short(number: u64) -> String {
 }
 
 fn short_float(number: f64) -> String {
-    if number >= 999_500.0 {
+    if number >= 999_950_000.0 {
+        format!("{:.1}G", number / 1e9)
+    } else if number >= 999_500.0 {
         format!("{:.1}M", number / 1e6)
     } else if number >= 10_000.0 {
         format!("{:.0}k", number / 1e3)

@@ -212,6 +212,15 @@ fn check(
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
+    for subject in own.iter().map(|check| &check.custom.subject).filter(|_| flags.engine == Engine::Symbolic) {
+        let obstacle = subject.state_space().map_or(Some("it takes random walks"), |space| space.symbolic_obstacle());
+        if let Some(reason) = obstacle {
+            warn(&format!("the symbolic search does not apply to {}, because {reason}", subject.name()));
+        }
+    }
+    if args.bless && flags.engine == Engine::Symbolic {
+        return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine symbolic"));
+    }
     if args.bless && directory.is_none() {
         return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));
     }

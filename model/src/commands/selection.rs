@@ -15,10 +15,13 @@ use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
 use crate::engine::protocol::Walks;
 use crate::engine::runs::{Counted, Order, Shortest};
-use crate::engine::survey::{Request, Survey};
+use crate::engine::survey::{Request, Strategy, Survey};
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::show;
+
+/// Most counterexamples lie within the first states, where the explicit search finds them without exhausting the rest.
+const SYMBOLIC_BEYOND_STATES: u64 = 10_000_000;
 
 pub(super) struct Selection {
     pub(super) subject: Arc<dyn Subject>,
@@ -124,7 +127,11 @@ impl Search {
 
     /// Explores the configuration until `enough`, or takes its random walks. Only the former gives a survey with paths.
     pub(super) fn count(&self, subject: &dyn Subject, enough: &dyn Fn(&Survey) -> bool) -> (Counted, Option<Survey>) {
-        let request = Request { enough, ..Request::new(&self.limits, &self.progress) };
+        let request = Request {
+            enough,
+            strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+            ..Request::new(&self.limits, &self.progress)
+        };
         let survey = subject.state_space().map(|space| space.survey(&request));
         let sample = || subject.count(Order::DepthFirst, 1, &self.limits, &self.progress);
         (survey.as_ref().map_or_else(sample, Survey::counted), survey)

@@ -16,5 +16,6 @@ pub mod search;
 pub mod simulate;
 pub mod story;
 pub mod survey;
+pub(crate) mod symbolic;
 pub mod walks;
 pub mod world;

@@ -11,6 +11,7 @@
 //! | `uncached` | whole states, for any protocol |
 //! | `single` | the state of the only actor |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
+//! | `strategy` | hands a large search over to the symbolic engine |
 //! | `audit` | compares a representation with [`World`] |
 //! | `rest` | checks that every run can reach a quiescent state |
 
@@ -20,6 +21,7 @@ mod pass;
 mod rest;
 mod single;
 mod space;
+mod strategy;
 mod tree;
 mod uncached;
 mod visited;
@@ -30,17 +32,27 @@ use std::sync::atomic::AtomicUsize;
 use std::time::Instant;
 
 pub use cached::reads::{Reads, Scope};
+pub(crate) use space::Facts;
+pub(crate) use strategy::Strategy;
+pub(crate) use tree::ones;
+
+pub use super::symbolic::Hints;
 
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
 use super::protocol::Protocol;
 use super::runs::{Cost, Counted, Shortest};
+use super::symbolic::{Findings, Symbolic};
 use super::world::World;
 use space::{Space, StepAt};
 
 /// The reachable states of a configuration, in the representation that the search uses.
 #[non_exhaustive]
-pub struct StateSpace(Box<dyn Searchable>);
+pub struct StateSpace {
+    explicit: Box<dyn Searchable>,
+    /// The error says why the symbolic search does not apply.
+    symbolic: Result<Symbolic, &'static str>,
+}
 
 trait Searchable {
     fn search(&self, request: &Request<'_>, survey: &mut Survey);
@@ -61,7 +73,8 @@ impl<S: Space> Searchable for S {
 impl StateSpace {
     /// Whole states, identified by 64-bit fingerprints. Every handler runs at every step.
     pub fn uncached<P: Protocol>(protocol: &P) -> Self {
-        Self(Box::new(uncached::Uncached(World::new(protocol.clone()))))
+        let explicit = Box::new(uncached::Uncached(World::new(protocol.clone())));
+        Self { explicit, symbolic: Err("its protocol does not implement `Reads`") }
     }
 
     /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
@@ -69,30 +82,41 @@ impl StateSpace {
     /// # Panics
     /// If the protocol has a lossy network or more than six actors.
     pub fn cached<P: Reads>(protocol: &P) -> Self {
-        Self(Box::new(cached::Tables::new(World::new(protocol.clone()))))
+        Self {
+            explicit: Box::new(cached::Tables::new(World::new(protocol.clone()))),
+            symbolic: Symbolic::new(protocol),
+        }
     }
 
     /// For a configuration with one actor, no messages and no step violations.
     pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
         assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
-        Self(Box::new(single::Single(World::new(protocol.clone()))))
+        Self {
+            explicit: Box::new(single::Single(World::new(protocol.clone()))),
+            symbolic: Err("it has only one actor"),
+        }
     }
 
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones.
     /// Returns the number of states compared, or the first difference.
     pub fn audit(self, states: usize) -> Result<usize, String> {
-        self.0.audit(states, false)
+        self.explicit.audit(states, false)
     }
 
     /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
     pub(crate) fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
-        self.0.audit(states, true)
+        self.explicit.audit(states, true)
+    }
+
+    /// Why the symbolic search cannot explore this configuration.
+    pub(crate) fn symbolic_obstacle(&self) -> Option<&'static str> {
+        self.symbolic.as_ref().err().copied()
     }
 
     pub(crate) fn survey(self, request: &Request<'_>) -> Survey {
         let start = Instant::now();
         let mut survey = Survey::default();
-        if catch_unwind(AssertUnwindSafe(|| self.0.search(request, &mut survey))).is_err() {
+        if catch_unwind(AssertUnwindSafe(|| self.run(request, &mut survey))).is_err() {
             survey.cut = Some(Cut::Panicked);
         }
         survey.cost = Cost::since(start);
@@ -111,6 +135,7 @@ pub(crate) struct Request<'a> {
     pub(crate) enough: &'a dyn Fn(&Survey) -> bool,
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub(crate) spare_threads: Option<&'a AtomicUsize>,
+    pub(crate) strategy: Strategy,
     pub(crate) limits: &'a Limits,
     pub(crate) observer: &'a dyn Observer,
 }
@@ -118,7 +143,15 @@ pub(crate) struct Request<'a> {
 impl<'a> Request<'a> {
     /// All states and all properties, without labels, on one thread.
     pub(crate) fn new(limits: &'a Limits, observer: &'a dyn Observer) -> Self {
-        Self { properties: u64::MAX, label_states: 0, enough: &|_| false, spare_threads: None, limits, observer }
+        Self {
+            properties: u64::MAX,
+            label_states: 0,
+            enough: &|_| false,
+            spare_threads: None,
+            strategy: Strategy::Explicit,
+            limits,
+            observer,
+        }
     }
 }
 
@@ -136,12 +169,16 @@ pub(crate) struct Survey {
     steps: BTreeMap<Vec<u16>, StepAt>,
     ignored: Option<String>,
     cost: Cost,
+    /// True if the explicit search has visited every state.
+    complete: bool,
+    /// Present if the symbolic search took over.
+    pub(crate) symbolic: Option<Findings>,
 }
 
 impl Survey {
     /// The shortest path to a violation of the property with this index.
     pub(crate) fn violation(&self, property: usize) -> Option<Indices> {
-        self.violations.get(&property).map(|state| self.tree.path(*state))
+        self.shortest(property).path
     }
 
     /// The shortest path whose last step has all these labels.
@@ -162,9 +199,10 @@ impl Survey {
     }
 
     pub(crate) fn counted(&self) -> Counted {
+        let symbolic = self.symbolic.as_ref().map_or(0, |findings| findings.facts.failed);
         Counted {
             progress: self.progress,
-            failed: self.violations.keys().map(|property| 1 << property).sum(),
+            failed: self.violations.keys().fold(symbolic, |failed, property| failed | 1 << property),
             applied: self.applied,
             ignored: self.ignored.clone(),
             cut: self.cut,
@@ -173,12 +211,12 @@ impl Survey {
     }
 
     pub(crate) fn shortest(&self, property: usize) -> Shortest {
-        let Some(state) = self.violations.get(&property) else {
+        let explicit = self.violations.get(&property).map(|state| (self.tree.path(*state), u64::from(*state) + 1));
+        let Some((path, unique)) = explicit.or_else(|| self.symbolic.as_ref()?.paths.get(&property).cloned()) else {
             return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
         };
         // A violation that was found before a limit is still the shortest.
-        let path = self.tree.path(*state);
-        let progress = Progress { unique: u64::from(*state) + 1, depth: path.0.len() as u64, ..self.progress };
+        let progress = Progress { unique, depth: path.0.len() as u64, ..self.progress };
         Shortest { path: Some(path), progress, cut: None, cost: self.cost }
     }
 }

@@ -102,6 +102,7 @@ pub(super) fn run<'a, N: Clone + Send>(
             survey.progress.depth += 1;
         }
     }
+    survey.complete = level.is_empty();
 }
 
 /// Moves states from the front of the level into tasks, whose buffers are reused.

@@ -100,14 +100,14 @@ pub(super) struct StepAt {
 
 /// The properties that a state violates and the antecedents that it meets, one bit each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Facts {
-    pub(super) failed: u64,
-    pub(super) applied: u64,
+pub(crate) struct Facts {
+    pub(crate) failed: u64,
+    pub(crate) applied: u64,
 }
 
 impl Facts {
     /// Those of these facts that are true of a state.
-    pub(super) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
+    pub(crate) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
         let claims = world.protocol.properties();
         let unviolated = ones(self.failed).map_while(|index| Some((index, claims.get(index)?)));
         let unmet = ones(self.applied).map_while(|index| Some((index, observation(&world.protocol, index)?)));

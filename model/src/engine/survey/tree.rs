@@ -31,7 +31,7 @@ impl Branches {
 }
 
 /// The positions of the bits that are set.
-pub(super) fn ones(mut bits: u64) -> impl Iterator<Item = usize> {
+pub(crate) fn ones(mut bits: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let position = bits.trailing_zeros() as usize;
         bits &= bits.checked_sub(1)?;

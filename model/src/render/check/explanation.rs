@@ -5,6 +5,7 @@ use std::fmt::Write;
 use super::table::grouped;
 use super::{paragraph, wrapped};
 use crate::check::outcome::{Outcome, Run};
+use crate::check::plan::Decider;
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::limits::Cut;
 use crate::matrix::Matrix;
@@ -92,13 +93,16 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
     let states = grouped(summary.unique);
     let searched = match (summary.found, summary.simulated) {
         (Answer::Cut(_), _) => format!("the first {states} states"),
-        (_, Some(walks)) => format!("{} random walks, which visited {states} states", grouped(walks.number)),
+        (_, Some(walks)) => format!("{} random walks through {states} states", grouped(walks.number)),
+        (_, None) if matches!(run.decider, Decider::Symbolic { .. }) => {
+            format!("all {states} states (symbolic search)")
+        }
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
     let violations = outcome.verdicts(run).iter().filter(|verdict| matches!(verdict.found, Answer::FailsIn(_)));
     paragraph(&match violations.count() {
-        0 if summary.simulated.is_some() => format!("No violation in {searched} and prove nothing."),
+        0 if summary.simulated.is_some() => format!("No violation in {searched}. They prove nothing."),
         0 if partly => format!("No violation in {searched}, but some properties were not checked in all of them."),
         0 => format!("No violation in {searched}."),
         1 => format!("1 property is violated. Checked {searched}."),
@@ -129,6 +133,10 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     if !unviolated.unchecked.is_empty() {
         out +=
             &paragraph("The run reached states outside these properties' conditions. --unconditional checks them too.");
+    }
+    if run.decider == (Decider::Symbolic { other_count: true }) {
+        out +=
+            &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");
     }
     out.extend(run.warnings.iter().map(|warning| paragraph(&format!("Warning: {warning}"))));
     if violations.is_empty() && adds_no_states(run, summary) {

@@ -6,6 +6,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::explanation::{established, unchecked, unexpected};
 use crate::check::outcome::Outcome;
+use crate::check::plan::Decider;
 use crate::check::progress::short;
 use crate::check::verdict::{Answer, Place, Report, Verdict};
 
@@ -29,7 +30,7 @@ pub fn grouped(number: u64) -> String {
 /// The report as text. It has colours, which the stream that it goes to takes out where they are not wanted.
 #[must_use]
 pub fn text(report: &Report, program: &str) -> String {
-    let mut text = table(&report.verdicts);
+    let mut text = table(&report.verdicts, &[]);
     for verdict in report.verdicts.iter().filter(|verdict| !verdict.as_expected) {
         explain(&mut text, verdict, program);
     }
@@ -50,7 +51,8 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
         details.extend(if run.own { Some(established(outcome, run)) } else { left });
     }
     details.retain(|detail| !detail.is_empty());
-    details.insert(0, table(&verdicts));
+    let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
+    details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
     details.join("\n") + &footer(&outcome.report, program)
 }
 
@@ -109,12 +111,14 @@ fn parts(name: &str) -> [&str; 3] {
     std::array::from_fn(|_| parts.next().unwrap_or(""))
 }
 
-fn table(verdicts: &[Verdict]) -> String {
+/// `symbolic` has the positions of the summaries that the symbolic search decided.
+fn table(verdicts: &[Verdict], symbolic: &[usize]) -> String {
     const HEADER: [&str; 10] =
         ["PROTOCOL", "VARIANT", "BOUNDS", "PROPERTY", "EXPECTED", "FOUND", "STATES", "DEPTH", "SECONDS", "MEMORY"];
     let rows: Vec<([String; 10], bool)> = verdicts
         .iter()
-        .map(|verdict| {
+        .enumerate()
+        .map(|(index, verdict)| {
             let [protocol, variant, bounds] = parts(&verdict.configuration).map(str::to_owned);
             let word = |answer: Answer| match (answer, verdict.simulated) {
                 (Answer::Holds, Some(_)) => "not violated".to_owned(),
@@ -130,6 +134,9 @@ fn table(verdicts: &[Verdict]) -> String {
             }
             if verdict.is_summary() && verdict.differences.is_empty() && !verdict.statement.is_empty() {
                 found.clone_from(&verdict.statement);
+            }
+            if symbolic.contains(&index) {
+                found.push_str(", symbolic");
             }
             if let Some(walks) = verdict.simulated {
                 let _ = write!(found, ", simulated: {} walks, seed {}", grouped(walks.number), walks.seed);

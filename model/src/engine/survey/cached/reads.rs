@@ -3,6 +3,7 @@
 use std::hash::Hash;
 
 use crate::engine::protocol::Protocol;
+use crate::engine::symbolic::Hints;
 use crate::engine::world::{ActionOf, Envelope};
 
 /// What a function reads in addition to the acting actor's state and the event.
@@ -48,6 +49,11 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
 
     /// What the properties read of the network. `None` means that with this network they may read the whole state.
     fn network_view(&self, network: &[Envelope<Self::Msg>]) -> Option<Self::View>;
+
+    /// Further declarations, which make the symbolic search faster.
+    fn hints(&self) -> Hints<Self> {
+        Hints::default()
+    }
 
     /// True if [`Protocol::set_actor_state`] removes those entries of the last actor that no other actor needs.
     /// Such an entry must never be needed again, and no handler or timer may depend on its removal.

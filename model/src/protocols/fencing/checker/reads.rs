@@ -1,6 +1,6 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use crate::engine::survey::{Reads, Scope};
+use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;
@@ -26,6 +26,25 @@ impl Reads for Fencing {
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
         // S10 compares the loaded state with the epochs that the clients know.
         if matches!(action, Action::Timeout(_, Timer::FailOver { .. })) { Scope::Everything } else { Scope::Own }
+    }
+
+    fn hints(&self) -> Hints<Self> {
+        Hints {
+            network_views_combine: true,
+            is_busy: |timer| {
+                !matches!(
+                    timer,
+                    Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::Session(_)
+                )
+            },
+            progress: |state| {
+                let ActorState::Broker(broker) = state else { return 0 };
+                let epochs = broker.now.members.iter().map(|member| u32::try_from(member.epoch).unwrap_or(0));
+                (u32::from(broker.now.script_version) + u32::try_from(broker.now.group_epoch).unwrap_or(0)) << 8
+                    | epochs.sum::<u32>()
+            },
+            merge_entries: None,
+        }
     }
 
     fn actor_view(&self, state: &ActorState) -> Option<View> {

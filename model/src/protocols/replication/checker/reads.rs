@@ -1,6 +1,6 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use crate::engine::survey::{Reads, Scope};
+use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
@@ -8,7 +8,7 @@ use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::enabled::can_apply;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
 use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::properties::may_truncate;
+use crate::protocols::replication::properties::{is_periodic, may_truncate};
 use crate::protocols::replication::replica_state::Role;
 
 /// What the properties read while a message is in flight.
@@ -31,6 +31,20 @@ pub enum View {
         fetch_epochs: [u16; MAX_BROKERS],
         may_truncate: bool,
     },
+}
+
+/// Counters that only rise, the slowest first.
+fn progress(state: &ActorState) -> u32 {
+    match state {
+        ActorState::Controller(one) => {
+            one.spent.iter().chain([&one.now.index, &one.last_lost]).map(|n| u32::from(*n)).sum()
+        }
+        ActorState::Broker(one) => {
+            let offsets = one.remotes.iter().map(|remote| remote.end + 1).chain([one.log.end, one.high]);
+            let offsets = offsets.map(Offset::unsigned_abs).sum();
+            u32::from_be_bytes([one.crashes + one.broker_epoch, one.index, one.round + one.lags + one.written, offsets])
+        }
+    }
 }
 
 impl Reads for Replication {
@@ -78,6 +92,22 @@ impl Reads for Replication {
         let may_truncate = network.iter().any(|envelope| may_truncate(&envelope.msg));
         // With an empty network, the test for quiescence reads every actor.
         (!network.is_empty()).then_some(View::Network { fetch_epochs, may_truncate })
+    }
+
+    fn hints(&self) -> Hints<Self> {
+        Hints {
+            network_views_combine: true,
+            is_busy: |timer| !is_periodic(*timer),
+            progress,
+            merge_entries: Some(|to, from| {
+                let (ActorState::Controller(to), ActorState::Controller(from)) = (to, from) else {
+                    unreachable!("only the controller has entries")
+                };
+                to.log.extend_from_slice(&from.log);
+                to.log.sort_unstable();
+                to.log.dedup();
+            }),
+        }
     }
 
     const PRUNES: bool = true;

@@ -4,13 +4,17 @@ use super::scene::{PRODUCER, committed};
 use super::text::{broker, name, set};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::{Action, WorldState};
+use crate::engine::world::{Action, World, WorldState};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::controller::members;
+use crate::protocols::replication::properties::at_rest;
 
 /// Describes how the last step of `walk` violated `property`.
-pub(crate) fn harm(_: &Replication, walk: &Walk<Replication>, property: &str) -> Option<Harm> {
+pub(crate) fn harm(protocol: &Replication, walk: &Walk<Replication>, property: &str) -> Option<Harm> {
     let (before, action, state) = last_step(walk)?;
+    // The convergence properties judge the state after the periodic timers have run.
+    let rest = matches!(property, "P7a" | "P7c").then(|| at_rest(&World::new(protocol.clone()), state)).flatten();
+    let state = rest.as_ref().unwrap_or(state);
     let (actors, image) = (&state.actors, &state.actors.controller.now);
     let replica = |id: u8| actors.brokers().get(usize::from(id));
     let (actor, peer) = match action {
@@ -63,7 +67,7 @@ pub(crate) fn harm(_: &Replication, walk: &Walk<Replication>, property: &str) ->
                 replica(image.leader)?.high
             )
         }
-        "P7a" => format!("Nothing more happens, and the ISR stays at {}.", set(image.isr)),
+        "P7a" => format!("Only fetches and the lag timer remain, and the ISR ends up as {}.", set(image.isr)),
         "P7b" => format!(
             "{who} is stuck at offset {}: {} keeps rejecting its position.",
             replica(actor)?.log.end,

@@ -31,16 +31,18 @@ pub fn is_quiescent(world: &World<Replication>, state: &State) -> bool {
     if !state.network.is_empty() {
         return false;
     }
-    let periodic = |timer| {
-        matches!(timer, Timer::Poll | Timer::Copy | Timer::Expire { .. } | Timer::ShrinkIsr | Timer::Checkpoint)
-    };
     let leads_back = |action| observable(exchange(world, state, action)) == observable(state.clone());
-    enabled(world, state, |timer| !periodic(timer)).is_empty()
+    enabled(world, state, |timer| !is_periodic(timer)).is_empty()
         && enabled(world, state, |timer| timer != Timer::Checkpoint).into_iter().all(leads_back)
 }
 
+/// True for a timer that recurs in Kafka without an outside event.
+pub(in crate::protocols::replication) fn is_periodic(timer: Timer) -> bool {
+    matches!(timer, Timer::Poll | Timer::Copy | Timer::Expire { .. } | Timer::ShrinkIsr | Timer::Checkpoint)
+}
+
 /// If `state` is quiescent, returns what becomes of it once the timers that the bounds leave out have run too.
-pub(super) fn at_rest(world: &World<Replication>, state: &State) -> Option<State> {
+pub(in crate::protocols::replication) fn at_rest(world: &World<Replication>, state: &State) -> Option<State> {
     let mut rest = is_quiescent(world, state).then(|| state.clone())?;
     for _ in 0..TIMER_ROUNDS {
         let before = observable(rest.clone());

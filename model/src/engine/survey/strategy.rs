@@ -1,0 +1,67 @@
+//! Chooses between the explicit and the symbolic search.
+//!
+//! The explicit search is the faster one for small state spaces and shallow bugs, so it always starts. If the space turns
+//! out to be large, the symbolic search takes over. If that one exceeds its limits, the explicit search gets the rest of
+//! the time, because it reports every violation up to the depth that it reaches.
+
+use std::time::Instant;
+
+use super::{Request, StateSpace, Survey};
+use crate::engine::limits::{Cut, Limits};
+use crate::engine::symbolic::{Findings, Symbolic};
+
+/// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
+const RECOUNT_STATES: u64 = 20_000_000;
+
+/// Which search decides.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Strategy {
+    Explicit,
+    /// Falls back to the explicit search only where the symbolic one does not apply.
+    Symbolic,
+    /// Moves to the symbolic search beyond this many states, where that pays.
+    Beyond(u64),
+}
+
+impl StateSpace {
+    pub(super) fn run(&self, request: &Request<'_>, survey: &mut Survey) {
+        // A limit on states is a request for the explicit search's first states.
+        let pays = |symbolic: &Symbolic| symbolic.pays && request.limits.states.is_none();
+        let (symbolic, first_states) = match (&self.symbolic, request.strategy) {
+            (Ok(symbolic), Strategy::Symbolic) => (symbolic, 0),
+            (Ok(symbolic), Strategy::Beyond(states)) if pays(symbolic) => (symbolic, states),
+            _ => return self.explicit.search(request, survey),
+        };
+        let forced = request.strategy == Strategy::Symbolic;
+        // Labels come from the first states, with either search.
+        let first_states = first_states.max(request.label_states as u64);
+        let enough = |survey: &Survey| survey.progress.unique > first_states || (request.enough)(survey);
+        self.explicit.search(&Request { enough: &enough, ..*request }, survey);
+        if survey.cut.is_some() || !forced && (survey.complete || (request.enough)(survey)) {
+            return;
+        }
+        if forced {
+            (survey.violations, survey.applied) = Default::default();
+        }
+        let halfway = request.limits.deadline.map(|end| end - end.saturating_duration_since(Instant::now()) / 2);
+        let limits =
+            Limits { deadline: if forced { request.limits.deadline } else { halfway }, ..request.limits.clone() };
+        let (known, mut findings) = (survey.counted().failed, Findings::default());
+        let cut = symbolic.run((request.properties, known), &limits, request.observer, &mut findings).err();
+        let recount = cut.is_none() && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
+        if !forced && (recount || matches!(cut, Some(Cut::Time | Cut::Memory))) {
+            // The allocator may keep what the symbolic search has freed, and the explicit search reuses it.
+            let kept = crate::engine::limits::resident_bytes().unwrap_or(0);
+            let memory_bytes = request.limits.memory_bytes.map(|limit| limit.max(kept + kept / 50));
+            *survey = Survey::default();
+            return self
+                .explicit
+                .search(&Request { limits: &Limits { memory_bytes, ..request.limits.clone() }, ..*request }, survey);
+        }
+        survey.cut = cut;
+        survey.progress = findings.progress;
+        survey.applied |= findings.facts.applied;
+        survey.ignored = survey.ignored.take().or(findings.ignored.take());
+        survey.symbolic = Some(findings);
+    }
+}

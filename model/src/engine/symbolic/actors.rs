@@ -1,0 +1,325 @@
+//! Numbers a protocol's local states and events, and calls its functions. The rest of the search sees only the numbers, so
+//! it is compiled once for all protocols.
+//!
+//! Timers that read another actor would make every step of the reader depend on a second level. Instead, the reader keeps
+//! a copy of that actor. If the protocol prunes, the copy has only the entries that the reader still needs, and the last
+//! actor itself has none.
+
+use std::borrow::Cow;
+
+use smallvec::SmallVec;
+use stateright::Model;
+
+use super::diagram::UNKNOWN;
+use super::{Hints, Numbered, narrow, number};
+use crate::engine::survey::{Facts, Reads, Scope};
+use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+
+/// An actor's state, and its copy of the actor that its timers read ([`UNKNOWN`] if there is none).
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Local {
+    pub(super) state: u32,
+    pub(super) copy: u32,
+}
+
+/// A whole state.
+#[derive(Default)]
+pub(super) struct Parts {
+    /// By level.
+    pub(super) locals: SmallVec<[Local; 6]>,
+    /// Each as the event that delivers it.
+    pub(super) messages: SmallVec<[u32; 16]>,
+    pub(super) violated: u32,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Event {
+    /// The level of the actor that handles it.
+    pub(super) level: usize,
+    /// For a message, the level that stores it: the lower one of its sender's and its receiver's.
+    pub(super) home: Option<usize>,
+    /// The other levels that decide whether this step violates a property, one bit each.
+    pub(super) reads: u8,
+}
+
+pub(super) struct Step {
+    pub(super) local: Local,
+    pub(super) sent: Vec<u32>,
+    /// The state that the actors which read this one must learn, or [`UNKNOWN`].
+    pub(super) published: u32,
+    /// Always 0 for a step that reads another level.
+    pub(super) violated: u32,
+}
+
+pub(super) trait Actors {
+    /// The number of actors.
+    fn levels(&self) -> usize;
+    /// The level that `level` keeps a copy of.
+    fn source(&self, level: usize) -> Option<usize>;
+    fn event(&self, event: u32) -> Event;
+    /// The timers that are set, and true if one of them rules out quiescence.
+    fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool);
+    fn step(&mut self, local: Local, event: u32) -> Step;
+    /// Updates the copy.
+    fn learn(&mut self, level: usize, local: Local, published: u32) -> Local;
+    fn progress(&self, local: Local) -> u32;
+    /// `None` stands for the whole state.
+    fn actor_view(&mut self, local: Local) -> Option<u32>;
+    /// `None` stands for the messages themselves.
+    fn mail_view(&mut self, messages: &[u32]) -> Option<u32>;
+    /// True if the properties may read more than the views while these messages are in flight and no timer is busy.
+    fn reads_everything(&self, messages: &[u32]) -> bool;
+    fn facts(&self, state: &Parts, open: Facts) -> Facts;
+    /// The properties that a step marks as violated, and those of them that then fail.
+    fn violations(&self, state: &Parts, event: u32) -> (u32, u64);
+    /// The state after the actions with these indices.
+    fn parts_after(&mut self, path: &[usize]) -> Parts;
+    /// The number of actions after a path, and the properties that fail there.
+    fn after(&self, path: &[usize]) -> (usize, u64);
+    fn ignored(&self) -> Option<String>;
+}
+
+/// The actor whose state or entries the actor `id` needs a copy of.
+pub(super) fn read_by<P: Reads>(protocol: &P, id: u8) -> Option<u8> {
+    let last = u8::try_from(protocol.actors().len() - 1).expect("an actor's index fits a byte");
+    if P::PRUNES && id != last { Some(last) } else { protocol.timers_read(id).filter(|other| *other != id) }
+}
+
+/// The actor of each level. A step changes only its own level and those below, so an actor that is read comes first.
+pub(super) fn order<P: Reads>(protocol: &P) -> Result<Vec<u8>, &'static str> {
+    let ids = (0..).take(protocol.actors().len());
+    if protocol.actors().len() < 2 {
+        return Err("it has only one actor");
+    }
+    let reads_entries =
+        |id| protocol.timers_read(id).is_none_or(|other| other == id || read_by(protocol, id) == Some(other));
+    if P::PRUNES && (protocol.hints().merge_entries.is_none() || !ids.clone().all(reads_entries)) {
+        return Err("it prunes entries without declaring how to merge them");
+    }
+    let mut order = Vec::new();
+    let placeable =
+        |order: &[u8], id: &u8| !order.contains(id) && read_by(protocol, *id).is_none_or(|read| order.contains(&read));
+    while let Some(id) = ids.clone().find(|id| placeable(&order, id)) {
+        order.push(id);
+    }
+    if order.len() == protocol.actors().len() { Ok(order) } else { Err("its actors' timers read each other") }
+}
+
+pub(super) struct Typed<P: Reads> {
+    world: World<P>,
+    hints: Hints<P>,
+    initial: WorldState<P>,
+    order: Vec<u8>,
+    states: Numbered<P::ActorState>,
+    actions: Numbered<ActionOf<P>>,
+    events: Vec<Event>,
+    views: Numbered<P::View>,
+    /// The last actor's initial state without entries. Copies and published entries are built on it.
+    blank: P::ActorState,
+}
+
+impl<P: Reads> Typed<P> {
+    pub(super) fn new(world: World<P>, order: Vec<u8>) -> Self {
+        let initial = world.initial();
+        let mut blank = world.protocol.actor_state(&initial.actors, order[0]);
+        P::prune(&mut blank, u32::MAX);
+        let (states, actions, views) = (Numbered::default(), Numbered::default(), Numbered::default());
+        Self { hints: world.protocol.hints(), world, initial, order, states, actions, events: Vec::new(), views, blank }
+    }
+
+    fn level(&self, id: u8) -> usize {
+        self.order.iter().position(|other| *other == id).expect("a message goes to an actor")
+    }
+
+    fn state(&self, number: u32) -> &P::ActorState {
+        &self.states[number as usize]
+    }
+
+    fn number_event(&mut self, action: ActionOf<P>) -> u32 {
+        let event = number(&mut self.actions, action);
+        if event == narrow(self.events.len()) {
+            let level = self.level(action.actor());
+            let home =
+                if let Action::Deliver(message) = action { Some(level.max(self.level(message.src))) } else { None };
+            let reads = match self.world.protocol.step_reads(&action) {
+                Scope::Own => 0,
+                Scope::Actor(other) => 1 << self.level(other),
+                Scope::Everything => (1 << self.order.len()) - 1,
+            };
+            self.events.push(Event { level, home, reads: reads & !(1 << level) });
+        }
+        event
+    }
+
+    fn network(&self, messages: &[u32]) -> Network<P::Msg> {
+        let envelope = |event: &u32| -> Envelope<P::Msg> {
+            let Action::Deliver(envelope) = self.actions[*event as usize] else { unreachable!("it is a message") };
+            envelope
+        };
+        let mut network: Network<_> = messages.iter().map(envelope).collect();
+        network.sort_unstable();
+        network
+    }
+
+    fn merged(&self, mut state: P::ActorState, entries: &P::ActorState) -> P::ActorState {
+        self.hints.merge_entries.expect("`order` has checked it")(&mut state, entries);
+        state
+    }
+
+    /// The copy that an actor in `state` keeps of `source`.
+    fn copy(&mut self, level: usize, state: u32, mut source: P::ActorState) -> u32 {
+        if P::PRUNES {
+            let unneeded = P::unneeded(self.order[level], self.state(state), &source);
+            P::prune(&mut source, unneeded);
+        }
+        number(&mut self.states, source)
+    }
+
+    /// The initial state with one actor replaced. It serves for functions that read only that actor.
+    fn alone(&self, level: usize, state: &P::ActorState) -> WorldState<P> {
+        let mut whole = WorldState { actors: self.initial.actors.clone(), network: Network::new(), violated: 0 };
+        self.world.protocol.set_actor_state(&mut whole.actors, self.order[level], state.clone());
+        whole
+    }
+
+    fn assemble(&self, parts: &Parts) -> WorldState<P> {
+        let mut actors = self.initial.actors.clone();
+        // The top actor comes last, because setting it drops the entries that the others do not need.
+        for (level, local) in parts.locals.iter().enumerate().rev() {
+            let mut state = self.state(local.state).clone();
+            if P::PRUNES && level == 0 {
+                state = parts.locals[1..].iter().fold(state, |state, other| self.merged(state, self.state(other.copy)));
+            }
+            self.world.protocol.set_actor_state(&mut actors, self.order[level], state);
+        }
+        WorldState { actors, network: self.network(&parts.messages), violated: parts.violated }
+    }
+
+    fn walk(&self, path: &[usize]) -> WorldState<P> {
+        path.iter().fold(self.initial.clone(), |state, index| {
+            let mut actions = Vec::new();
+            self.world.actions(&state, &mut actions);
+            self.world.next_state(&state, actions[*index]).expect("a listed action can be taken")
+        })
+    }
+}
+
+impl<P: Reads> Actors for Typed<P> {
+    fn levels(&self) -> usize {
+        self.order.len()
+    }
+
+    fn source(&self, level: usize) -> Option<usize> {
+        read_by(&self.world.protocol, *self.order.get(level)?).map(|id| self.level(id))
+    }
+
+    fn event(&self, event: u32) -> Event {
+        self.events[event as usize]
+    }
+
+    fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool) {
+        let (id, mut whole, mut timers) = (self.order[level], self.alone(level, self.state(local.state)), Vec::new());
+        if let Some(source) = self.source(level) {
+            self.world.protocol.set_actor_state(&mut whole.actors, self.order[source], self.state(local.copy).clone());
+        }
+        self.world.protocol.timers(&whole.actors, id, &mut |timer| timers.push(timer));
+        let busy = timers.iter().any(self.hints.is_busy);
+        (timers.into_iter().map(|timer| self.number_event(Action::Timeout(id, timer))).collect(), busy)
+    }
+
+    fn step(&mut self, local: Local, event: u32) -> Step {
+        let (action, Event { level, reads, .. }) = (self.actions[event as usize], self.event(event));
+        let (old, mut sent) = (self.state(local.state), Network::new());
+        let mut new = Cow::into_owned(self.world.react(old, &action, |envelope| sent.push(envelope)));
+        let mut violated = 0;
+        if reads == 0 && self.world.protocol.may_violate(old, &action) {
+            let (mut before, mut after) = (self.alone(level, old), self.alone(level, &new));
+            before.network.extend(if let Action::Deliver(envelope) = action { Some(envelope) } else { None });
+            sent.iter().for_each(|envelope| after.send(*envelope));
+            violated = self.world.protocol.step_violations(&before, &action, &after);
+        }
+        let mut published = UNKNOWN;
+        if P::PRUNES && level == 0 {
+            let entries = self.merged(self.blank.clone(), &new);
+            if entries != self.blank {
+                published = number(&mut self.states, entries);
+            }
+            P::prune(&mut new, u32::MAX);
+        }
+        let state = number(&mut self.states, new);
+        if !P::PRUNES && state != local.state {
+            published = state;
+        }
+        let stale = P::PRUNES && level > 0 && state != local.state;
+        let copy = if stale { self.copy(level, state, self.state(local.copy).clone()) } else { local.copy };
+        let sent = sent.into_iter().map(|envelope| self.number_event(Action::Deliver(envelope))).collect();
+        Step { local: Local { state, copy }, sent, published, violated }
+    }
+
+    fn learn(&mut self, level: usize, local: Local, published: u32) -> Local {
+        if !P::PRUNES {
+            return Local { copy: published, ..local };
+        }
+        let entries = self.merged(self.state(local.copy).clone(), self.state(published));
+        Local { copy: self.copy(level, local.state, entries), ..local }
+    }
+
+    fn progress(&self, local: Local) -> u32 {
+        (self.hints.progress)(self.state(local.state))
+    }
+
+    fn actor_view(&mut self, local: Local) -> Option<u32> {
+        let view = self.world.protocol.actor_view(self.state(local.state))?;
+        Some(number(&mut self.views, view))
+    }
+
+    fn mail_view(&mut self, messages: &[u32]) -> Option<u32> {
+        let view =
+            self.world.protocol.network_view(&self.network(messages)).filter(|_| self.hints.network_views_combine)?;
+        Some(number(&mut self.views, view))
+    }
+
+    fn reads_everything(&self, messages: &[u32]) -> bool {
+        self.world.protocol.network_view(&self.network(messages)).is_none()
+    }
+
+    fn facts(&self, state: &Parts, open: Facts) -> Facts {
+        open.of(&self.world, &self.assemble(state))
+    }
+
+    fn violations(&self, state: &Parts, event: u32) -> (u32, u64) {
+        let before = WorldState { violated: 0, ..self.assemble(state) };
+        let after = self.world.next_state(&before, self.actions[event as usize]).expect("the event is enabled");
+        (after.violated, Facts { failed: after.violated.into(), applied: 0 }.of(&self.world, &after).failed)
+    }
+
+    fn parts_after(&mut self, path: &[usize]) -> Parts {
+        let whole = self.walk(path);
+        let mut parts = Parts { violated: whole.violated, ..Parts::default() };
+        for level in 0..self.order.len() {
+            let mut own = self.world.protocol.actor_state(&whole.actors, self.order[level]);
+            if P::PRUNES && level == 0 {
+                P::prune(&mut own, u32::MAX);
+            }
+            let state = number(&mut self.states, own);
+            let copy = self.source(level).map_or(UNKNOWN, |source| {
+                let source = self.world.protocol.actor_state(&whole.actors, self.order[source]);
+                let source = if P::PRUNES { self.merged(self.blank.clone(), &source) } else { source };
+                self.copy(level, state, source)
+            });
+            parts.locals.push(Local { state, copy });
+        }
+        parts.messages = whole.network.iter().map(|envelope| self.number_event(Action::Deliver(*envelope))).collect();
+        parts
+    }
+
+    fn after(&self, path: &[usize]) -> (usize, u64) {
+        let (state, mut actions) = (self.walk(path), Vec::new());
+        self.world.actions(&state, &mut actions);
+        (actions.len(), Facts { failed: u64::MAX, applied: 0 }.of(&self.world, &state).failed)
+    }
+
+    fn ignored(&self) -> Option<String> {
+        self.world.control.ignored.get().cloned()
+    }
+}

@@ -1,0 +1,26 @@
+//! What a protocol can declare to make the symbolic search faster.
+
+use crate::engine::protocol::Protocol;
+
+/// Optional declarations for the symbolic search. The defaults are always sound.
+///
+/// A wrong declaration can hide a violation. Test it by comparing `check --engine symbolic` with `--engine fencepost`.
+#[non_exhaustive]
+pub struct Hints<P: Protocol> {
+    /// True if the view of two sets of messages together depends only on the view of each set.
+    pub network_views_combine: bool,
+    /// True for a timer that rules out quiescence. While one is set, the properties must read only the actors' views and
+    /// the messages, even if there is no view of the network.
+    pub is_busy: fn(&P::Timer) -> bool,
+    /// A number that an actor's steps tend to raise. It affects only the order of the search.
+    pub progress: fn(&P::ActorState) -> u32,
+    /// Adds the entries of the second state to the first, in their order and without duplicates. A protocol that
+    /// [prunes](crate::engine::survey::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
+    pub merge_entries: Option<fn(&mut P::ActorState, &P::ActorState)>,
+}
+
+impl<P: Protocol> Default for Hints<P> {
+    fn default() -> Self {
+        Self { network_views_combine: false, is_busy: |_| false, progress: |_| 0, merge_entries: None }
+    }
+}

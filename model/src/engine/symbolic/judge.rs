@@ -1,0 +1,179 @@
+//! Evaluates the properties on a set of states.
+//!
+//! Values that the properties cannot tell apart have one representative. Billions of states project onto thousands of
+//! tuples of representatives, and each of those is evaluated once. Only states in which the properties may read more than
+//! the views, such as quiescent ones, are visited one by one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use foldhash::HashMap;
+use smallvec::SmallVec;
+
+use super::diagram::{EMPTY, Node, UNKNOWN};
+use super::values::Values;
+use super::{Search, narrow, tick};
+use crate::engine::limits::Cut;
+use crate::engine::survey::{Facts, ones};
+
+/// What is known from the sets that were evaluated so far.
+#[derive(Default)]
+pub(super) struct Judged {
+    views: Views,
+    /// The tuples of representatives that were seen, and those of them whose states need to be visited one by one.
+    seen: Node,
+    exact: Node,
+}
+
+#[derive(Default)]
+struct Views {
+    /// By value; [`UNKNOWN`] until it is needed.
+    representatives: Vec<u32>,
+    by_view: HashMap<(usize, [Result<u32, u32>; 2], bool), u32>,
+    actors: HashMap<u32, Option<u32>>,
+    mail: HashMap<u32, Option<u32>>,
+}
+
+impl Views {
+    fn representative(&mut self, values: &mut Values, value: u32) -> u32 {
+        self.representatives.resize(values.len(), UNKNOWN);
+        if self.representatives[value as usize] == UNKNOWN {
+            let (level, local, mail) = (values.level(value), values.local(value), values.mail(value));
+            let is_actor = level < values.actors.levels();
+            let actor =
+                is_actor.then(|| *self.actors.entry(local.state).or_insert_with(|| values.actors.actor_view(local)));
+            let messages = *self.mail.entry(mail).or_insert_with(|| {
+                let messages = values.list(mail).to_vec();
+                values.actors.mail_view(&messages)
+            });
+            let key = (level, [actor.flatten().ok_or(local.state), messages.ok_or(mail)], values.is_busy(value));
+            self.representatives[value as usize] = *self.by_view.entry(key).or_insert(value);
+        }
+        self.representatives[value as usize]
+    }
+}
+
+/// Steps that read other levels: the acting level, the level that holds the timer or message, and the levels that are read.
+type Group = (usize, usize, u8);
+
+/// The events of a value that belong to a group.
+fn events(values: &Values, value: u32, group: Group) -> SmallVec<[u32; 2]> {
+    let all = values.timers(value).iter().chain(values.list(values.mail(value))).copied();
+    all.filter(|event| group_of(values, *event) == group).collect()
+}
+
+fn group_of(values: &Values, event: u32) -> Group {
+    let event = values.actors.event(event);
+    (event.level, event.home.unwrap_or(event.level), event.reads)
+}
+
+impl Search<'_> {
+    /// Those of the `open` facts that are true of some state, apart from tuples that `judged` has seen.
+    pub(super) fn facts(&mut self, states: Node, mut open: Facts, judged: &mut Judged) -> Result<Facts, Cut> {
+        let mut found = Facts::default();
+        let mut note = |values: &Values, tuple: &[u32]| {
+            let facts = values.actors.facts(&values.decode(tuple), open);
+            found = Facts { failed: found.failed | facts.failed, applied: found.applied | facts.applied };
+            open = Facts { failed: open.failed & !facts.failed, applied: open.applied & !facts.applied };
+        };
+        let views = self.project(states, &mut judged.views);
+        let new = self.diagram.minus(views, judged.seen);
+        judged.seen = self.diagram.union(judged.seen, new);
+        let exact = self.select(new, &mut |values, tuple| {
+            let busy = tuple.iter().any(|value| values.is_busy(*value));
+            let exact = !busy && values.actors.reads_everything(&values.decode(tuple).messages);
+            if !exact {
+                note(values, tuple);
+            }
+            exact
+        })?;
+        judged.exact = self.diagram.union(judged.exact, exact);
+        let exact = self.with_views(states, judged.exact, &mut judged.views);
+        self.select(exact, &mut |values, tuple| {
+            note(values, tuple);
+            false
+        })?;
+        Ok(found)
+    }
+
+    /// The states that violate a property. [`Self::facts`] must have seen them.
+    pub(super) fn violating(&mut self, states: Node, property: usize, judged: &mut Judged) -> Result<Node, Cut> {
+        let open = Facts { failed: 1 << property, applied: 0 };
+        let mut fails = |values: &Values, tuple: &[u32]| values.actors.facts(&values.decode(tuple), open).failed != 0;
+        let views = self.project(states, &mut judged.views);
+        let views = self.diagram.minus(views, judged.exact);
+        let views = self.select(views, &mut fails)?;
+        let by_views = self.with_views(states, views, &mut judged.views);
+        let exact = self.with_views(states, judged.exact, &mut judged.views);
+        let exact = self.select(exact, &mut fails)?;
+        Ok(self.diagram.union(by_views, exact))
+    }
+
+    /// For each of `properties` that a step which reads other levels violates, the states in which such a step starts.
+    pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Cut> {
+        let values = &self.values;
+        let events_of = |value| values.timers(value).iter().chain(values.list(values.mail(value)));
+        let groups = (0..narrow(values.len())).flat_map(events_of).map(|event| group_of(values, *event));
+        let groups: BTreeSet<_> = groups.filter(|(_, _, reads)| *reads != 0).collect();
+        let mut violations = BTreeMap::new();
+        for group in groups {
+            // The first pass ignores the other levels. Those matter only to the condition of a property that was marked.
+            let mut marked = 0;
+            let candidates = self.wide_steps(states, group, false, &mut |marks, _| {
+                marked |= u64::from(marks) & properties;
+                u64::from(marks) & properties != 0
+            })?;
+            for property in ones(marked) {
+                let sources = self.wide_steps(candidates, group, true, &mut |_, failed| failed >> property & 1 == 1)?;
+                if sources != EMPTY {
+                    let known = violations.entry(property).or_insert(EMPTY);
+                    *known = self.diagram.union(*known, sources);
+                }
+            }
+        }
+        Ok(violations)
+    }
+
+    /// The states with a step of this group whose marks and failed properties are `wanted`.
+    fn wide_steps(
+        &mut self,
+        states: Node,
+        group @ (actor, home, reads): Group,
+        with_views: bool,
+        wanted: &mut dyn FnMut(u32, u64) -> bool,
+    ) -> Result<Node, Cut> {
+        let (mut views, mut by_key, mut images) = (Views::default(), HashMap::default(), HashMap::default());
+        let mut image = |values: &mut Values, value: u32| {
+            *images.entry(value).or_insert_with(|| {
+                let (level, events) = (values.level(value), events(values, value, group));
+                let state = (level == actor || reads >> level & 1 == 1).then(|| values.local(value).state);
+                let view = with_views.then(|| views.representative(values, value));
+                (level != home || !events.is_empty())
+                    .then(|| *by_key.entry((level, state, view, events)).or_insert(value))
+            })
+        };
+        let projected = self.diagram.project(states, &mut |value| image(&mut self.values, value));
+        let chosen = self.select(projected, &mut |values, tuple| {
+            let state = values.decode(tuple);
+            let results =
+                events(values, tuple[home], group).into_iter().map(|event| values.actors.violations(&state, event));
+            results.filter(|(marks, failed)| wanted(*marks, *failed)).count() > 0
+        })?;
+        Ok(self.diagram.restrict(states, chosen, &mut |value| image(&mut self.values, value)))
+    }
+
+    fn project(&mut self, states: Node, views: &mut Views) -> Node {
+        self.diagram.project(states, &mut |value| Some(views.representative(&mut self.values, value)))
+    }
+
+    /// The states that project onto one of these tuples.
+    fn with_views(&mut self, states: Node, tuples: Node, views: &mut Views) -> Node {
+        self.diagram.restrict(states, tuples, &mut |value| Some(views.representative(&mut self.values, value)))
+    }
+
+    fn select(&mut self, node: Node, keep: &mut dyn FnMut(&Values, &[u32]) -> bool) -> Result<Node, Cut> {
+        self.diagram.select(node, &mut Vec::new(), &mut |tuple| {
+            tick(&mut self.ticks, self.limits, self.observer, self.progress)?;
+            Ok(keep(&self.values, tuple))
+        })
+    }
+}

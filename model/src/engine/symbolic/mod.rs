@@ -1,0 +1,146 @@
+//! An exhaustive search on sets of states, which are stored in a decision diagram with one level per actor.
+//!
+//! Given the leader and the controller, followers are almost independent. The explicit search pays for the product of
+//! their states, and a diagram pays for little more than the sum. The handlers are the model's own, and no state is left
+//! out, so the counts equal those of the explicit search. There is one exception: a violation by a step that reads a
+//! second actor is found afterwards, so it does not mark the states that follow it.
+//!
+//! | module | subject |
+//! |---|---|
+//! | `diagram` | sets of states, and their union and difference |
+//! | `actors` | numbers the protocol's states and events, and calls its functions |
+//! | `values` | the value of one level, and what a step does to each level |
+//! | `saturation` | all reachable states |
+//! | `judge` | evaluates the properties once per combination of views |
+//! | `shortest` | a breadth-first search on sets, for the counterexamples |
+
+mod actors;
+mod diagram;
+mod hints;
+mod judge;
+mod saturation;
+mod shortest;
+mod values;
+
+use std::collections::BTreeMap;
+
+pub use hints::Hints;
+
+use super::limits::{Cut, Limits, Observer, Progress};
+use super::path::Indices;
+use super::survey::{Facts, Reads};
+use super::world::World;
+use actors::{Actors, Typed};
+use diagram::{Diagram, Node};
+use values::Values;
+
+/// Units of work between two checks of the limits.
+const WATCH_TICKS: u32 = 2048;
+
+/// A configuration that the symbolic search can explore.
+pub(crate) struct Symbolic {
+    start: Box<dyn Fn() -> Box<dyn Actors>>,
+    /// False if the levels share too little for the diagram to beat the explicit search.
+    pub(crate) pays: bool,
+}
+
+/// What the symbolic search has established.
+#[derive(Default)]
+pub(crate) struct Findings {
+    pub(crate) progress: Progress,
+    pub(crate) facts: Facts,
+    /// The shortest counterexample of each property, and the number of states within its length.
+    pub(crate) paths: BTreeMap<usize, (Indices, u64)>,
+    /// True if a step that reads a second actor violates a property. The explicit search then counts more states.
+    pub(crate) unmarked: bool,
+    pub(crate) ignored: Option<String>,
+}
+
+impl Symbolic {
+    /// The error says why the search does not apply.
+    pub(crate) fn new<P: Reads>(protocol: &P) -> Result<Self, &'static str> {
+        let (order, protocol) = (actors::order(protocol)?, protocol.clone());
+        // An actor whose timers read another has a whole copy of it, unless only a list of entries is shared.
+        let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| actors::read_by(&protocol, *id).is_none()));
+        Ok(Self { start: Box::new(move || Box::new(Typed::new(World::new(protocol.clone()), order.clone()))), pays })
+    }
+
+    /// Checks `properties`, and finds a counterexample for each violated one that is not among `known`.
+    /// After a cut, `findings` has only a lower bound of the states, and the paths that were complete.
+    pub(crate) fn run(
+        &self,
+        (properties, known): (u64, u64),
+        limits: &Limits,
+        observer: &dyn Observer,
+        findings: &mut Findings,
+    ) -> Result<(), Cut> {
+        let values = Values::new((self.start)());
+        let mut search =
+            Search { diagram: Diagram::new(), values, limits, observer, progress: Progress::default(), ticks: 0 };
+        let result = search.decide(properties, known, findings);
+        findings.progress = search.progress;
+        findings.ignored = search.values.actors.ignored();
+        result
+    }
+}
+
+struct Search<'a> {
+    diagram: Diagram,
+    values: Values,
+    limits: &'a Limits,
+    observer: &'a dyn Observer,
+    progress: Progress,
+    ticks: u32,
+}
+
+impl Search<'_> {
+    fn decide(&mut self, properties: u64, known: u64, findings: &mut Findings) -> Result<(), Cut> {
+        self.limits.reached(0).map_or(Ok(()), Err)?;
+        let initial = self.initial();
+        let reachable = self.saturate(0, initial)?;
+        self.progress.unique = self.diagram.count(reachable);
+        self.progress.generated = self.steps_from(reachable).saturating_add(1);
+        self.limits.exceeded(self.progress.unique).map_or(Ok(()), Err)?;
+
+        findings.facts =
+            self.facts(reachable, Facts { failed: properties, applied: u64::MAX }, &mut judge::Judged::default())?;
+        let wide = self.wide_violations(reachable, properties)?;
+        findings.unmarked = !wide.is_empty();
+        let by_wide_steps = wide.keys().map(|property| 1 << property).sum::<u64>();
+        findings.facts.failed |= by_wide_steps;
+        findings.facts.applied |= by_wide_steps;
+
+        self.diagram = Diagram::new();
+        self.shortest(findings.facts.failed & !known, by_wide_steps, &mut findings.paths)
+    }
+
+    fn initial(&mut self) -> Node {
+        let state = self.values.actors.parts_after(&[]);
+        let values = self.values.encode(&state);
+        self.diagram.single(&values)
+    }
+
+    fn tick(&mut self) -> Result<(), Cut> {
+        tick(&mut self.ticks, self.limits, self.observer, self.progress)
+    }
+}
+
+fn tick(ticks: &mut u32, limits: &Limits, observer: &dyn Observer, progress: Progress) -> Result<(), Cut> {
+    *ticks = (*ticks + 1) % WATCH_TICKS;
+    if *ticks != 0 {
+        return Ok(());
+    }
+    observer.progress(progress);
+    limits.reached(progress.unique).map_or(Ok(()), Err)
+}
+
+/// Gives each distinct value a number, starting at 0.
+type Numbered<T> = indexmap::IndexSet<T, foldhash::fast::FixedState>;
+
+fn number<T: Eq + std::hash::Hash>(table: &mut Numbered<T>, value: T) -> u32 {
+    narrow(table.insert_full(value).0)
+}
+
+fn narrow(index: usize) -> u32 {
+    u32::try_from(index).expect("memory runs out before a table has 2^32 entries")
+}

@@ -1,0 +1,276 @@
+//! The value of one level, and what a step does to each level.
+//!
+//! A value is an actor's state with the messages between that actor and the actors above it. So a step changes its own
+//! level, and applies an operation to the levels below. The last level holds the marks of violated step properties.
+
+use std::ops::Range;
+
+use foldhash::HashMap;
+use smallvec::SmallVec;
+
+use super::actors::{Actors, Local, Parts};
+use super::diagram::{Cache, UNKNOWN};
+use super::{Numbered, narrow, number};
+
+/// The empty list of messages, the change that changes nothing, and the operation that consists of such changes.
+pub(super) const NOTHING: u32 = 0;
+
+/// A level with its actor's state, which many values share.
+struct Place {
+    level: usize,
+    local: Local,
+    timers: Box<[u32]>,
+    busy: bool,
+    progress: u32,
+}
+
+#[derive(Clone, Copy)]
+struct Value {
+    place: u32,
+    mail: u32,
+    /// The range of its moves that need no message from below. The start is [`UNKNOWN`] until they are computed.
+    moves: (u32, u32),
+}
+
+/// What a step does to one level below its own.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Change {
+    /// The message that it needs and removes, or [`UNKNOWN`].
+    taken: u32,
+    added: u32,
+    published: u32,
+    violated: u32,
+}
+
+const NO_CHANGE: Change = Change { taken: UNKNOWN, added: NOTHING, published: UNKNOWN, violated: 0 };
+
+/// The new value of the acting level, and the operation on the levels below.
+pub(super) type Move = (u32, u32);
+
+pub(super) struct Values {
+    pub(super) actors: Box<dyn Actors>,
+    place_numbers: HashMap<(usize, Local), u32>,
+    places: Vec<Place>,
+    value_numbers: HashMap<(u32, u32), u32>,
+    values: Vec<Value>,
+    /// Sorted lists of messages.
+    lists: Numbered<SmallVec<[u32; 4]>>,
+    changes: Numbered<Change>,
+    /// A change, and the operation on the levels below that one.
+    operations: Numbered<(u32, u32)>,
+    moves: Vec<Move>,
+    /// By place and event: the new place, the change to the level's own messages, and the operation.
+    steps: HashMap<(u32, u32), [u32; 3]>,
+    learned: HashMap<(u32, u32), u32>,
+    edited: Cache,
+    changed: Cache,
+}
+
+impl Values {
+    pub(super) fn new(actors: Box<dyn Actors>) -> Self {
+        Self {
+            actors,
+            place_numbers: HashMap::default(),
+            places: Vec::new(),
+            value_numbers: HashMap::default(),
+            values: Vec::new(),
+            lists: Numbered::from_iter([SmallVec::new()]),
+            changes: Numbered::from_iter([NO_CHANGE]),
+            operations: Numbered::from_iter([(NOTHING, NOTHING)]),
+            moves: Vec::new(),
+            steps: HashMap::default(),
+            learned: HashMap::default(),
+            edited: Cache::new(),
+            changed: Cache::new(),
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.values.len()
+    }
+
+    fn place_of(&self, value: u32) -> &Place {
+        &self.places[self.values[value as usize].place as usize]
+    }
+
+    pub(super) fn level(&self, value: u32) -> usize {
+        self.place_of(value).level
+    }
+
+    /// On the last level, `state` holds the marks.
+    pub(super) fn local(&self, value: u32) -> Local {
+        self.place_of(value).local
+    }
+
+    pub(super) fn timers(&self, value: u32) -> &[u32] {
+        &self.place_of(value).timers
+    }
+
+    pub(super) fn is_busy(&self, value: u32) -> bool {
+        self.place_of(value).busy
+    }
+
+    pub(super) fn progress(&self, value: u32) -> u32 {
+        self.place_of(value).progress
+    }
+
+    /// The number of its list of messages.
+    pub(super) fn mail(&self, value: u32) -> u32 {
+        self.values[value as usize].mail
+    }
+
+    pub(super) fn list(&self, list: u32) -> &[u32] {
+        &self.lists[list as usize]
+    }
+
+    pub(super) fn number_list(&mut self, mut messages: SmallVec<[u32; 4]>) -> u32 {
+        messages.sort_unstable();
+        number(&mut self.lists, messages)
+    }
+
+    fn place(&mut self, level: usize, local: Local) -> u32 {
+        *self.place_numbers.entry((level, local)).or_insert_with(|| {
+            let is_actor = level < self.actors.levels();
+            let (timers, busy) = if is_actor { self.actors.timers(level, local) } else { (Vec::new(), false) };
+            let progress = if is_actor { self.actors.progress(local) } else { 0 };
+            self.places.push(Place { level, local, timers: timers.into(), busy, progress });
+            narrow(self.places.len() - 1)
+        })
+    }
+
+    fn value(&mut self, place: u32, mail: u32) -> u32 {
+        *self.value_numbers.entry((place, mail)).or_insert_with(|| {
+            self.values.push(Value { place, mail, moves: (UNKNOWN, UNKNOWN) });
+            narrow(self.values.len() - 1)
+        })
+    }
+
+    pub(super) fn encode(&mut self, state: &Parts) -> Vec<u32> {
+        let locals = state.locals.iter().copied().chain([Local { state: state.violated, copy: UNKNOWN }]);
+        let encode = |(level, local)| {
+            let here = state.messages.iter().copied().filter(|event| self.actors.event(*event).home == Some(level));
+            let mail = self.number_list(here.collect());
+            let place = self.place(level, local);
+            self.value(place, mail)
+        };
+        locals.enumerate().map(encode).collect()
+    }
+
+    pub(super) fn decode(&self, tuple: &[u32]) -> Parts {
+        let (marks, values) = tuple.split_last().expect("a state has levels");
+        Parts {
+            locals: values.iter().map(|value| self.local(*value)).collect(),
+            messages: values.iter().flat_map(|value| self.list(self.mail(*value))).copied().collect(),
+            violated: self.local(*marks).state,
+        }
+    }
+
+    /// The change to the first level, and the operation on the others.
+    pub(super) fn split(&self, operation: u32) -> (u32, u32) {
+        self.operations[operation as usize]
+    }
+
+    /// The message that a change needs, or [`UNKNOWN`].
+    pub(super) fn needs(&self, change: u32) -> u32 {
+        self.changes[change as usize].taken
+    }
+
+    /// The value must have the message that the change needs.
+    pub(super) fn change(&mut self, change: u32, value: u32) -> u32 {
+        if change == NOTHING {
+            return value;
+        }
+        if let Some(known) = self.changed.get(change, value) {
+            return known;
+        }
+        let (Value { mut place, mail, .. }, Change { published, violated, .. }) =
+            (self.values[value as usize], self.changes[change as usize]);
+        let Place { level, local, .. } = self.places[place as usize];
+        if violated != 0 {
+            place = self.place(level, Local { state: local.state | violated, ..local });
+        } else if published != UNKNOWN {
+            place = self.learned.get(&(place, published)).copied().unwrap_or_else(|| {
+                let learned = self.actors.learn(level, local, published);
+                let new = self.place(level, learned);
+                self.learned.insert((place, published), new);
+                new
+            });
+        }
+        let mail = self.edit(change, mail);
+        let result = self.value(place, mail);
+        self.changed.put(change, value, result)
+    }
+
+    fn edit(&mut self, change: u32, mail: u32) -> u32 {
+        let Change { taken, added, .. } = self.changes[change as usize];
+        if taken == UNKNOWN && added == NOTHING {
+            return mail;
+        }
+        if let Some(known) = self.edited.get(change, mail) {
+            return known;
+        }
+        let mut messages = SmallVec::from_slice(self.list(mail));
+        if taken != UNKNOWN {
+            messages.remove(messages.binary_search(&taken).expect("the message is in flight"));
+        }
+        messages.extend_from_slice(self.list(added));
+        let result = self.number_list(messages);
+        self.edited.put(change, mail, result)
+    }
+
+    /// The event must be enabled in a reachable state with this value, because its handler may rely on that.
+    pub(super) fn take(&mut self, value: u32, event: u32) -> Move {
+        let Value { place, mail, .. } = self.values[value as usize];
+        let [place, change, operation] = self.steps.get(&(place, event)).copied().unwrap_or_else(|| {
+            let step = self.compute_step(place, event);
+            self.steps.insert((place, event), step);
+            step
+        });
+        let mail = self.edit(change, mail);
+        (self.value(place, mail), operation)
+    }
+
+    fn compute_step(&mut self, place: u32, event: u32) -> [u32; 3] {
+        let Place { level, local, .. } = self.places[place as usize];
+        let (step, home, last) = (self.actors.step(local, event), self.actors.event(event).home, self.actors.levels());
+        let (mut change, mut operation) = (NOTHING, NOTHING);
+        for at in (level..=last).rev() {
+            operation = number(&mut self.operations, (change, operation));
+            let added = step.sent.iter().copied().filter(|sent| self.actors.event(*sent).home == Some(at)).collect();
+            let new = Change {
+                taken: if home == Some(at) { event } else { UNKNOWN },
+                added: self.number_list(added),
+                published: if self.actors.source(at) == Some(level) { step.published } else { UNKNOWN },
+                violated: if at == last { step.violated } else { 0 },
+            };
+            change = number(&mut self.changes, new);
+        }
+        [self.place(level, step.local), change, operation]
+    }
+
+    /// The positions of the moves for a value's timers and for its own incoming messages.
+    pub(super) fn own_moves(&mut self, value: u32) -> Range<usize> {
+        if self.values[value as usize].moves.0 == UNKNOWN {
+            let (level, start) = (self.level(value), narrow(self.moves.len()));
+            let incoming = self.list(self.mail(value)).iter().filter(|event| self.actors.event(**event).level == level);
+            let mut events: SmallVec<[u32; 16]> = self.timers(value).iter().chain(incoming).copied().collect();
+            events.dedup();
+            for event in events {
+                let next = self.take(value, event);
+                self.moves.push(next);
+            }
+            self.values[value as usize].moves = (start, narrow(self.moves.len()));
+        }
+        let (start, end) = self.values[value as usize].moves;
+        start as usize..end as usize
+    }
+
+    pub(super) fn moves_at(&self, positions: Range<usize>) -> &[Move] {
+        &self.moves[positions]
+    }
+
+    /// The number of actions that a value adds to a state. Equal messages are one action.
+    pub(super) fn actions(&self, value: u32) -> u64 {
+        (self.timers(value).len() + self.list(self.mail(value)).chunk_by(u32::eq).count()) as u64
+    }
+}
