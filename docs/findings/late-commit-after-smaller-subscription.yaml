@@ -1,6 +1,6 @@
 schema: 0
 id: fencing/findings/late-commit-after-smaller-subscription
-title: A late commit after the member unsubscribed overwrites the offset of the new owner
+title: A member's late commit for a topic that it unsubscribed from overwrites the new owner's offset
 protocol: fencing
 variant: kafka-4.4
 holds_for: [kafka-4.3, kafka-4.4]

@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/reopened-transaction-starts-in-a-gap-repaired
-title: The last stable offset is the start of the transaction that a truncation reopens
+title: 'With the fix: the last stable offset is the first offset of a transaction that a truncation reopens'
 protocol: compaction
 variant: delete-horizon-repaired
 holds_for: [delete-horizon-repaired]

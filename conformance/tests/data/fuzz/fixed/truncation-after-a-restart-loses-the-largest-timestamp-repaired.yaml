@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-after-a-restart-loses-the-largest-timestamp-repaired
-title: A segment keeps the age of its records in a truncation after a restart
+title: 'With the fix: a segment truncated after a restart still expires by its records'' timestamps'
 protocol: compaction
 variant: delete-horizon-repaired
 holds_for: [delete-horizon-repaired]

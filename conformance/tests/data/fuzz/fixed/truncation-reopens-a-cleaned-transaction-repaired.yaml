@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-reopens-a-cleaned-transaction-repaired
-title: A transaction stays complete after the cleaner has emptied its marker
+title: 'With the fix: a truncation does not reopen a transaction whose marker the cleaner has emptied'
 protocol: compaction
 variant: delete-horizon-repaired
 holds_for: [delete-horizon-repaired]

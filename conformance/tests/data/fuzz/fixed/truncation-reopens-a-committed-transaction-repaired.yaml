@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-reopens-a-committed-transaction-repaired
-title: A committed transaction stays committed when a truncation follows the expiry of its producer
+title: 'With the fix: a truncation after the last producer expires does not reopen a committed transaction'
 protocol: compaction
 variant: delete-horizon-repaired
 holds_for: [delete-horizon-repaired]

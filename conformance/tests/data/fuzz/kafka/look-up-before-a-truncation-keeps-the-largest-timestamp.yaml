@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/look-up-before-a-truncation-keeps-the-largest-timestamp
-title: A segment whose largest timestamp was used since the restart keeps its age in a truncation
+title: A segment keeps its largest timestamp if a lookup reads it between a restart and a truncation
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/reopened-transaction-starts-in-a-gap
-title: The last stable offset skips the cleaned start of a transaction that a truncation reopens
+title: If a truncation reopens a transaction, the last stable offset skips its compacted first batch
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

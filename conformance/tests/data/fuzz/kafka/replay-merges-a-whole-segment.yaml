@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/replay-merges-a-whole-segment
-title: A replay keeps the last batch of a producer that ends a segment with the epoch it had before
+title: Rebuilding producer state keeps the last batch if a segment starts and ends with the same epoch
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/replay-takes-a-snapshot-at-the-active-segment
-title: Replaying producers writes a snapshot at the base of each of the last two segments
+title: Rebuilding producer state writes a snapshot at the base offset of each of the last two segments
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-after-a-restart-loses-the-largest-timestamp
-title: A truncation that empties the time index after a restart makes a segment as new as its file
+title: After a restart, a truncation that empties a segment's time index restarts the segment's retention
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

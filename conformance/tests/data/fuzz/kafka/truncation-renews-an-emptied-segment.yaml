@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-renews-an-emptied-segment
-title: Retention counts from the truncation that emptied a segment
+title: The retention of a segment that a truncation emptied counts from that truncation
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]

@@ -1,6 +1,6 @@
 schema: 0
 id: compaction/fuzz/truncation-reopens-a-cleaned-transaction
-title: A replay from an old snapshot reopens a transaction whose marker the cleaner has emptied
+title: A truncation reopens a transaction whose marker the cleaner has emptied, and consumers stall
 protocol: compaction
 variant: kafka-4.4
 holds_for: [kafka-4.4]
