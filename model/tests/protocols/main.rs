@@ -3,11 +3,13 @@
 mod compaction_bounds;
 mod compaction_findings;
 mod consumer_budgets;
+mod consumer_corners;
 mod fencing_rows;
 mod findings;
 mod matrix;
 mod models;
 mod mutants;
+mod own_bounds;
 mod parity;
 mod replication_bounds;
 mod replication_moves;

@@ -33,3 +33,16 @@ fn the_compaction_model_gives_kafkas_results() {
 fn only_the_fixed_variant_accepts_a_repeated_static_join() {
     assert_eq!(Fencing::holds_for(&trace("fencing/static/static-member-repeats-its-join")), ["assignment-epoch-owned"]);
 }
+
+#[test]
+fn the_fencing_model_gives_the_results_of_fail_overs_with_other_events() {
+    for id in [
+        "fencing/held/abort-waits-for-the-high-watermark",
+        "fencing/held/end-of-the-interval-writes-nothing",
+        "fencing/mixed-versions/no-interval-before-4-3",
+        "fencing/fail-over/current-epoch-without-a-revocation-epoch",
+    ] {
+        let document = trace(id);
+        assert_eq!(Fencing::holds_for(&document), document.header().holds_for, "{id}");
+    }
+}

@@ -8,7 +8,6 @@ use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::mutation::Mutation;
-use crate::coordinator::records::RecordFormat;
 
 /// Whether the assignment interval holds a new target back (KIP-1263). A group that never had one does not wait.
 pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
@@ -18,7 +17,6 @@ pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
     }
     context.config.assignment_interval_ms.is_some_and(|interval_ms| {
         last_ms != 0
-            && has_timestamps(context)
             && context.assignor_now_ms < last_ms.saturating_add(interval_ms)
             && !context.rules.slips(Mutation::AssignmentIntervalIgnored)
     })
@@ -42,12 +40,7 @@ pub(crate) fn compute(context: &Context<'_>, draft: &mut Draft<'_>) -> Result<()
     for (member_id, target) in changed {
         draft.target_member(&member_id, &target)?;
     }
-    draft.target_metadata(epoch, if has_timestamps(context) { context.assignor_now_ms } else { 0 })
-}
-
-/// The interval and the target's timestamp came with Kafka 4.3, like assignment epochs.
-fn has_timestamps(context: &Context<'_>) -> bool {
-    context.rules.record_format == RecordFormat::WithAssignmentEpochs
+    draft.target_metadata(epoch, context.assignor_now_ms)
 }
 
 fn scripted(
