@@ -64,7 +64,7 @@ gate_package() {
 
 gate_installed() { bash .ci/checks/installed.sh git; }
 
-# The README's main command, with both engines.
+# The README's main command, with each engine.
 gate_check() {
   build_release
   python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
@@ -138,6 +138,7 @@ with_java() {
   bash ".ci/checks/$1" "${@:2}"
 }
 
+gate_broker-driver() { with_java broker-driver.sh; }
 gate_bootstrap() { with_java bootstrap-kafka.sh; }
 gate_clients() { with_java clients.sh; }
 gate_all-clients() { with_java clients.sh --real-cluster; }
@@ -175,6 +176,7 @@ gate_installed-package() { bash .ci/checks/installed.sh package; }
 gate_check-all() {
   build_release
   "$FENCEPOST_MODEL" check --all
+  "$FENCEPOST_MODEL" check --all --engine symbolic --memory-limit 16000
   "$FENCEPOST_MODEL" audit
   "$FENCEPOST_MODEL" export --check --prove-all
   cargo test --release --workspace --test protocols tla_parity -- --include-ignored

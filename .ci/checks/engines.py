@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run the default check with both engines, and compare their counts, verdicts and paths.
+"""Run the default check with each engine, and compare their counts, verdicts and paths.
 
 The argument is the path of fencepost-model. The summary must also fit one screen.
 """
@@ -28,11 +28,12 @@ def verdicts(engine: str) -> list[list[object]]:
 
 
 def main() -> None:
-    pairs = list(zip(verdicts("fencepost"), verdicts("stateright"), strict=True))
-    for ours, theirs in pairs:
-        if ours != theirs:
-            sys.exit(f"the engines differ:\n{ours}\n{theirs}")
-    print(f"both engines give the same {len(pairs)} verdicts")
+    explicit = verdicts("fencepost")
+    for engine in ("stateright", "symbolic"):
+        for ours, theirs in zip(explicit, verdicts(engine), strict=True):
+            if ours != theirs:
+                sys.exit(f"the engine {engine} differs:\n{ours}\n{theirs}")
+    print(f"all engines give the same {len(explicit)} verdicts")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,5 @@
-//! How fast traces are replayed on the reference: at least 100,000 operations a second, all fixtures in under a second.
+//! Measures replay on the reference. The goals are 100,000 operations per second, and all built-in traces in under a
+//! second.
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use fencepost_conformance::implementation::{FencingOnly, Implementation, replay_document};

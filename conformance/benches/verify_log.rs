@@ -1,4 +1,6 @@
-//! How fast `verify-log` reads, on records of 1 KiB from the page cache: `cargo bench -p fencepost-conformance --bench verify_log`.
+//! Measures the throughput of `verify-log` on 1 KiB records in the page cache.
+//!
+//! Run it with `cargo bench -p fencepost-conformance --bench verify_log`.
 
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;

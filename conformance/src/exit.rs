@@ -1,20 +1,19 @@
-//! How a run ends, as a number: 0 all as expected, 1 a trace is not, 2 usage or a broken fixture or driver, 3 a stale
-//! expectation list, 4 cut short. Of several, the first of 2, 4, 3, 1 that applies.
+//! The program's exit codes. If several apply, the first of 2, 4, 3, 1 wins.
 
 use std::process::ExitCode;
 
-/// Why a run does not end with 0. In the order in which one takes precedence over the next.
+/// The result of a run, as an exit code. Earlier variants take precedence, so `min` combines two results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Exit {
-    /// Usage, a broken fixture, a broken driver, or a run that compared nothing.
+    /// 2: wrong usage, an invalid file, a broken driver, or a run that compared nothing.
     Broken,
-    /// A run was cut short.
+    /// 4: the run was cut short.
     CutShort,
-    /// The expectation list is stale.
+    /// 3: the expectation list is stale.
     Stale,
-    /// A trace is not as expected.
+    /// 1: a trace failed unexpectedly.
     NotAsExpected,
-    /// All as expected.
+    /// 0: all results are as expected.
     AsExpected,
 }
 
@@ -30,7 +29,7 @@ impl Exit {
         }
     }
 
-    /// The number.
+    /// The numeric exit code.
     #[must_use]
     pub fn number(self) -> u8 {
         match self {

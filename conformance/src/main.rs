@@ -1,4 +1,4 @@
-//! `fencepost-conformance`: the command line of the replayer. Everything is in the library.
+//! The `fencepost-conformance` program. The library implements all commands.
 
 use std::process::ExitCode;
 

@@ -1,4 +1,4 @@
-//! The embedded traces as tests of an implementation in Rust: one line in a test that has no harness of its own.
+//! Runs the built-in traces as Rust tests of an implementation.
 //!
 //! ```no_run
 //! # use fencepost_conformance::reference_target::ReferenceTarget as MyCoordinator;
@@ -8,8 +8,8 @@
 //! }
 //! ```
 //!
-//! Each trace that the right rules meet is a test with its id as name, so that `cargo test NAME` runs one and a runner of
-//! tests reports each. A trace that can't be compared is ignored, with the reason.
+//! Each trace that the fixed variant passes becomes a test named after its id, so `cargo test NAME` runs a single
+//! trace. An inconclusive trace is reported as ignored, with the reason.
 
 use std::sync::Arc;
 

@@ -1,10 +1,10 @@
-//! Each fixture is a test with its id as name: on the reference set to the fixture's own variant it passes as recorded,
-//! and under every other variant it passes exactly if the fixture says so in `holds_for`.
+//! Replays every built-in trace on the reference, as one test per trace id. A trace must pass under the variant that it
+//! was recorded with. Under each other variant, it must pass if and only if `holds_for` lists that variant.
 //!
-//! A fixture with a slip is replayed on the reference with the slip of that name.
+//! A trace that was recorded with a mutant is replayed with the reference's mutant of the same name.
 //!
-//! So a counterexample reproduces under its broken variant, its twin passes under the right one, and a `holds_for` that is
-//! wrong is found out whichever way it is wrong.
+//! This shows that each counterexample reproduces under its variant, that its twin passes with the fix, and that
+//! `holds_for` has no missing or extra variant.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -41,7 +41,7 @@ fn replay(document: &Document, settings: Settings<'_>) -> Verdict {
     replay_document(document, &HELLO, &mut Reference::default(), settings).verdict
 }
 
-/// The places at which a trace of several has steps: of replication the brokers, of consumers the consumer too.
+/// The nodes that can be replayed alone: each broker that has a step, and the consumer in a consumer trace.
 fn driven(document: &Document) -> BTreeSet<BrokerName> {
     match document {
         Document::Replication(Trace { body: Body::Behaviour(behaviour), .. }) => {
@@ -65,14 +65,14 @@ fn says(document: &Document, verdict: &Verdict) -> String {
 fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let header = document.header();
     let own = header.mutant.as_deref();
-    // A slip of the coordinator, of the cleaner, of a broker or of a client has to look the same in the reference. A trace of several
-    // brokers has to be met by each of them alone as well, with the messages of the others as recorded.
+    // A mutant must behave the same in the reference as in the model. A trace with several nodes must also pass at each
+    // node alone, with the other nodes' messages taken from the trace.
     let alone = driven(document);
     for only in std::iter::once(None).chain(alone.iter().map(Some)) {
         let settings = Settings { variant: Some(&header.variant), slip: own, only };
         let verdict = replay(document, settings);
         if verdict != Verdict::Passed {
-            let slip = own.map(|slip| format!(" with the slip {slip}")).unwrap_or_default();
+            let slip = own.map(|slip| format!(" with the mutant {slip}")).unwrap_or_default();
             let at = only.map(|broker| format!(" at {broker} alone")).unwrap_or_default();
             let said = says(document, &verdict);
             return Err(format!("does not reproduce under its own {}{slip}{at}:\n{said}", header.variant).into());
@@ -85,7 +85,8 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}
-            // What a function trace does not tell, the age of a file say, decides under some rules.
+            // A function trace is inconclusive under a variant that needs data that the trace lacks, such as a file's
+            // age.
             Verdict::Failed(_) | Verdict::Inconclusive(_) if !expected => {}
             Verdict::Passed => {
                 return Err(format!("passes under {}, which is not in its holds_for", variant.name).into());
@@ -99,10 +100,10 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let twin_holds = header.twin.as_ref().and_then(corpus::find).is_none_or(|twin| {
         let twin = twin.document.header().clone();
         let holds = |name: &str| header.holds_for.iter().chain(&twin.holds_for).any(|known| known == name);
-        // What was weighed for consumers, and each slip of one, is held against what mends it alone: the twin is of rules
-        // that the trace fails, or of the same rules without the slip.
+        // The twin of a consumer alternative or mutant may have only the fix for that one bug. It then uses a variant
+        // that fails this trace, or the same variant without the mutant.
         let mended = header.mutant.is_some() || !header.holds_for.contains(&twin.variant);
         holds(oracle) || header.protocol == Protocol::Consumer && mended && twin.holds_for.contains(&twin.variant)
     });
-    if twin_holds { Ok(()) } else { Err("neither it nor its twin holds under the right rules".into()) }
+    if twin_holds { Ok(()) } else { Err("neither the trace nor its twin holds for the fixed variant".into()) }
 }

@@ -15,24 +15,24 @@ use fencepost_fixtures::{Document, Protocol, corpus};
 use fencepost_reference::{client, coordinator, replica, storage};
 use libtest_mimic::{Arguments, Failed, Trial};
 
-/// The slips that no trace can show, each with its reason.
+/// The mutants that no trace can catch, each with the reason.
 const OUT_OF_REACH: &[(&str, &str)] = &[
     ("rebalance-timer-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
     ("session-not-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
-    ("producer-epoch-not-checked", "a producer of a trace has no epoch of its own"),
+    ("producer-epoch-not-checked", "a fencing trace cannot set a producer's epoch"),
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
     ("oversized-batch-fails", "a trace sets no `max.message.bytes`"),
-    ("inner-magic-ignored", "no trace has a compressed batch of an old format with another one inside"),
-    ("empty-value-is-tombstone", "a value of a trace is a name, and no name is empty"),
+    ("inner-magic-ignored", "no trace has a compressed old-format batch with another one inside"),
+    ("empty-value-is-tombstone", "values in traces are names, and a name cannot be empty"),
     (
         "bound-below-first-dirty",
-        "a range that is empty and one that ends before it begins are the same to a trace: no round",
+        "a trace cannot distinguish an empty range from one that ends before it starts: neither gives a round",
     ),
-    ("old-files-deleted-last-first", "only its own counterexamples tell it from the right rules"),
+    ("old-files-deleted-last-first", "only its own counterexamples distinguish it from the fixed variant"),
     ("uncleanable-not-marked", "a trace has no round that fails"),
 ];
 
-/// One rule of the reference, broken on purpose.
+/// A mutant: a bug planted in one rule of the reference.
 #[derive(Clone, Copy, Debug)]
 enum Slip {
     Coordinator(coordinator::Mutation),
@@ -42,7 +42,7 @@ enum Slip {
 }
 
 impl Slip {
-    /// Every slip of the protocols that the reference has, in the order of the table.
+    /// All of the reference's mutants, in the order of `mutants.md`.
     fn all() -> Vec<Self> {
         let coordinator = coordinator::Mutation::ALL.iter().copied().map(Self::Coordinator);
         let log = storage::mutation::Mutation::ALL.iter().copied().map(Self::Log);

@@ -1,7 +1,8 @@
-//! What the parts of a step cost: listing actions, taking one, hashing a state, asking the properties.
+//! Benchmarks the parts of a search step: listing and taking actions, cloning and hashing a state, and checking the
+//! properties.
 //!
-//! The states are the first few thousand of a configuration, in order of depth, so that a part is measured on what it
-//! meets in a check.
+//! The inputs are the first few thousand states of a configuration in breadth-first order, so they are typical of a
+//! real check.
 
 use std::hint::black_box;
 

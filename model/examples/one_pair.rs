@@ -1,5 +1,8 @@
-//! What a consumer loses, and reads twice, that does not know where the logs part and takes one of the four ways to go on
-//! (`docs/consumers.md` 7): the most of each in the row `several-truncations`, with the path to it.
+//! Compares the ways in which a consumer can resume if one offset and epoch cannot locate the log divergence
+//! (`docs/consumers.md` 7).
+//!
+//! For each variant with the bounds `several-truncations`, it prints the most records missed and the most read twice,
+//! each with a path.
 //!
 //! ```console
 //! $ cargo run --release -p fencepost-model --example one_pair
@@ -11,7 +14,7 @@ use fencepost_model::engine::search::{Number, Visit, search};
 use fencepost_model::engine::world::{World, WorldState};
 use fencepost_model::protocols::consumer::Consumer;
 
-/// The most that was met, and where.
+/// The highest counts of records read twice and missed, each with the first state that has it.
 #[derive(Default)]
 struct Most {
     twice: (u8, Option<Number>),

@@ -202,7 +202,7 @@ pub static FINDINGS: &[Finding] = &[
         configuration: "replication/kafka-4.4/proposal-taken-back",
         smaller_configuration: None,
         properties: &["P7c"],
-        path: "0/2/0/1/2/3/0/2/0/0/0",
+        path: "0/2/0/1/3/0/2/0/0/0",
     },
     Finding {
         name: "late-heartbeat-takes-the-revocation-with-it",

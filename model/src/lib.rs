@@ -1,4 +1,4 @@
-//! Kafka's epoch protocols as Stateright actor models, the front end that checks them, and the exporter of traces.
+//! Stateright actor models of Kafka's epoch protocols, with a model checker and a trace exporter.
 //!
 //! | module | subject |
 //! |---|---|

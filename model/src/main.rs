@@ -1,11 +1,11 @@
-//! `fencepost-model`: maps the command line to the library, and its results to exit codes.
+//! The `fencepost-model` executable, which runs the library's command line with all built-in protocols.
 
 use std::process::ExitCode;
 
 use fencepost_model::cli;
 use fencepost_model::registry::Registry;
 
-/// The checker makes and drops states on several threads, which the system's allocator is slow at.
+/// The checker allocates and frees states on several threads, which is slow with the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

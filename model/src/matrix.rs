@@ -1,7 +1,8 @@
-//! The verdict matrix: what every configuration is expected to give, as data.
+//! The matrix: the stored state counts and verdicts that each configuration is expected to give.
 //!
-//! One file a protocol, `model/matrix/PROTOCOL.yaml`, written by `check --bless` and reviewed like code. `check` fails on
-//! any difference, a smaller state space included: a change of meaning that no property notices changes a number here.
+//! Each protocol has one file, `model/matrix/PROTOCOL.yaml`, which `check --bless` writes and which is reviewed like
+//! code. `check` fails on any difference, even a smaller state space. So the counts catch changes to a model that no
+//! property detects.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -16,72 +17,77 @@ use crate::engine::protocol::Walks;
 /// The configurations of release 0.1.0, one per line. A matrix that was stored with it lacks the rows of all others.
 const RELEASED: &str = include_str!("../matrix/released.txt");
 
-/// The matrix of one protocol.
+/// The expected results of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Matrix {
-    /// A row for each configuration, in the order of the catalogue.
+    /// One row per configuration, in the order in which the protocol lists them.
     pub rows: Vec<Row>,
-    /// The labels that no step has in what the smoke run looks at. The full run has to reach every label.
+    /// The labels that the default check does not reach. `check --all` must reach every label.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub labels_beyond_smoke: Vec<String>,
-    /// The properties whose antecedent no state of a smoke configuration meets. The full run has to meet every one.
+    /// The properties that no smoke configuration exercises. `check --all` must exercise every property.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub antecedents_beyond_smoke: Vec<String>,
 }
 
-/// What one configuration is expected to give.
+/// The expected result of one configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Row {
     /// The configuration's name.
     pub configuration: String,
-    /// The random walks that were taken, where the states can't be exhausted. The row then says what they met, and no more.
+    /// The random walks that replace an exhaustive search, if any. The row then covers only the states that they
+    /// visited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub simulated: Option<Walks>,
-    /// How many states differ.
+    /// The number of distinct states.
     pub unique: u64,
-    /// How many states are made, the initial one included; on walks, one of each walk.
+    /// The number of states generated, including duplicates and the initial state. Each random walk counts the initial
+    /// state again.
     pub generated: u64,
-    /// The properties that fail, each with the length of the shortest path to a violation (of those that walks
-    /// met, where it is simulated), in steps. All others hold.
+    /// Maps each violated property to the number of steps in its shortest counterexample. No other property is
+    /// violated.
+    ///
+    /// For random walks, the length is the shortest that they found.
     pub fails: BTreeMap<String, u64>,
     /// The properties that are not exercised: no state meets their antecedent. Another configuration must exercise each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vacuous: Vec<String>,
 }
 
-/// Why the matrix could not be read or written.
+/// An error from reading or writing a matrix file.
 #[derive(Debug, thiserror::Error)]
 pub enum MatrixError {
-    /// The file could not be read.
+    /// The file could not be read or written.
     #[error("{}: {source}", path.display())]
     File {
-        /// The file.
+        /// The path of the matrix file.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: std::io::Error,
     },
-    /// The file is not a matrix.
+    /// The file is not a valid matrix.
     #[error("{}{}: {message}", path.display(), place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default())]
     Syntax {
-        /// The file.
+        /// The path of the matrix file.
         path: PathBuf,
-        /// Where.
+        /// The line and column of the error, if known.
         place: Option<Place>,
-        /// What is wrong.
+        /// A description of the problem.
         message: String,
     },
 }
 
 impl Matrix {
-    /// The file of a protocol's matrix.
+    /// Returns the path of a protocol's matrix file.
     #[must_use]
     pub fn file(directory: &Path, protocol: &str) -> PathBuf {
         directory.join(format!("{protocol}.yaml"))
     }
 
-    /// Reads a protocol's matrix. A file that is not there is an empty matrix: every configuration is then missing in it.
+    /// Reads a protocol's matrix. A missing file gives an empty matrix, so `check` reports a missing row for every
+    /// configuration.
     pub fn read(directory: &Path, protocol: &str) -> Result<Self, MatrixError> {
         let path = Self::file(directory, protocol);
         let text = match std::fs::read_to_string(&path) {
@@ -117,7 +123,7 @@ impl Matrix {
         checked.map_err(|source| MatrixError::File { path, source })
     }
 
-    /// Writes a protocol's matrix. Returns whether the file changed.
+    /// Writes a protocol's matrix. Returns true if the file changed.
     pub fn write(&self, directory: &Path, protocol: &str) -> Result<bool, MatrixError> {
         let path = Self::file(directory, protocol);
         let text = yaml::to_string(self).map_err(|error| MatrixError::Syntax {
@@ -132,7 +138,7 @@ impl Matrix {
         written.map(|()| true).map_err(|source| MatrixError::File { path, source })
     }
 
-    /// The row of a configuration.
+    /// Returns the row of the configuration with this name.
     #[must_use]
     pub fn row(&self, configuration: &str) -> Option<&Row> {
         self.rows.iter().find(|row| row.configuration == configuration)

@@ -1,7 +1,7 @@
-//! What exhausting a configuration costs: user CPU time and memory, as the system counts them.
+//! Measures the user CPU time and memory of an exhaustive search, as the operating system reports them.
 //!
-//! One measurement is one process, so that its peak of memory is its own. Wall time says little on a machine that does
-//! other things as well; user CPU time does.
+//! Each measurement runs in a separate process, so that it has its own memory peak. It uses CPU time because wall-clock
+//! time depends on the machine's other load.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -19,47 +19,47 @@ use crate::registry::Subject;
 /// One measurement.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Measured {
-    /// The configuration.
+    /// The configuration's name.
     pub configuration: String,
-    /// Breadth first or depth first.
+    /// The search order: `breadth first` or `depth first`.
     pub order: String,
-    /// How many states differ.
+    /// The number of distinct states.
     pub unique: u64,
-    /// How many states were made.
+    /// The number of states generated, including duplicates.
     pub generated: u64,
-    /// User CPU time of the whole process, in seconds.
+    /// The user CPU time of all threads during the search, in seconds.
     pub user_seconds: f64,
-    /// The peak of memory above what the process had before the run, in bytes.
+    /// The growth of the process's peak memory during the search, in bytes.
     pub memory_bytes: u64,
 }
 
-/// The kernel counts in hundredths of a second for user space, whatever its own clock is (`USER_HZ`).
+/// Clock ticks per second in `/proc` (`USER_HZ`). This does not depend on the kernel's internal tick rate.
 const TICKS: f64 = 100.0;
 
-/// User CPU time of the process so far, in seconds; 0 where the system does not say.
+/// Returns the process's user CPU time in seconds, or 0 if the system does not report it.
 fn user_seconds() -> f64 {
     let stat = fs::read_to_string("/proc/self/stat").unwrap_or_default();
-    // The name of the program stands in brackets and may have spaces in it; utime is the 12th field behind it.
+    // The program name is in parentheses and may contain spaces. `utime` is the 12th field after it.
     let after = stat.rsplit_once(')').map_or("", |(_, after)| after);
     let ticks: f64 = after.split_whitespace().nth(11).and_then(|field| field.parse().ok()).unwrap_or(0.0);
     ticks / TICKS
 }
 
-/// Why there is no table.
+/// An error from building the table of measurements.
 #[derive(Debug, thiserror::Error)]
 pub enum MeasureError {
-    /// This program could not be started again.
+    /// The child process for a measurement could not be started.
     #[error("a measurement could not be started: {0}")]
     Start(#[source] io::Error),
-    /// A measurement printed something else.
+    /// The child process for this configuration did not print a valid measurement.
     #[error("the measurement of {0} failed")]
     Failed(String),
-    /// The page could not be read or written.
+    /// The Markdown page could not be read or written.
     #[error("{}: {source}", path.display())]
     Page {
-        /// The file.
+        /// The path of the page.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
 }
@@ -67,8 +67,9 @@ pub enum MeasureError {
 const BEGIN: &str = "<!-- measured: written by `just bench` -->";
 const END: &str = "<!-- end of what was measured -->";
 
-/// Measures configurations, each in a process of its own, both ways; and puts the table into a page, between its marks.
-/// Returns the table.
+/// Measures each configuration in both search orders, each time in a new process.
+///
+/// Writes the table between the marker comments in `page`, and returns it.
 pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureError> {
     let in_page = |source| MeasureError::Page { path: page.to_owned(), source };
     Outputs::default().claim_update(page).map_err(in_page)?;
@@ -101,7 +102,7 @@ pub fn table(configurations: &[String], page: &Path) -> Result<String, MeasureEr
     Ok(table)
 }
 
-/// The machine, in a sentence.
+/// Describes this machine's processor, memory and operating system in one sentence.
 fn machine() -> String {
     let first = |file: &str, key: &str| {
         let text = fs::read_to_string(file).unwrap_or_default();
@@ -148,7 +149,7 @@ fn rate(number: u64, seconds: f64) -> u64 {
     rate
 }
 
-/// Exhausts a configuration on so many threads.
+/// Searches all states of a configuration on `threads` threads, and measures the cost.
 pub fn measure(subject: &dyn Subject, order: Order, threads: usize) -> Measured {
     let before = (user_seconds(), peak_bytes().unwrap_or(0));
     let counted = subject.count(order, threads, &Limits::default(), &Silent);

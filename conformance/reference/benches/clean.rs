@@ -1,8 +1,8 @@
-//! How long a round takes over a million records on disk, beside a plain copy of the same bytes:
-//! `cargo bench -p fencepost-reference --bench clean`. The directory for temporary files is where both happen.
+//! Times a cleaning round over one million records on disk, and compares it with a plain copy of the same files. Run it
+//! with `cargo bench -p fencepost-reference --bench clean`. Both use the system's temporary directory.
 //!
-//! Before that, how much memory a round takes at its peak, beside what it cannot do without: the offset map and two
-//! buffers (docs/compaction.md 2.4 and 2.5).
+//! It first prints a round's peak memory use next to the unavoidable minimum, which is the offset map and two buffers
+//! (docs/compaction.md 2.4 and 2.5).
 
 use std::path::Path;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ static HEAP: PeakAlloc = PeakAlloc;
 
 const RECORDS: i64 = 1_000_000;
 const RECORDS_A_BATCH: i64 = 500;
-/// Every other record is superseded.
+/// Each key is written twice, so half of the records are superseded.
 const KEYS: i64 = RECORDS / 2;
 
 fn setup() -> PartitionSetup {
@@ -32,7 +32,7 @@ fn setup() -> PartitionSetup {
     PartitionSetup { config, ..PartitionSetup::new(TopicPartition::new("t", 0)) }
 }
 
-/// A log of a million records of 256 bytes, rolled.
+/// Writes and rolls a log of one million records with 256-byte values.
 fn write(root: &Path) -> Partition {
     let mut partition = Partition::open(Arc::new(RealFs), root, setup(), Millis(5000)).expect("an empty log");
     let value = [b'v'; 256];
@@ -53,7 +53,7 @@ fn bytes(root: &Path) -> u64 {
     files.filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum()
 }
 
-/// Copies every file and makes the copies durable, as a round does with what it writes.
+/// Copies and syncs every file, because a round also syncs its output.
 fn copy(from: &Path, to: &Path) {
     for file in std::fs::read_dir(from.join("t-0")).expect("the log").filter_map(Result::ok) {
         let copy = to.join(file.file_name());
@@ -62,7 +62,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// What `work` leaves on the heap, and the most that it had there.
+/// Runs `work`. Returns its result, the heap bytes that it left allocated, and its peak heap use.
 fn heap<T>(work: impl FnOnce() -> T) -> (T, usize, usize) {
     let before = HEAP.current_usage();
     HEAP.reset_peak_usage();

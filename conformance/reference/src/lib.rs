@@ -1,15 +1,15 @@
-//! What the traces are held against: a group coordinator, a partition's log and its
-//! replicas, and the client that reads it, each written from its protocol's
-//! specification (`docs/`) to be read beside it, and apart from the models of `fencepost-model`.
+//! The reference implementation on which the traces are replayed: a group coordinator, a partition's log, its replicas
+//! and a consumer. Each is written from its protocol page in `docs/`, and shares no logic with the models in
+//! `fencepost-model`.
 //!
 //! | Module | Protocol |
 //! | --- | --- |
-//! | [`coordinator`] | assignment-epoch fencing: whose offset commits are accepted while partitions move |
-//! | [`storage`] | compaction: what the cleaner of a log may drop, and when |
-//! | [`replica`] | leader-epoch replication: how a partition's copies come to agree, and what may be lost |
-//! | [`client`] | the reader of KIP-320: how a client hears that what it read is gone |
+//! | [`coordinator`] | Offset commit fencing: which commits are accepted while partitions move between consumers |
+//! | [`storage`] | Log compaction: which records the cleaner may remove, and when |
+//! | [`replica`] | Replication: leader epochs, truncation, the high watermark and the ISR |
+//! | [`client`] | The consumer: detecting that consumed records were truncated (KIP-320) |
 //!
-//! There is no clock, no randomness and no thread in here: ids and the time come with the calls.
+//! The crate has no clock, randomness or threads. The caller supplies ids and the current time.
 
 pub mod client;
 pub mod coordinator;

@@ -12,7 +12,7 @@ use crate::exit::Exit;
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct CompletionsArgs {
-    /// The shell
+    /// The shell to generate the script for
     shell: clap_complete::Shell,
 }
 

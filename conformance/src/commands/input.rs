@@ -108,7 +108,7 @@ impl Input {
     }
 }
 
-/// Whether a step of the trace goes to `broker`.
+/// True if the trace has a step at `broker`.
 fn has_a_step_at(document: &Document, broker: &BrokerName) -> bool {
     fn any<V: Vocabulary>(trace: &Trace<V>, broker: &BrokerName) -> bool {
         match &trace.body {

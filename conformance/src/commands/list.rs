@@ -32,7 +32,7 @@ pub struct ListArgs {
     holds_for: Option<String>,
 }
 
-/// The traces that the arguments name; where there are errors, they are printed.
+/// Reads the traces that `arguments` name. On failure, prints every error and returns the exit code.
 pub(super) fn selected(arguments: &[String]) -> Result<Vec<Fixture>, Exit> {
     select(arguments).map_err(|errors| {
         for error in &errors {

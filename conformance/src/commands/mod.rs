@@ -53,13 +53,13 @@ enum Command {
     Completions(completions::CompletionsArgs),
 }
 
-/// Runs the command line of this process.
+/// Parses this process's arguments, runs the command, and returns its exit code.
 #[must_use]
 pub fn main() -> Exit {
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(error) => {
-            // Help and version are errors to clap; a closed pipe is no reason to fail.
+            // clap reports `--help` and `--version` as errors, so this also prints their output.
             if let Err(error) = ignore_closed_pipe(error.print()) {
                 return fail(error);
             }

@@ -8,14 +8,14 @@ use fencepost_fixtures::program::ignore_closed_pipe;
 use crate::exit::Exit;
 use crate::report::printable_lines;
 
-/// Prints an error of usage, of a file or of a driver.
+/// Prints a usage, file or driver error, and returns the exit code for it.
 pub(super) fn fail(message: impl std::fmt::Display) -> Exit {
     // `eprintln!` would panic on a closed pipe and change the exit code.
     let _ = writeln!(io::stderr(), "error: {}", printable_lines(&message.to_string()));
     Exit::Broken
 }
 
-/// Whether what is printed may be coloured: at a terminal, unless `NO_COLOR` is set to something.
+/// True if standard output is a terminal and `NO_COLOR` is unset or empty.
 pub(super) fn color() -> bool {
     use std::io::IsTerminal;
     std::io::stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())

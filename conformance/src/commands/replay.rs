@@ -1,4 +1,4 @@
-//! `replay`: selects traces, starts the target, runs, compares with the list of deviations, reports.
+//! `replay`: selects traces, replays them on the target, checks the expectation list, and writes the reports.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;

@@ -1,4 +1,4 @@
-//! `smoke`: the twelve checks of a new driver.
+//! `smoke`: runs twelve basic checks on a new driver.
 
 use std::fmt::Write as _;
 
@@ -43,7 +43,7 @@ pub(super) fn run(arguments: &SmokeArgs) -> Exit {
     finish(&render(&checks, Style { color: color(), verbose: false }), exit)
 }
 
-/// The checks with what to do about the first that is wrong; those after it may be wrong for the same reason.
+/// Lists the results. Only the first failure gets advice, because later failures may have the same cause.
 #[must_use]
 fn render(checks: &[Check], style: Style) -> String {
     let mut text = String::new();

@@ -9,7 +9,7 @@ use crate::protocols::reference::ReferenceLauncher;
 use crate::targets::driver::DriverCommand;
 use crate::targets::implementation::Launcher;
 
-/// The name of the target that is in this process.
+/// The value of `--target` that selects the built-in reference implementation.
 const REFERENCE: &str = "reference";
 
 #[derive(Debug, Args)]
@@ -45,7 +45,7 @@ pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
     }
 }
 
-/// How the target is started that the arguments name.
+/// Returns the launcher for `--target`.
 pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
     if arguments.is_reference() {
         return Ok(Box::new(ReferenceLauncher));

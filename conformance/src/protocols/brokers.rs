@@ -28,6 +28,6 @@ impl Brokers {
 
     pub(super) fn name(&self, id: BrokerId) -> Result<BrokerName, Fault> {
         let name = usize::try_from(id.0).ok().and_then(|place| self.names.get(place)).cloned();
-        name.ok_or_else(|| Fault::broken(format!("the reference names a broker {id}")))
+        name.ok_or_else(|| Fault::broken(format!("the reference returned an unknown broker id, {id}")))
     }
 }

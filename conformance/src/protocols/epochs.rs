@@ -8,7 +8,7 @@ use fencepost_reference::storage::names::{Millis, Offset};
 
 use crate::targets::Fault;
 
-/// -1 is an epoch that a request does not have.
+/// Converts an epoch from the wire, where -1 means that there is none.
 pub(crate) fn known(epoch: i32) -> Option<LeaderEpoch> {
     (epoch >= 0).then_some(LeaderEpoch(epoch))
 }

@@ -38,7 +38,7 @@ pub(super) fn option<T: Display>(prefix: &str, value: Option<T>) -> String {
 }
 
 pub(super) fn nobody(leader: Option<&BrokerName>) -> String {
-    // A name has no parentheses.
+    // Names cannot contain parentheses, so this differs from every broker's name.
     leader.map_or_else(|| "(nobody)".to_owned(), ToString::to_string)
 }
 

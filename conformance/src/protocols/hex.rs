@@ -1,8 +1,7 @@
-//! Bytes as traces write them: two lower-case digits each.
+//! Hexadecimal encoding, as traces use it: two lower-case digits per byte.
 
 const DIGITS: &[u8; 16] = b"0123456789abcdef";
 
-/// The digits.
 pub(super) fn encode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len() * 2);
     for byte in bytes {
@@ -12,7 +11,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     text
 }
 
-/// The bytes; the error says what is wrong with the digits.
+/// Decodes digits of either case. Fails if their number is odd or a character is not a digit.
 pub(super) fn decode(text: &str) -> Result<Vec<u8>, String> {
     let (pairs, rest) = text.as_bytes().as_chunks::<2>();
     if !rest.is_empty() {
@@ -23,7 +22,7 @@ pub(super) fn decode(text: &str) -> Result<Vec<u8>, String> {
         .iter()
         .map(|[high, low]| match (digit(*high), digit(*low)) {
             (Some(high), Some(low)) => Ok(high << 4 | low),
-            _ => Err("something that is no hexadecimal digit".to_owned()),
+            _ => Err("a character is not a hexadecimal digit".to_owned()),
         })
         .collect()
 }
@@ -33,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_and_digits_are_each_other() {
+    fn valid_digits_round_trip_and_invalid_ones_are_rejected() {
         assert_eq!(decode("00ff7a").as_deref().map(encode).as_deref(), Ok("00ff7a"));
         assert!(decode("0").is_err());
         assert!(decode("0g").is_err());

@@ -77,16 +77,16 @@ fn step<V: Vocabulary>(system: Option<&mut impl Adapter<V>>, input: &Input<'_, V
     Ok(reply)
 }
 
-/// The reference: its coordinator, its log, its brokers, and its client.
+/// The reference implementation, with one target per protocol.
 #[derive(Debug, Default)]
 pub struct Reference {
-    /// Its coordinator.
+    /// The group coordinator, for fencing traces.
     pub coordinator: ReferenceTarget,
-    /// Its log.
+    /// The log and its cleaner, for compaction traces.
     pub log: ReferenceLog,
-    /// Its brokers and controller.
+    /// The brokers and the controller, for replication traces.
     pub cluster: ReferenceCluster,
-    /// Its client.
+    /// The consumer and the brokers that it reads from, for consumer traces.
     pub client: ReferenceConsumer,
 }
 
@@ -112,7 +112,7 @@ impl Implementation for Reference {
     }
 }
 
-/// Starts the reference, in this process.
+/// Starts the reference implementation in this process.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ReferenceLauncher;
 

@@ -1,7 +1,6 @@
-//! What the replayer must know of a protocol beyond its vocabulary: what its operations need, how its epochs move, how
-//! two states differ, and how all of it reads in a sentence.
+//! The protocol-specific part of the replayer: required features, epoch shifts, state comparison and formatting.
 //!
-//! A new protocol is one implementation of [`Replayable`]; [`crate::fencing`] was the first.
+//! To add a protocol, implement [`Replayable`]. See [`crate::fencing`] for an example.
 
 use std::collections::BTreeSet;
 
@@ -10,119 +9,121 @@ use fencepost_fixtures::trace::{Behaviour, Function, Vocabulary};
 
 use crate::targets::{Feature, Unseen};
 
-/// Two things that should be equal, in words.
+/// A mismatch between a trace and a target, formatted for reports.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Difference {
-    /// What was compared, as in `answer` or `state of b`.
+    /// The name of the part that differs, such as `answer` or `state of b`.
     pub part: String,
-    /// What the trace has.
+    /// The value in the trace.
     pub expected: String,
-    /// What the target did.
+    /// The value from the target.
     pub got: String,
 }
 
-/// What an operation does to a message that an earlier step sent.
+/// The effect of an operation on a message that an earlier step sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageUse<'a> {
-    /// It arrives.
+    /// The message is delivered (`deliver`).
     Arrives(&'a MessageName),
-    /// Its sender no longer waits for the answer.
+    /// The request fails, and its sender stops waiting for the response (`fail`).
     GivenUp(&'a MessageName),
 }
 
 /// A protocol whose traces can be replayed.
 pub trait Replayable: Vocabulary {
-    /// The behaviour as a target numbers it whose first epoch is `1 + by`. By default, all targets use the same epochs.
+    /// Renumbers the epochs for a target whose first epoch is `1 + by`. By default, all targets use the same epochs.
     fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Behaviour<Self> {
         behaviour.clone()
     }
 
-    /// The first feature that the system needs and that is not among `has`.
+    /// Returns the first feature that `configure` needs and `has` does not contain.
     fn configure_lacks(configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature>;
 
-    /// The first feature that a setup operation needs and that is not among `has`.
+    /// Returns the first feature that a setup operation needs and `has` does not contain.
     fn setup_lacks(operation: &Self::Setup, configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature>;
 
-    /// The first feature that an operation needs and that is not among `has`.
+    /// Returns the first feature that an operation needs and `has` does not contain.
     fn operation_lacks(
         operation: &Self::Operation,
         configure: &Self::Configure,
         has: &BTreeSet<Feature>,
     ) -> Option<Feature>;
 
-    /// The first feature that a function call needs and that is not among `has`.
+    /// Returns the first feature that a function call needs and `has` does not contain.
     fn call_lacks(_function: &Function<Self>, _has: &BTreeSet<Feature>) -> Option<Feature> {
         None
     }
 
-    /// How `got`, a whole state, differs from `expected`: partial by entity, complete within one.
+    /// Compares the target's whole state `got` with `expected`. Only the entities in `expected`, such as members or
+    /// brokers, are compared, without the parts in `unseen`.
     fn differences(expected: &Self::State, got: &Self::State, unseen: &BTreeSet<Unseen>) -> Vec<Difference>;
 
-    /// What the target can show of a decision's outcome, so that two of them can be held against each other.
+    /// Masks the parts of a function's result that the target cannot show, so that a comparison ignores them.
     fn visible_outcome(outcome: &Self::Outcome, _unseen: &BTreeSet<Unseen>) -> Self::Outcome {
         outcome.clone()
     }
 
-    /// What of an answer a target with these features can show; none where nothing is left of it.
+    /// Removes the parts of a response that a target with these features cannot show. Returns `None` if nothing is
+    /// left.
     fn visible_answer(answer: &Self::Answer, _has: &BTreeSet<Feature>) -> Option<Self::Answer> {
         Some(answer.clone())
     }
 
-    /// The part of a state that is about places which are driven.
+    /// Restricts a state to the driven nodes: those whose steps are sent to the target.
     fn state_at(state: &Self::State, _is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
         state.clone()
     }
 
-    /// The feature that a target needs to have the place `at`, where not every target has it.
+    /// Returns the feature, if any, that a target needs to run steps at the node `at`, such as the controller.
     #[must_use]
     fn place_needs(_at: &BrokerName) -> Option<Feature> {
         None
     }
 
-    /// How many brokers the system has; one where the protocol has no more.
+    /// Returns the number of brokers. A target needs [`Feature::Cluster`] to run more than one.
     fn brokers(_configure: &Self::Configure) -> usize {
         1
     }
 
-    /// What an operation does to a message.
+    /// Returns the message that an operation delivers or fails, if any.
     fn message_use(_operation: &Self::Operation) -> Option<MessageUse<'_>> {
         None
     }
 
-    /// Who gets a message.
+    /// Returns the node that a message is addressed to.
     fn receiver(message: &Self::Message) -> &BrokerName;
 
-    /// Whether a message answers a request.
+    /// True if the message is a response.
     fn is_reply(message: &Self::Message) -> bool;
 
-    /// The message that a request which was completed is answered by; none where a client asked.
+    /// Returns the response message of a delayed request between brokers, or `None` if a client made the request.
     fn completed_message(_completion: &Self::Completion) -> Option<Self::Message> {
         None
     }
 
-    /// What stands on the other side of a request, as in `coordinator`.
+    /// The name in diagrams of the node that receives steps without `at`, such as `coordinator`.
     fn place() -> &'static str;
 
-    /// Who sends the request that an operation is; none where it is no request.
+    /// The name in diagrams of an operation's sender, or `None` if the operation is not a request.
     fn sender(operation: &Self::Operation) -> Option<String>;
 
-    /// An operation, as in `commit of a, epoch 2, t-1 = 50`.
+    /// Formats an operation, as in `commit from a, epoch 2: t-1 = 50`.
     fn operation_phrase(operation: &Self::Operation) -> String;
-    /// A setup operation.
+    /// Formats a setup operation.
     fn setup_phrase(operation: &Self::Setup) -> String;
-    /// An answer, as in `committed t-1`.
+    /// Formats a response, as in `committed t-1`.
     fn answer_phrase(answer: &Self::Answer) -> String;
-    /// A completion.
+    /// Formats the delayed response to an earlier request.
     fn completion_phrase(completion: &Self::Completion) -> String;
-    /// A message.
+    /// Formats a message between nodes.
     fn message_phrase(message: &Self::Message) -> String;
-    /// The entities of a state, a line each.
+    /// Formats a state, one line per entity, such as a member or a broker.
     fn state_phrases(state: &Self::State) -> Vec<String>;
-    /// What a function call rests on, a line each.
+    /// Formats the state that a function call reads, one line per item.
     fn given_phrases(given: &Self::Given) -> Vec<String>;
-    /// A function call.
+    /// Formats the call of a function trace.
     fn call_phrase(call: &Self::Call) -> String;
-    /// What a decision was.
+    /// Formats the result of a function call.
     fn outcome_phrase(outcome: &Self::Outcome) -> String;
 }
 

@@ -10,10 +10,10 @@ use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
 
-/// Replays a trace of any protocol.
+/// Replays a trace of any protocol on the implementation's target for that protocol.
 ///
-/// `settings` is what the target is set to, as far as it can be set. Without a variant that is the one that the trace was
-/// recorded under, and its slip.
+/// The variant and mutant in `settings` apply only if `hello` lists variants. If `settings` has no variant, the trace's
+/// own variant and mutant are used.
 pub fn replay_document(
     document: &Document,
     hello: &Hello,

@@ -1,8 +1,8 @@
-//! Which variant a target behaves like, from which traces it meets and which it does not.
+//! Identifies the variant that a target behaves like, from the traces that it passes and fails.
 //!
-//! A trace says in `holds_for` which variants meet it. For each pair of variants there is a shortest trace that tells
-//! them apart: exactly one of the two meets it. What the target did with that trace rules one of them out. A variant that
-//! is never ruled out is what the target behaves like.
+//! A trace's `holds_for` lists the variants that pass it. For each pair of variants, take the shortest trace that
+//! exactly one of the two passes. The target's result on that trace rules out one of them. The target behaves like the
+//! variants that are never ruled out.
 
 use std::fmt::Write as _;
 
@@ -17,31 +17,31 @@ const EXCEPTIONS_SHOWN: usize = 3;
 /// A variant is not close to the target if they differ on a larger share of the compared traces.
 const EXCEPTIONS_PERCENT: usize = 15;
 
-/// What a target's behaviour in one protocol says of its rules.
+/// The variants of one protocol that match a target's behaviour.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Fingerprint {
-    /// The protocol.
+    /// The protocol whose traces were compared.
     pub protocol: Protocol,
-    /// The variants that no trace rules out, in the table's order.
+    /// The variants that no trace rules out, in the order of the variant table.
     pub like: Vec<&'static str>,
-    /// For each variant that is ruled out, the shortest trace that does, and whether the target met it.
+    /// The other variants, each with the shortest trace that rules it out.
     pub ruled_out: Vec<RuledOut>,
-    /// Where exactly one variant is left: the traces on which the target is not as that variant is.
+    /// The traces on which the target differs from its matching variant. Empty unless exactly one variant matches.
     pub exceptions: Vec<TraceId>,
 }
 
 /// A variant that the target does not behave like.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct RuledOut {
-    /// The variant.
+    /// The variant's name.
     pub variant: &'static str,
-    /// The trace that shows it.
+    /// The trace on which the target and the variant differ.
     pub by: TraceId,
-    /// Whether the target met the trace, which the variant then does not.
+    /// True if the target passed that trace and the variant fails it; false for the reverse.
     pub met: bool,
 }
 
-/// The variant of a protocol that is right; the others are shipped, proposed or rejected rules.
+/// Returns the name of a protocol's fixed variant, which has all known fixes.
 #[must_use]
 pub fn oracle(protocol: Protocol) -> Option<&'static str> {
     match protocol {
@@ -52,13 +52,13 @@ pub fn oracle(protocol: Protocol) -> Option<&'static str> {
     }
 }
 
-/// Whether a trace records a fault: the right rules do not meet it.
+/// True if the trace records a bug, which means that the fixed variant does not pass it.
 #[must_use]
 pub fn records_a_fault(result: &TraceResult) -> bool {
     oracle(result.protocol).is_some_and(|oracle| !result.holds_for.iter().any(|variant| variant == oracle))
 }
 
-/// The variants that a target can be told to be by its answers: what differs in the client alone is not among them.
+/// The variants that a target's responses can identify. Fencing variants that change only the client are left out.
 fn candidates(protocol: Protocol) -> Vec<&'static str> {
     let seen = |rules: &Rules| match rules {
         Rules::Fencing(rules) => rules.client == ClientRule::Free,
@@ -79,13 +79,13 @@ fn meets(result: &TraceResult, variant: &str) -> bool {
     result.holds_for.iter().any(|name| name == variant)
 }
 
-/// The length of a trace, as far as the shortest is looked for.
+/// A sort key that puts short traces first: the number of expectations, then the id.
 fn length(result: &TraceResult) -> (usize, &TraceId) {
     let expectations = result.compared.total() + result.not_compared.total();
     (expectations, &result.id)
 }
 
-/// The fingerprint of each protocol of which something was compared.
+/// Returns one fingerprint per protocol that has a passed or failed trace.
 #[must_use]
 pub fn fingerprints(results: &[TraceResult]) -> Vec<Fingerprint> {
     Protocol::ALL.into_iter().filter_map(|protocol| fingerprint(protocol, results)).collect()
@@ -106,7 +106,7 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
         let shortest = candidates
             .iter()
             .filter(|other| **other != variant)
-            // The shortest trace that tells the two apart decides between them, and it alone.
+            // Only the shortest trace that distinguishes the two variants decides between them.
             .filter_map(|other| {
                 let apart = known.iter().filter(|(result, _)| meets(result, variant) != meets(result, other));
                 apart.min_by_key(|(result, _)| length(result))
@@ -134,7 +134,7 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
 }
 
 impl Fingerprint {
-    /// The fingerprint as a sentence.
+    /// Describes the fingerprint, as in `Its fencing behaves like kafka-4.4.`
     #[must_use]
     pub fn sentence(&self) -> String {
         let protocol = self.protocol;

@@ -1,12 +1,12 @@
-//! Patterns over ids: `*` stands for any characters, `/` among them; everything else for itself.
+//! Patterns for trace ids. `*` matches any sequence of characters, including `/`. Other characters match themselves.
 
-/// Whether `pattern` has a wildcard.
+/// True if `pattern` contains `*`.
 #[must_use]
 pub fn has_wildcard(pattern: &str) -> bool {
     pattern.contains('*')
 }
 
-/// Whether `id` matches `pattern` as a whole.
+/// True if `pattern` matches the whole of `id`.
 #[must_use]
 pub fn matches(pattern: &str, id: &str) -> bool {
     let mut parts = pattern.split('*');
@@ -17,7 +17,7 @@ pub fn matches(pattern: &str, id: &str) -> bool {
     let Some(last) = parts.next_back() else {
         return rest.is_empty();
     };
-    // Taking each middle part as early as it comes leaves the most for the others.
+    // Match each middle part at its first occurrence, which leaves the most text for the remaining parts.
     for part in parts {
         match rest.find(part) {
             Some(at) => rest = &rest[at + part.len()..],
@@ -32,14 +32,14 @@ mod tests {
     use super::matches;
 
     #[test]
-    fn a_pattern_without_a_wildcard_matches_itself_alone() {
+    fn a_pattern_without_a_wildcard_matches_only_itself() {
         assert!(matches("fencing/a", "fencing/a"));
         assert!(!matches("fencing/a", "fencing/ab"));
         assert!(!matches("fencing/ab", "fencing/a"));
     }
 
     #[test]
-    fn a_wildcard_matches_any_characters_also_none() {
+    fn a_wildcard_matches_zero_or_more_characters() {
         assert!(matches("fencing/*", "fencing/a/b"));
         assert!(matches("*late*", "late"));
         assert!(matches("*late*refused", "fencing/late-commit-refused"));

@@ -1,7 +1,8 @@
-//! The messages of a trace between its places: what was sent, by whom, and what the target calls it.
+//! Carries the messages between the nodes of a trace: brokers, the controller and the consumer.
 //!
-//! A trace names a message where it is sent, and delivers it by that name. A target names its own messages as it likes:
-//! they are told apart by what they say. A place that is not driven sends what the trace says.
+//! A trace names each message when it is sent, and delivers it by that name. A target chooses its own labels, so the
+//! relay matches them to the trace's names by content. For a node that is not driven (its steps are not sent to the
+//! target), the relay uses the trace's messages.
 
 use std::collections::BTreeMap;
 
@@ -11,9 +12,10 @@ use fencepost_fixtures::trace::Step;
 use crate::protocols::replayable::{Difference, MessageUse, Replayable};
 use crate::targets::{Delivery, Reply};
 
-/// The messages so far.
+/// The messages that have been sent so far.
 pub(crate) struct Relay<V: Replayable> {
-    /// Each with the name of the trace. The answer to a parked request has the request's own name, and another receiver.
+    /// Keyed by the trace's name and the receiver, because the response to a parked request has the same name as the
+    /// request.
     sent: BTreeMap<(MessageName, BrokerName), Sent<V>>,
 }
 
@@ -21,7 +23,7 @@ struct Sent<V: Replayable> {
     from: BrokerName,
     content: V::Message,
     label: Option<MessageName>,
-    /// Of an answer: the name of the request, and who sent it.
+    /// For a response, the request's key in `Relay::sent`: its name and its receiver.
     reply_to: Option<(MessageName, BrokerName)>,
 }
 
@@ -30,7 +32,8 @@ impl<V: Replayable> Relay<V> {
         Self { sent: BTreeMap::new() }
     }
 
-    /// The message that the operation at `place` is about. The error is a trace's: it names what was never sent.
+    /// Returns the message that `operation` delivers or fails at `place`. An error means that the trace names a message
+    /// that was never sent.
     pub(crate) fn delivery(
         &self,
         place: &BrokerName,
@@ -59,8 +62,8 @@ impl<V: Replayable> Relay<V> {
         Ok(Some(Delivery { from: &sent.from, label: sent.label.as_ref(), reply_to, content: &sent.content }))
     }
 
-    /// Takes note of what a step sends, as the trace has it; `reply` is the target's, where it was asked. Its messages
-    /// have been compared.
+    /// Records the messages that a step sends. If the target ran the step, `reply` supplies its labels, and its
+    /// messages must already have been compared with the trace.
     pub(crate) fn note(&mut self, place: &BrokerName, step: &Step<V>, reply: Option<&Reply<V>>) {
         let request = match V::message_use(&step.operation) {
             Some(MessageUse::Arrives(name)) => Some((name.clone(), place.clone())),
@@ -86,7 +89,7 @@ impl<V: Replayable> Relay<V> {
     }
 }
 
-/// How the messages that were sent differ from those expected: by what they say, since a target names its own.
+/// Compares the sent messages with the expected ones by content, because a target chooses its own labels.
 pub(crate) fn compare_sends<V: Replayable>(
     expected: &BTreeMap<MessageName, V::Message>,
     got: &BTreeMap<MessageName, V::Message>,

@@ -1,7 +1,7 @@
-//! Replays many traces, on several implementations side by side, so that what one does wrong costs its own trace alone.
+//! Replays many traces in parallel, with one instance of the implementation per worker.
 //!
-//! Results come in the order of the traces, whoever ran them. After a fault the implementation is thrown away and
-//! another is started for the next trace.
+//! Results are in the order of the traces. An instance that crashes or hangs fails only its current trace: the worker
+//! discards it and starts a new one.
 
 use std::borrow::Cow;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -19,46 +19,46 @@ use crate::replay::replayer::{Counts, Failure, Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings};
 
-/// How many starts in a row may fail before the rest is not run.
+/// The number of consecutive failed starts that stops the run.
 const FAILED_STARTS_LIMIT: usize = 3;
 /// How many timeouts, with no compared trace between them, stop the run.
 const TIMEOUTS_LIMIT: usize = 5;
 /// How many failures of streamed traces keep their preceding steps and state, which take far more memory than the rest.
 const DETAILED_FAILURES_LIMIT: usize = 1000;
 
-/// What a run may be told.
+/// The options of a run.
 #[derive(Debug)]
 pub struct Options<'a> {
-    /// What the target is set to; without it, for each trace the variant that it was recorded under.
+    /// The variant that the target runs. With `None`, each trace uses the variant that it was recorded under.
     pub variant: Option<&'a str>,
-    /// The only broker that is driven, in protocols that have several.
+    /// If set, only this broker's steps are sent to the target.
     pub only: Option<&'a BrokerName>,
-    /// How many implementations run side by side; at least one.
+    /// The number of instances that run in parallel; 0 is treated as 1.
     pub jobs: usize,
-    /// Set to end the run early.
+    /// Setting this flag ends the run early.
     pub cancelled: &'a AtomicBool,
 }
 
-/// What became of one trace.
+/// The result of one trace in a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TraceResult {
-    /// The trace.
+    /// The trace's id.
     pub id: TraceId,
-    /// Its title.
+    /// The trace's title.
     pub title: String,
-    /// Its protocol.
+    /// The trace's protocol.
     pub protocol: Protocol,
-    /// The variants that meet it.
+    /// The variants that pass the trace.
     pub holds_for: Vec<String>,
-    /// How it ended; `None` if it was not run.
+    /// The verdict, or `None` if the trace was not run.
     pub verdict: Option<Verdict>,
-    /// What was compared.
+    /// The expectations that were compared.
     pub compared: Counts,
-    /// What the trace expects and was not compared.
+    /// The expectations that were not compared.
     pub not_compared: Counts,
-    /// How many operations were done.
+    /// The number of operations that were sent to the target.
     pub operations: usize,
-    /// How long it took.
+    /// The time that the trace took, including any restart of the target.
     pub elapsed: Duration,
 }
 
@@ -95,40 +95,40 @@ impl TraceResult {
     }
 }
 
-/// What became of all traces.
+/// The results of all traces in a run.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// The target.
+    /// The target's description of itself.
     pub hello: Hello,
     /// The results, in the order of the traces.
     pub results: Vec<TraceResult>,
-    /// How long it took.
+    /// The duration of the whole run.
     pub elapsed: Duration,
-    /// Whether it was ended early.
+    /// True if the run was cancelled, for example by Ctrl-C.
     pub interrupted: bool,
     /// Why the rest was not run: the driver repeatedly timed out or failed to start.
     pub gave_up: Option<Fault>,
 }
 
-/// How many traces ended how. The four add up to the planned ones.
+/// The number of traces with each verdict: `planned` = `passed` + `failed` + `inconclusive` + `not_run`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct Totals {
-    /// All.
+    /// All counted traces.
     pub planned: usize,
-    /// All agrees.
+    /// Traces that passed.
     pub passed: usize,
-    /// Something differs, or the target broke.
+    /// Traces that failed, including the `broken` ones.
     pub failed: usize,
-    /// Of those that failed: the target broke.
+    /// Traces during which the target itself failed.
     pub broken: usize,
-    /// What is decisive could not be compared.
+    /// Traces whose decisive step could not be compared.
     pub inconclusive: usize,
-    /// Not run.
+    /// Traces that were not run because the run ended early.
     pub not_run: usize,
 }
 
 impl Totals {
-    /// Counts results.
+    /// Counts `results` by verdict.
     pub fn of<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -> Self {
         let mut totals = Self::default();
         for result in results {
@@ -160,7 +160,7 @@ impl Run {
         }
     }
 
-    /// What was compared, over all traces.
+    /// The compared expectations, summed over all traces.
     #[must_use]
     pub fn compared(&self) -> Counts {
         self.results.iter().fold(Counts::default(), |mut sum, result| {
@@ -169,7 +169,7 @@ impl Run {
         })
     }
 
-    /// What was not, over all traces that were run.
+    /// The expectations that were not compared, summed over all traces that were run.
     #[must_use]
     pub fn not_compared(&self) -> Counts {
         self.results.iter().fold(Counts::default(), |mut sum, result| {
@@ -179,7 +179,7 @@ impl Run {
     }
 }
 
-/// Replays `traces`. An error is that the first implementation could not be started at all.
+/// Replays `traces`. Returns an error only if the first instance fails to start or to respond to `hello`.
 pub fn run(traces: &[&Document], launcher: &dyn Launcher, options: &Options<'_>) -> Result<Run, Fault> {
     run_with_stream(traces, &mut || Poll::Ready(None), launcher, &replay_annotated, options).map(|(run, _)| run)
 }
@@ -306,7 +306,7 @@ impl Shared<'_> {
             self.record(index, replay, begin.elapsed());
         }
         if let Some((mut implementation, _)) = started {
-            // All was answered by now; how it ends is the smoke test's business.
+            // Every trace already has its verdict. Only `smoke` checks that a driver exits cleanly.
             let _ = implementation.bye();
         }
     }

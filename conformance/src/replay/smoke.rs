@@ -1,6 +1,7 @@
-//! Twelve checks of a new driver, in the order in which its author gets them right, each with what to do.
+//! Twelve checks of a new driver, in the order in which an author would implement them. Each has advice for a failure.
 //!
-//! They need no trace: each is one small conversation. What a driver says in hello that it can't do is left out.
+//! Each check sends a few commands and needs no trace. It is skipped if the driver's `hello` lacks a kind or feature
+//! that it needs.
 
 use std::collections::BTreeMap;
 
@@ -17,27 +18,27 @@ use crate::targets::{
     Settings, Target,
 };
 
-/// One check.
+/// One check and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// What must be so.
+    /// The behaviour that the check requires.
     pub claim: &'static str,
-    /// What to do to make it so.
+    /// Advice for fixing the driver if the check fails.
     pub to_do: &'static str,
-    /// Whether it is.
+    /// The result of running the check.
     pub result: Checked,
 }
 
-/// How a check ended.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Checked {
-    /// It is so.
+    /// The check passed.
     Right,
-    /// It is not, for this reason.
+    /// The check failed. The string gives the reason.
     Wrong(String),
-    /// The driver says that it can't do this.
+    /// The check was skipped, because the driver's `hello` lacks the kind or feature that the string names.
     LeftOut(String),
-    /// A check before it went so wrong that this one could not be made.
+    /// The check was not run, because the driver broke during an earlier one.
     NotReached,
 }
 
@@ -57,7 +58,7 @@ impl From<Fault> for Stop {
 
 type CheckFunction = fn(&mut Conversation) -> Result<(), Stop>;
 
-/// The checks after hello: what must be so, what to do, and the conversation.
+/// The checks between `hello` and `bye`, as (claim, advice, function).
 const CHECKS: [(&str, &str, CheckFunction); 10] = [
     (
         "hello names a protocol and a kind",
@@ -117,7 +118,7 @@ const START: (&str, &str) = (
 );
 const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"cmd\":\"bye\"}`, without a response");
 
-/// Makes the twelve checks, on one driver.
+/// Runs the twelve checks on one instance of the driver.
 #[must_use]
 pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
     let mut results = Vec::new();
@@ -151,7 +152,7 @@ struct Conversation {
     hello: Hello,
 }
 
-/// The text of a constant that is a name, an id or a partition by construction.
+/// Parses a constant name, id or partition.
 fn parsed<T: std::str::FromStr<Err = String>>(text: &str) -> Result<T, Fault> {
     text.parse().map_err(Fault::broken)
 }
@@ -206,7 +207,7 @@ impl Conversation {
         Ok(self.step(number, Some(&Operation::Heartbeat(heartbeat)), false)?.answered)
     }
 
-    /// Resets, and lets `a` join: its epoch.
+    /// Resets the target, joins the member `a`, and returns its member epoch.
     fn joined(&mut self) -> Result<Epoch, Stop> {
         let broken = |fault: Fault| Stop::Wrong(fault.with_standard_error());
         self.reset().map_err(broken)?;
@@ -371,7 +372,7 @@ fn commits(conversation: &mut Conversation) -> Result<(), Stop> {
             version: None,
         })
     };
-    // Ownership is not asked for where the epoch is the member's, except by the right rules; both answers will do.
+    // The member does not own the partition. Kafka accepts the commit and the fixed variant rejects it, so allow both.
     let first = conversation.step(2, Some(&commit(epoch)), false)?.answered;
     let stored = matches!(first, Answered::Answer(_));
     let refused = matches!(&first, Answered::Error(error) if error == "STALE_MEMBER_EPOCH");

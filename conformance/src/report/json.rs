@@ -1,4 +1,4 @@
-//! A run as JSON: all that the other forms say, for programs.
+//! A run as JSON, with all the information of the other formats.
 
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
@@ -7,7 +7,7 @@ use super::{Assessment, Summary};
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
-/// Renders an assessment, as one JSON object that ends in a line break.
+/// Renders an assessment as one JSON object, followed by a newline.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
     render_summary(&Summary::new(assessment))
@@ -103,7 +103,7 @@ fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
     value
 }
 
-/// The verdict in a word.
+/// The value of the `verdict` key.
 fn verdict(verdict: Option<&Verdict>) -> &'static str {
     match verdict {
         Some(Verdict::Passed) => "passed",

@@ -8,7 +8,7 @@ use super::{Assessment, Summary, printable_lines};
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
-/// Renders an assessment.
+/// Renders an assessment as a `JUnit` XML document.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
     render_summary(&Summary::new(assessment))

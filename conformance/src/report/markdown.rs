@@ -14,7 +14,7 @@ const SECTION_LIMIT: usize = 128 << 10;
 /// The most characters in a table cell or list item.
 const CELL_LIMIT: usize = 600;
 
-/// Renders an assessment.
+/// Renders an assessment as Markdown.
 #[must_use]
 pub fn render(assessment: &Assessment) -> String {
     render_summary(&Summary::new(assessment))

@@ -1,11 +1,11 @@
-//! What a run came to, for whoever reads it: a person at a terminal, a CI server, a pull request, another program.
+//! Reports of a run, in four formats.
 //!
-//! | module | form |
+//! | Module | Format |
 //! |---|---|
-//! | [`terminal`] | lines for a person |
-//! | [`junit`] | `JUnit` XML |
-//! | [`markdown`] | the summary of a CI run |
-//! | [`json`] | everything, for programs |
+//! | [`terminal`] | plain text |
+//! | [`junit`] | `JUnit` XML, for CI servers |
+//! | [`markdown`] | Markdown, for the summary of a CI job |
+//! | [`json`] | JSON with all details, for other programs |
 
 mod causes;
 pub mod json;
@@ -24,21 +24,21 @@ use crate::replay::fingerprint::{Fingerprint, fingerprints, records_a_fault};
 use crate::replay::runner::{Run, Totals, TraceResult};
 pub(crate) use summary::{Summary, some_ids};
 
-/// A run, and what it means.
+/// A run with the conclusions that reports and the exit code are based on.
 #[derive(Debug)]
 pub struct Assessment {
-    /// The run.
+    /// The result of each trace.
     pub run: Run,
-    /// Whether traces that record a fault stand apart: they are replayed for the fingerprint, and not planned.
+    /// If true, the target need not pass the traces that record a bug. They only help to identify its variant.
     pub faults_apart: bool,
-    /// What the target behaves like.
+    /// The variants that the target behaves like, per protocol. Empty if the target can be set to a variant.
     pub fingerprints: Vec<Fingerprint>,
-    /// How the run compares with the list of expected deviations, if there is one.
+    /// The comparison with the expectation list, if there is one.
     pub checked: Option<Checked>,
 }
 
 impl Assessment {
-    /// Assesses a run.
+    /// Computes the fingerprints of a run. The caller fills in `checked`.
     #[must_use]
     pub fn new(run: Run, faults_apart: bool) -> Self {
         let fingerprints = if run.hello.variants.is_empty() { fingerprints(&run.results) } else { Vec::new() };
@@ -55,29 +55,29 @@ impl Assessment {
         Self { run, ..Self::new(as_written, false) }
     }
 
-    /// The traces that the target is held against.
+    /// The traces that the target must pass.
     pub fn planned(&self) -> impl Iterator<Item = &TraceResult> {
         self.run.results.iter().filter(|result| !(self.faults_apart && records_a_fault(result)))
     }
 
-    /// The traces that record a fault and stand apart.
+    /// The traces that record a bug and are left out of [`Self::planned`].
     pub fn faults(&self) -> impl Iterator<Item = &TraceResult> {
         self.run.results.iter().filter(|result| self.faults_apart && records_a_fault(result))
     }
 
-    /// How many of the planned traces ended how.
+    /// Counts the planned traces by verdict.
     #[must_use]
     pub fn totals(&self) -> Totals {
         Totals::of(self.planned())
     }
 
-    /// Whether a trace failed as the list says it would.
+    /// True if the trace failed exactly as the expectation list says.
     #[must_use]
     pub fn is_listed(&self, result: &TraceResult) -> bool {
         self.checked.as_ref().is_some_and(|checked| checked.listed.contains(&result.id))
     }
 
-    /// How the run ends.
+    /// The run's exit code.
     #[must_use]
     pub fn exit(&self) -> Exit {
         Summary::new(self).exit()

@@ -1,4 +1,4 @@
-//! A run as lines for a person: what failed with its first wrong step, then totals that add up, then the fingerprint.
+//! A run as plain text: the first wrong step of each failure, then the totals, then the fingerprints.
 
 use std::fmt::{self, Write as _};
 
@@ -10,17 +10,17 @@ use crate::exit::Exit;
 use crate::replay::replayer::{Breakdown, Failure, Verdict};
 use crate::replay::runner::TraceResult;
 
-/// How many steps before the wrong one are shown.
+/// The number of steps shown before the wrong step.
 const STEPS_BEFORE: usize = 4;
 /// How many reasons for inconclusive traces are shown without `--verbose`.
 const REASONS_SHOWN: usize = 10;
 
-/// How a report looks.
+/// The options of the text report.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Style {
-    /// Whether colours are used.
+    /// Use ANSI colours.
     pub color: bool,
-    /// Whether each trace gets a line, also one that passed.
+    /// List every trace, including those that passed.
     pub verbose: bool,
 }
 
@@ -42,7 +42,7 @@ impl Style {
     }
 }
 
-/// Renders an assessment.
+/// Renders an assessment as text.
 #[must_use]
 pub fn render(assessment: &Assessment, style: Style) -> String {
     render_summary(&Summary::new(assessment), style)
@@ -55,7 +55,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>, style: Style) -> String {
     text
 }
 
-/// The first wrong step of a trace, without colours.
+/// Renders the first wrong step of a trace, without colours.
 #[must_use]
 pub fn failure(id: &TraceId, failure: &Failure) -> String {
     let mut text = String::new();
@@ -159,7 +159,7 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
     }
 }
 
-/// Writes the first wrong step: what was done, what was expected, what came, and the steps before.
+/// Writes the first wrong step: its operation, the expected and actual results, and the preceding steps and state.
 fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style) -> fmt::Result {
     let of = if failure.steps > 0 { format!(" of {}", failure.steps) } else { String::new() };
     let place = match (failure.steps, failure.at.step, failure.at.within) {
@@ -263,7 +263,7 @@ fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::R
     Ok(())
 }
 
-/// The traces that stand apart: those that record a fault, and which of them the target has.
+/// Counts the traces that record a known bug, and lists those that the target reproduces.
 fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
     let faults: Vec<&TraceResult> = assessment.faults().collect();
     if faults.is_empty() {
@@ -286,7 +286,7 @@ fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
     Ok(())
 }
 
-/// The number with a comma before each three digits.
+/// Formats a number with thousands separators, as in `1,234`.
 fn thousands(number: usize) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -10,123 +10,124 @@ use serde::{Deserialize, Serialize};
 
 use super::{Place, Unseen};
 
-/// What *reset* is given.
+/// The argument of `Target::reset`.
 #[derive(Debug)]
 pub struct Reset<'a, V: Vocabulary> {
-    /// The trace that follows.
+    /// The id of the trace that is about to run.
     pub trace: &'a TraceId,
-    /// What the empty system is made of.
+    /// The configuration of the empty system, such as its topics or brokers.
     pub configure: &'a V::Configure,
-    /// What the target is set to.
+    /// The variant, mutant and broker to use for this trace.
     pub settings: Settings<'a>,
 }
 
-/// What a target is set to for a trace.
+/// The settings of a target for one trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Settings<'a> {
-    /// The variant to be set to; only where *hello* lists variants.
+    /// The variant to run. Set only if the target's `Hello` lists variants.
     pub variant: Option<&'a str>,
-    /// The slip to make: one that the trace was recorded with, or one that a test makes. What can't make it goes on as it
-    /// is.
+    /// The mutant (a planted bug) to enable, from the trace or from a test. A target ignores a mutant that it does not
+    /// have.
     pub slip: Option<&'a str>,
-    /// The only broker that steps will go to. The setup still goes to all of them, and messages come from all.
+    /// If set, steps go only to this broker. The setup still addresses all brokers, and messages come from all of them.
     pub only: Option<&'a BrokerName>,
 }
 
-/// Whether a reset worked.
+/// The result of `Target::reset`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ready {
-    /// The system is empty.
+    /// The target now has an empty system.
     Ok(Prepared),
-    /// The target has no such system; the trace is not compared.
+    /// The target does not support this configuration, for the given reason. The trace is inconclusive.
     Skipped(String),
 }
 
-/// What is special about a system that was reset, where it depends on the variant. Usually nothing: what *hello* said
-/// holds.
+/// Changes to the target's `Hello` for one trace, for properties that depend on the variant. The default changes
+/// nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Prepared {
-    /// The first member epoch, if not that of *hello*.
+    /// The first member epoch, if it differs from `Hello::first_epoch`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub first_epoch: Option<i32>,
-    /// What can't be shown beyond what *hello* named.
+    /// The parts of the state that cannot be shown, in addition to `Hello::unseen`.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub unseen: BTreeSet<Unseen>,
 }
 
-/// What is to be done.
+/// The action that a step asks the target to perform.
 #[derive(Debug)]
 pub enum Action<'a, V: Vocabulary> {
-    /// An operation of the setup.
+    /// Apply a setup operation.
     Setup(&'a V::Setup),
-    /// The operation of a step or of a refusal.
+    /// Apply the operation of a step or a refusal.
     Operation(&'a V::Operation),
-    /// Nothing: the state is read again.
+    /// Change nothing, and only report the state.
     Observe,
 }
 
-/// What *step* is given.
+/// The argument of `Target::step`.
 #[derive(Debug)]
 pub struct Input<'a, V: Vocabulary> {
-    /// The trace.
+    /// The id of the current trace.
     pub trace: &'a TraceId,
-    /// Where in it.
+    /// The position in the trace.
     pub at: Place,
-    /// The broker, in protocols that have several.
+    /// The node that receives the step, in protocols that have several.
     pub broker: Option<&'a BrokerName>,
-    /// What is to be done.
+    /// The action to perform.
     pub action: Action<'a, V>,
-    /// The message that a `deliver` or a `fail` is about.
+    /// The message that a `deliver` or `fail` operation names.
     pub message: Option<Delivery<'a, V>>,
-    /// Whether the whole state is asked for afterwards.
+    /// If true, the reply must contain the whole state after the action.
     pub observe: bool,
 }
 
-/// A message that arrives, or that its sender gives up.
+/// A message that is delivered, or a request that fails.
 #[derive(Debug)]
 pub struct Delivery<'a, V: Vocabulary> {
-    /// Who sent it.
+    /// The message's sender.
     pub from: &'a BrokerName,
-    /// What the target called it when it sent it; none where it comes from a place that is not driven.
+    /// The target's name for the message, from `Reply::sends`. It is `None` if the target did not run the sender's
+    /// step, and for the response to a parked request.
     pub label: Option<&'a MessageName>,
-    /// Of an answer: what the target called the request when it sent it.
+    /// For a response, the target's name for the request.
     pub reply_to: Option<&'a MessageName>,
-    /// The message, as it stands in the trace. What the target sent was equal to it.
+    /// The message as written in the trace. If the target sent it, the target's message was equal to this.
     pub content: &'a V::Message,
 }
 
-/// What a step did.
+/// The output of one step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reply<V: Vocabulary> {
-    /// What was answered at once.
+    /// The immediate response.
     pub answered: Answered<V>,
-    /// The messages sent, by names of the target's own, which no two messages of a trace share.
+    /// The messages that the step sent. The target chooses their names, which must be unique within the trace.
     pub sends: BTreeMap<MessageName, V::Message>,
-    /// Earlier requests that were answered now.
+    /// The earlier requests that this step completed, by the trace's names for them.
     pub completes: BTreeMap<MessageName, V::Completion>,
-    /// The whole state afterwards, where it was asked for and can be seen.
+    /// The whole state after the step, if `Input::observe` is true.
     pub state: Option<V::State>,
 }
 
 impl<V: Vocabulary> Reply<V> {
-    /// A reply that answers `answered` and nothing else.
+    /// Creates a reply with no messages, completions or state.
     #[must_use]
     pub fn new(answered: Answered<V>) -> Self {
         Self { answered, sends: BTreeMap::new(), completes: BTreeMap::new(), state: None }
     }
 }
 
-/// What was answered at once.
+/// The immediate response to an operation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answered<V: Vocabulary> {
-    /// Nothing: the operation has no answer, or its answer comes later.
+    /// The operation has no response, or a later step completes it.
     Nothing,
-    /// The answer.
+    /// A successful response.
     Answer(V::Answer),
-    /// An error, by Kafka's name; also one that no trace expects.
+    /// The name of a Kafka error, such as `STALE_MEMBER_EPOCH`. It need not be one that traces use.
     Error(String),
-    /// The target can't do this, and did not.
+    /// The target does not support the operation and did not apply it. The string gives the reason.
     Skipped(String),
 }
 
@@ -136,26 +137,26 @@ impl<V: Vocabulary> From<KafkaError> for Answered<V> {
     }
 }
 
-/// What *call* is given.
+/// The argument of `Target::call`.
 #[derive(Debug)]
 pub struct Question<'a, V: Vocabulary> {
-    /// The trace.
+    /// The id of the function trace.
     pub trace: &'a TraceId,
-    /// What the decision rests on.
+    /// The state that the function reads.
     pub given: &'a V::Given,
-    /// The decision asked for.
+    /// The function to call, with its arguments.
     pub call: &'a V::Call,
-    /// What the target is set to.
+    /// The variant and mutant to use for this call.
     pub settings: Settings<'a>,
 }
 
-/// What a pure decision was.
+/// The result of `Target::call`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Decision<V: Vocabulary> {
-    /// The outcome.
+    /// The function's return value.
     Outcome(V::Outcome),
-    /// An error, by Kafka's name.
+    /// The name of the Kafka error that the function returned.
     Error(String),
-    /// The target has no such function.
+    /// The target does not have this function. The string gives the reason.
     Skipped(String),
 }

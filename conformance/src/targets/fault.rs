@@ -2,20 +2,20 @@
 
 use serde::Serialize;
 
-/// Why there is no answer: the target's fault, not the protocol's.
+/// A failure of the target itself, such as a crash or a timeout. A Kafka error response is not a fault.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct Fault {
-    /// What kind of fault.
+    /// The category of the failure.
     pub kind: FaultKind,
-    /// What happened, in a sentence for whoever writes the target.
+    /// A description of the failure for the target's author.
     pub message: String,
-    /// The end of what the target wrote to standard error.
+    /// The end of the target's standard error, or an empty string.
     pub standard_error: String,
 }
 
 impl Fault {
-    /// The target says itself that it is broken, with the context that it gives.
+    /// Creates a fault for an internal error that the target reports itself.
     #[must_use]
     pub fn broken(context: impl Into<String>) -> Self {
         Self::new(FaultKind::Broken, context)
@@ -30,29 +30,29 @@ impl Fault {
         }
     }
 
-    /// A fault without standard error.
+    /// Creates a fault with an empty `standard_error`.
     #[must_use]
     pub fn new(kind: FaultKind, message: impl Into<String>) -> Self {
         Self { kind, message: message.into(), standard_error: String::new() }
     }
 }
 
-/// The kinds of fault.
+/// The category of a [`Fault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FaultKind {
-    /// The target said so itself.
+    /// The target reported an internal error.
     Broken,
     /// The driver could not be started.
     NotStarted,
-    /// No answer in time.
+    /// The target did not respond within the time limit.
     TimedOut,
-    /// The driver ended.
+    /// The driver exited or closed its standard output.
     Died,
-    /// What came was no answer of the protocol.
+    /// The driver's output was not a valid protocol message.
     Garbage,
-    /// The answer was to another question.
+    /// The response named a different trace or step than the command.
     WrongStep,
-    /// The run was interrupted; nobody's fault.
+    /// The run was interrupted. The target did nothing wrong.
     Interrupted,
 }

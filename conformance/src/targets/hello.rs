@@ -7,34 +7,33 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use strum::{Display, IntoStaticStr, VariantArray};
 
-/// The version of what is said across a target, in *hello* and on a driver's wire. It changes when a driver that was
-/// right would no longer be.
+/// The version of the driver protocol. It changes only if a change would break an existing driver.
 pub const PROTOCOL_VERSION: u32 = 0;
 
-/// What a target says of itself.
+/// A target's name and capabilities.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Hello {
-    /// [`PROTOCOL_VERSION`], as the target understands it.
+    /// The version of the driver protocol that the target implements ([`PROTOCOL_VERSION`]).
     pub protocol_version: u32,
-    /// The implementation's name, as in `Apache Kafka`.
+    /// The implementation's name, such as `Apache Kafka`.
     pub name: String,
-    /// Its version.
+    /// The implementation's version, shown in reports.
     pub version: String,
-    /// The protocols that it has.
+    /// The protocols that the target implements.
     pub protocols: BTreeSet<Protocol>,
-    /// The variants that it can be set to by *reset*; none where it is what it is.
+    /// The variants that `reset` can select. Empty if the target has only one behaviour.
     #[serde(default)]
     pub variants: Vec<String>,
-    /// The kinds of expectation that can be compared.
+    /// The kinds of results that can be compared.
     pub kinds: BTreeSet<Kind>,
-    /// What it can do beyond plain requests.
+    /// The optional capabilities that the target has.
     #[serde(default)]
     pub features: BTreeSet<Feature>,
-    /// What it can't show although it has the kind. Nothing that is named here is compared.
+    /// The parts of the state that the target cannot show. They are not compared.
     #[serde(default)]
     pub unseen: BTreeSet<Unseen>,
-    /// The member epoch of the first member of a new group. Traces are written as if it were 1.
+    /// The member epoch of a new group's first member. Traces assume 1, and the replayer shifts their epochs to match.
     #[serde(default = "one")]
     pub first_epoch: i32,
 }
@@ -59,145 +58,148 @@ impl Hello {
         }
     }
 
-    /// The target as a report calls it, as in `Apache Kafka 4.4.0`.
+    /// The target's name and version for reports, as in `Apache Kafka 4.4.0`.
     #[must_use]
     pub fn title(&self) -> String {
         format!("{} {}", self.name, self.version).trim().to_owned()
     }
 }
 
-/// A kind of expectation.
+/// A kind of result that a target can show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema, Display)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum Kind {
-    /// `answer`, `error`, `completes`, `sends`, `refuse`: what a client or another broker sees.
+    /// Responses and messages that a client or another broker receives: `answer`, `error`, `completes`, `sends`,
+    /// `refuse`.
     Wire,
-    /// `start`, `state`: what stands in the implementation's memory.
+    /// The implementation's internal state: `start`, `state`.
     State,
-    /// One pure decision.
+    /// The result of a single decision, called as a pure function.
     Function,
 }
 
-/// Something that an implementation, or its driver, need not have. An operation that needs a feature which the
-/// target does not name is never sent to it: the trace is not compared from there on.
+/// An optional capability of an implementation or its driver. The replayer never sends an operation that needs a
+/// feature that the target lacks, and the trace ends at that step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[derive(Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "snake_case")]
 pub enum Feature {
-    /// The checks that stand before any state is read (docs/fencing.md 2.1, 3.1).
+    /// Malformed requests and unknown partitions are rejected before any group state is read (docs/fencing.md 2.1,
+    /// 3.1).
     RequestValidation,
-    /// The assignor answers what `target` says.
+    /// The `target` operation sets the assignment that the assignor returns.
     Targets,
-    /// Timers fire by name.
+    /// The `expire` operation fires a timer by name.
     Timers,
-    /// Writes wait until `replicate`; a fail-over loses what is above the high watermark.
+    /// Coordinator writes can wait for `replicate`, and a fail-over loses the writes above the high watermark.
     LaggingHighWatermark,
-    /// Members with an instance id.
+    /// Members can have a `group.instance.id`.
     StaticMembers,
-    /// Members that speak the classic protocol.
+    /// Members can use the classic group protocol.
     ClassicMembers,
-    /// Transactional commits and markers.
+    /// Transactions are supported: transactional offset commits, records and markers.
     Transactions,
-    /// `assignment_interval_ms`, and its timer.
+    /// `assignment_interval_ms` can be configured, and its timer can be fired.
     AssignmentInterval,
-    /// A broker of another version can take over.
+    /// Brokers can run different versions, for example after a fail-over.
     MixedVersions,
-    /// Leader epochs of committed offsets.
+    /// Committed offsets can have a leader epoch.
     LeaderEpochs,
-    /// Records as bytes.
+    /// Records and batches can be read and written as raw bytes.
     Bytes,
-    /// Topics grow, come and go.
+    /// Topics can be created, deleted and given more partitions.
     TopicsChange,
-    /// `max_size`.
+    /// `max_size` can limit the number of members in the group.
     MaxSize,
-    /// Offsets grow older than their retention (docs/fencing.md 4.4).
+    /// Committed offsets can expire (docs/fencing.md 4.4).
     OffsetsRetention,
-    /// A log is loaded as compaction has left it.
+    /// The coordinator can load a given log, which may be compacted (`load_log`).
     Logs,
-    /// Partitions are shown with their assignment epochs. Without it, which partitions there are is compared.
+    /// The state shows each partition's assignment epoch. Without this, only the sets of partitions are compared.
     AssignmentEpochs,
-    /// A round of the cleaner stops between its steps.
+    /// A cleaning round can run one step at a time.
     RoundsInSteps,
-    /// The process can be stopped, and comes back, or dies between two operations.
+    /// The process can be stopped or crashed between two operations, and restarted.
     Restart,
-    /// The process dies between two file operations of a swap.
+    /// The process can crash between two file operations of a segment swap.
     CrashInSwap,
-    /// There can be followers.
+    /// A compacted partition can have followers that fetch and truncate.
     Followers,
-    /// A consumer looks up an offset by time.
+    /// An offset can be looked up by timestamp.
     TimeLookUp,
-    /// `cleanup.policy` can be `delete`, and segments are deleted.
+    /// Old records and segments can be deleted, by `delete_records` or by the `delete` cleanup policy.
     SegmentDeletion,
-    /// Producers are forgotten when they wrote nothing for long enough.
+    /// The state of idle producers can expire.
     ProducerExpiration,
-    /// The controller can be driven, not the brokers alone.
+    /// Steps can run at the controller as well as at brokers.
     Controller,
-    /// Several brokers at once. Without it a trace is replayed at one of them (`replay --at`).
+    /// Several brokers can run at once. Without this, replay a trace at one broker with `replay --at`.
     Cluster,
-    /// Power fails: what was not flushed is lost; the high watermark's checkpoint is as old as it was.
+    /// A broker can restart after a power loss, without its unflushed records and with its last high watermark
+    /// checkpoint.
     PowerLoss,
     /// `leader-epoch-checkpoint` can be damaged while the broker is down.
     CheckpointDamage,
-    /// The high watermark's checkpoint is written on demand.
+    /// The `checkpoint` operation writes the high watermark checkpoint.
     CheckpointOnDemand,
-    /// A replica moves to another log directory.
+    /// A replica can move to another log directory.
     FutureReplica,
-    /// Message formats before 0.11.
+    /// A log can use the message formats from before Kafka 0.11, which have no leader epochs.
     OldMessageFormats,
-    /// Truncations below the high watermark are shown.
+    /// Responses report truncations below the high watermark.
     TruncationEffects,
-    /// The brokers of a consumer's trace can be driven. Without it the consumer is driven alone, and the brokers say what
-    /// the trace says.
+    /// The brokers' steps in a consumer trace can run. Without this, only the consumer runs, and the brokers' responses
+    /// come from the trace.
     ConsumerBrokers,
-    /// Calls of a consumer that were proposed and not built (docs/consumers.md 7).
+    /// The consumer has the calls that were proposed but never shipped (docs/consumers.md 7).
     ProposedCalls,
-    /// A parked request's wait time, or a produce request's, runs out on demand.
+    /// The `expire` operation times out a parked fetch or a produce request.
     RequestTimeouts,
 }
 
 impl Feature {
-    /// Every feature.
+    /// All features, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;
 
-    /// The name, as in *hello*.
+    /// The feature's name in `hello`, such as `static_members`.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.into()
     }
 }
 
-/// A part of the state that a target can't show.
+/// A part of the state that a target cannot show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Unseen {
-    /// The assignment epoch of each partition. Which partitions there are is compared.
+    /// Each partition's assignment epoch. The sets of partitions are still compared.
     AssignmentEpochs,
-    /// Whether a member is stable, unrevoked or unreleased.
+    /// Each member's reconciliation state: stable, unrevoked or unreleased.
     MemberStates,
-    /// The group as a whole.
+    /// The group's epoch, target assignment epoch and state.
     Group,
     /// The committed offsets.
     Offsets,
-    /// The offsets that wait for the end of a transaction.
+    /// The offsets that open transactions have staged.
     Staged,
     /// The base offsets of the segments.
     Segments,
     /// The entries of the transaction indexes.
     TransactionIndex,
-    /// What the log knows of producers.
+    /// The log's producer state.
     Producers,
-    /// The cleaner's checkpoint.
+    /// The first dirty offset, from the cleaner checkpoint.
     FirstDirty,
     /// The last stable offset.
     LastStable,
-    /// The epoch cache.
+    /// The leader epoch cache.
     Epochs,
-    /// What a leader knows of the followers.
+    /// The followers' log end offsets, as the leader has recorded them.
     Remote,
-    /// The in-sync replicas that a leader has proposed.
+    /// The ISR that the leader has proposed in a pending `AlterPartition` request.
     PendingIsr,
-    /// Whether a fetcher has given the partition up.
+    /// The flag that the replica fetcher has marked the partition as failed.
     Failed,
 }

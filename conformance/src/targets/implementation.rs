@@ -1,4 +1,4 @@
-//! An implementation of one protocol or several, and how the runner gets one.
+//! The traits through which the runner starts an implementation and reaches its target for each protocol.
 
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
@@ -7,40 +7,40 @@ use fencepost_fixtures::replication::Replication;
 
 use super::{Fault, Hello, Target};
 
-/// An implementation: a target for each protocol that it has.
+/// An implementation of one or more protocols, with one target per protocol.
 pub trait Implementation: Send {
-    /// Who this is, for all its protocols.
+    /// Returns the implementation's name and its capabilities in all its protocols.
     fn hello(&mut self) -> Result<Hello, Fault>;
 
-    /// Its target for fencing, if it has one.
+    /// Returns the target for fencing traces, if there is one.
     fn fencing(&mut self) -> Option<&mut dyn Target<Fencing>> {
         None
     }
 
-    /// Its target for compaction, if it has one.
+    /// Returns the target for compaction traces, if there is one.
     fn compaction(&mut self) -> Option<&mut dyn Target<Compaction>> {
         None
     }
 
-    /// Its target for replication, if it has one.
+    /// Returns the target for replication traces, if there is one.
     fn replication(&mut self) -> Option<&mut dyn Target<Replication>> {
         None
     }
 
-    /// Its target for consumers, if it has one.
+    /// Returns the target for consumer traces, if there is one.
     fn consumer(&mut self) -> Option<&mut dyn Target<Consumer>> {
         None
     }
 
-    /// No more will be asked. A fault here costs no trace.
+    /// Shuts down after the last trace. An error here does not fail any trace.
     fn bye(&mut self) -> Result<(), Fault> {
         Ok(())
     }
 }
 
-/// Starts implementations: one for each thread of a run, and another after a fault.
+/// Starts instances of an implementation: one per worker thread, and a new one after each fault.
 pub trait Launcher: Sync {
-    /// Starts one.
+    /// Starts a new instance.
     fn launch(&self) -> Result<Box<dyn Implementation>, Fault>;
 }
 

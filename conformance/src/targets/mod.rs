@@ -16,28 +16,30 @@ pub use fault::{Fault, FaultKind};
 pub use hello::{Feature, Hello, Kind, PROTOCOL_VERSION, Unseen};
 pub use place::Place;
 
-/// One implementation of one protocol.
+/// An implementation of one protocol, as the replayer calls it.
 ///
-/// The calls come in the order hello, then for each trace reset and its steps (or one call), then bye. A [`Fault`] is
-/// for what is no answer of the protocol: it fails the trace and is reported as the target's own fault. An operation
-/// that the target can't do is [`Answered::Skipped`].
+/// The replayer calls `hello` first and `bye` last. For each trace, it calls `reset` and then `step` repeatedly, or
+/// `call` once for a function trace.
+///
+/// Return a [`Fault`] only if the target itself fails. The trace then fails, and the report blames the target. Return
+/// [`Answered::Skipped`] for an operation that the target does not support.
 pub trait Target<V: Vocabulary> {
-    /// Who this is, and what can be seen of it.
+    /// Returns the target's name and capabilities.
     fn hello(&mut self) -> Result<Hello, Fault>;
 
-    /// Makes an empty system, whatever was there before.
+    /// Discards all state and creates an empty system.
     fn reset(&mut self, reset: &Reset<'_, V>) -> Result<Ready, Fault>;
 
-    /// Does one operation, or only observes.
+    /// Applies one operation, or only reports the state.
     fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>, Fault>;
 
-    /// Makes one pure decision. Only for targets with the kind [`Kind::Function`].
+    /// Evaluates one decision as a pure function. Called only if the target has the kind [`Kind::Function`].
     fn call(&mut self, question: &Question<'_, V>) -> Result<Decision<V>, Fault> {
         let _ = question;
         Ok(Decision::Skipped("this target has no functions to call".to_owned()))
     }
 
-    /// No more will be asked. A fault here costs no trace.
+    /// Shuts down after the last trace. An error here does not fail any trace.
     fn bye(&mut self) -> Result<(), Fault> {
         Ok(())
     }

@@ -5,12 +5,12 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Where in a trace something is: a setup operation, a step, or a refusal of a step.
+/// A position in a trace: a setup operation, the start state, a step, or one of a step's refusals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The step, from 1; 0 is the setup, and `start` after it.
+    /// The step's number, from 1. Step 0 is the setup and the start state.
     pub step: usize,
-    /// Within the setup the operation, within a step the refusal, from 1.
+    /// The number of the setup operation (in step 0) or of the refusal (in other steps), from 1.
     pub within: Option<usize>,
 }
 
@@ -18,13 +18,13 @@ impl Place {
     /// The state after the setup.
     pub const START: Self = Self { step: 0, within: None };
 
-    /// Step `step`.
+    /// The position of the step with this number.
     #[must_use]
     pub fn step(step: usize) -> Self {
         Self { step, within: None }
     }
 
-    /// The setup operation, or the refusal, number `within` (from 1) of `step`.
+    /// The position of refusal `within` of `step`, or of setup operation `within` if `step` is 0. Both count from 1.
     #[must_use]
     pub fn within(step: usize, within: usize) -> Self {
         Self { step, within: Some(within) }
@@ -56,7 +56,7 @@ impl<'de> Deserialize<'de> for Place {
         match Vec::<usize>::deserialize(deserializer)?.as_slice() {
             [step] => Ok(Self::step(*step)),
             [step, within] => Ok(Self::within(*step, *within)),
-            _ => Err(serde::de::Error::custom("a place is [step] or [step, refusal]")),
+            _ => Err(serde::de::Error::custom("`at` must be [step] or [step, refusal]")),
         }
     }
 }
@@ -68,7 +68,7 @@ impl JsonSchema for Place {
 
     fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
         schemars::json_schema!({
-            "description": "[n] is step n (0: after the setup), [0, k] the k-th setup operation, [n, r] the r-th refusal of step n.",
+            "description": "A position in a trace: [n] is step n, [0] the state after the setup, [0, k] setup operation k, and [n, r] refusal r of step n.",
             "type": "array",
             "items": { "type": "integer", "minimum": 0 },
             "minItems": 1,

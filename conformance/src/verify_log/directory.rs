@@ -1,4 +1,4 @@
-//! What is in a partition's directory, and what the checkpoints beside it say of the partition.
+//! The files of a partition directory, and the partition's entries in the checkpoint files of its log directory.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -10,35 +10,35 @@ use super::checkpoints::Checkpoints;
 use super::listing::{Listing, SegmentFile};
 use super::{VerifyError, indexes};
 
-/// A segment's files.
+/// The files of one log segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Segment {
-    /// Its base offset.
+    /// The segment's base offset.
     pub base: i64,
-    /// The file of its batches.
+    /// The path of the `.log` file.
     pub log: PathBuf,
-    /// The bytes of that file.
+    /// The size of the `.log` file in bytes.
     pub bytes: u64,
-    /// The file of its aborted transactions.
+    /// The path of the `.txnindex` file, which may not exist.
     pub index: PathBuf,
-    /// What that file has; nothing where there is none.
+    /// The aborted transactions in the `.txnindex` file. Empty if there is no such file.
     pub aborted: Vec<AbortedTxn>,
 }
 
-/// A partition's directory.
+/// A partition directory, such as `orders-0`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Directory {
-    /// The directory.
+    /// The path of the directory.
     pub path: PathBuf,
-    /// Its segments, in order.
+    /// The segments, in order of base offset.
     pub segments: Vec<Segment>,
-    /// The cleaner's checkpoint, F, if there is one.
+    /// The first dirty offset, if the cleaner checkpoint has an entry for the partition.
     pub first_dirty: Option<i64>,
-    /// The high watermark that the broker wrote last, if it is known.
+    /// The checkpointed high watermark, if there is one.
     pub high_watermark: Option<i64>,
-    /// The log start offset that the broker wrote last, if it is known.
+    /// The checkpointed log start offset, if there is one.
     pub log_start: Option<i64>,
-    /// Files of a swap that did not end: what a restart will repair.
+    /// Files left by an unfinished segment swap, which the broker recovers when it restarts.
     pub unfinished: Vec<PathBuf>,
 }
 
@@ -64,7 +64,7 @@ impl Directory {
         })
     }
 
-    /// The bytes of all segments.
+    /// The total size of the `.log` files in bytes.
     #[must_use]
     pub fn bytes(&self) -> u64 {
         self.segments.iter().map(|segment| segment.bytes).sum()

@@ -1,4 +1,4 @@
-//! Whether the clean part of a log has each key once (S13).
+//! Finds duplicate keys in the cleaned part of a log, for the property `clean-keys-unique` (S13).
 
 use twox_hash::XxHash3_128;
 
@@ -55,7 +55,7 @@ impl Keys {
         self.buckets.iter().flatten().map(|(_, offset)| *offset).min()
     }
 
-    /// How many keys there are.
+    /// The number of distinct keys.
     #[must_use]
     pub fn count(&self) -> usize {
         self.count
@@ -68,7 +68,7 @@ fn split(hash: u128) -> (usize, u64) {
     (u16::from_le_bytes([first, second]).into(), u64::from_le_bytes(stored))
 }
 
-/// A key as a report can show it.
+/// Formats a key for a report: escaped, and shortened to 40 characters.
 #[must_use]
 pub fn shown(key: &[u8]) -> String {
     const SHOWN: usize = 40;
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_second_record_of_a_key_is_told_with_the_first() {
+    fn a_duplicate_key_returns_its_newest_other_offset() {
         let mut keys = Keys::default();
         assert_eq!(keys.take(b"k", 3), None);
         assert_eq!(keys.take(b"l", 1), None);

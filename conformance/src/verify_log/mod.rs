@@ -27,35 +27,35 @@ use std::path::PathBuf;
 pub use directory::Directory;
 pub use report::Report;
 
-/// A rule that a log can break.
+/// A rule that `verify-log` checks. The ids are those of the compaction properties and findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Rule {
-    /// The bytes are batches, and their fields fit together (docs/compaction.md 1).
+    /// Every record batch is well formed (docs/compaction.md 1).
     Batch,
-    /// The checksum of a batch is right (1.5).
+    /// Every batch has a valid CRC (docs/compaction.md 1.5).
     Checksum,
-    /// Offsets rise, within their segment (S4).
+    /// Offsets increase and stay within their segment (S4).
     Offsets,
-    /// A marker outlives the data of its transaction (S8).
+    /// A transaction marker is removed or emptied only after its transaction's data (`marker-outlives-data`).
     S8,
-    /// Aborted data have their entry in the transaction index (S9).
+    /// Aborted records have an entry in the transaction index (`aborted-records-indexed`).
     S9,
-    /// An entry of the transaction index has its ABORT marker (S11).
+    /// Every transaction index entry has its ABORT marker (`index-entry-has-marker`).
     S11,
-    /// Below the cleaner's checkpoint each key is there once (S13).
+    /// Each key has at most one committed record below the first dirty offset (`clean-keys-unique`).
     S13,
-    /// An entry of an aborted transaction that ended below the first dirty offset, while its producer has data above: the
-    /// next round may take them for aborted (N2). Nothing is broken yet.
+    /// A warning: the transaction index has an abort that ended below the first dirty offset, and the same producer has
+    /// transactional data above it. The next cleaning round may treat that data as aborted. Nothing is damaged yet.
     N2,
 }
 
 impl Rule {
-    /// Every rule, in the order of the report.
+    /// All rules, in the order of the report.
     pub const ALL: [Self; 8] =
         [Self::Batch, Self::Checksum, Self::Offsets, Self::S8, Self::S9, Self::S11, Self::S13, Self::N2];
 
-    /// The rule's name.
+    /// The rule's name in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -70,7 +70,7 @@ impl Rule {
         }
     }
 
-    /// What it says, in a line.
+    /// A one-line statement of the rule.
     #[must_use]
     pub fn statement(self) -> &'static str {
         match self {
@@ -85,46 +85,46 @@ impl Rule {
         }
     }
 
-    /// Whether something is broken where it does not hold; else it is a warning.
+    /// True if a violation of the rule means that the log is damaged; false if it is only a warning.
     #[must_use]
     pub fn is_fault(self) -> bool {
         self != Self::N2
     }
 }
 
-/// One place where a rule does not hold.
+/// One violation of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Finding {
-    /// The rule.
+    /// The rule that is violated.
     pub rule: Rule,
-    /// The file.
+    /// The file that contains the violation.
     pub file: PathBuf,
-    /// The byte in it.
+    /// The byte position in that file.
     pub position: u64,
-    /// The offset that it is about, if it is about one.
+    /// The log offset, if the violation has one.
     pub offset: Option<i64>,
-    /// What is there, in a sentence.
+    /// A description of the violation.
     pub text: String,
 }
 
-/// Why a directory could not be looked at.
+/// An error that prevents a directory from being checked.
 #[derive(Debug, thiserror::Error)]
 pub enum VerifyError {
-    /// A file, or the directory, cannot be read.
+    /// A file or directory cannot be read.
     #[error("{}: {source}", path.display())]
     Io {
-        /// Which.
+        /// The path that cannot be read.
         path: PathBuf,
-        /// Why.
+        /// The underlying I/O error.
         source: std::io::Error,
     },
-    /// No segment is there.
+    /// The directory contains no segment.
     #[error(
         "{} has no segment; pass a log.dirs folder or a TOPIC-PARTITION directory, such as /var/lib/kafka/orders-0",
         .0.display()
     )]
     NoSegments(PathBuf),
-    /// A checkpoint, or an index, does not hold what it should.
+    /// A checkpoint or index file is malformed.
     #[error("{0}")]
     Damaged(String),
     /// The run was interrupted.

@@ -1,4 +1,4 @@
-//! What a look at a log found, for a person and for a program.
+//! The result of checking one partition directory.
 
 use std::path::PathBuf;
 
@@ -6,50 +6,50 @@ use super::inspection::{write_checks, write_facts};
 use super::problems::{Check, Problem, Problems};
 use super::{Finding, Rule};
 
-/// What was read.
+/// The amount of data that was read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct Counts {
-    /// Segments.
+    /// The number of segments.
     pub segments: u64,
-    /// Batches of format 2.
+    /// The number of batches in message format 2.
     pub batches: u64,
-    /// Batches of formats 0 and 1.
+    /// The number of batches in message formats 0 and 1.
     pub old_batches: u64,
-    /// Records.
+    /// The number of records.
     pub records: u64,
-    /// Keys below the cleaner's checkpoint.
+    /// The number of distinct keys below the first dirty offset.
     pub keys: u64,
 }
 
-/// What a look at a log found.
+/// The findings and statistics of one partition directory.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Report {
-    /// The directory.
+    /// The path of the partition directory.
     pub directory: PathBuf,
-    /// The cleaner's checkpoint, if there is one. Without it the clean part is not known, and S13 says nothing.
+    /// The first dirty offset from the cleaner checkpoint. Without it, [`Rule::S13`] and [`Rule::N2`] are not checked.
     pub first_dirty: Option<i64>,
-    /// The high watermark of the broker's checkpoint, if it is known.
+    /// The checkpointed high watermark, if there is one.
     pub high_watermark: Option<i64>,
-    /// The offset after the last batch.
+    /// The log end offset: the offset after the last batch.
     pub log_end: i64,
-    /// The first offset of the oldest transaction that is open.
+    /// The first offset of the oldest open transaction, if there is one.
     pub first_open: Option<i64>,
-    /// Files of a swap that did not end.
+    /// Files left by an unfinished segment swap.
     pub unfinished: Vec<PathBuf>,
-    /// What was read.
+    /// The amount of data that was read.
     pub counts: Counts,
-    /// What breaks a rule, in the order found, and at most 1,000 findings per rule.
+    /// The violations in the order found, at most 1,000 per rule.
     pub findings: Vec<Finding>,
 }
 
 impl Report {
-    /// Whether a rule is broken. What only warns does not count.
+    /// True if there is a finding other than a warning.
     #[must_use]
     pub fn has_faults(&self) -> bool {
         self.findings.iter().any(|finding| finding.rule.is_fault())
     }
 
-    /// The report for a person.
+    /// Renders the report as plain text.
     #[must_use]
     pub fn text(&self) -> String {
         let mut problems = Problems::default();

@@ -1,15 +1,15 @@
-//! Which transactions are open at a place of the log, and whether markers, entries of the index and data fit together
-//! (docs/compaction.md 3; S8, S9, S11).
+//! Tracks the open transactions while a log is scanned, and checks that data batches, markers and the transaction index
+//! agree (docs/compaction.md 3). See [`Rule::S8`], [`Rule::S9`] and [`Rule::S11`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use super::Rule;
 
-/// What breaks a rule, before it is known in which file.
+/// A violation as (rule, offset, description). The caller adds the file.
 pub type Broken = (Rule, i64, String);
 
-/// A transaction whose marker was not read yet.
+/// A transaction whose marker has not been read yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Open {
     first: i64,
@@ -19,11 +19,11 @@ struct Open {
     keys: Vec<(Box<[u8]>, i64)>,
 }
 
-/// The transactions of a log, read from its start.
+/// The transaction state of a log that is read from its start.
 #[derive(Debug, Default)]
 pub struct Transactions {
     open: BTreeMap<i64, Open>,
-    /// ABORT markers with their record, of the segment that is read: producer and offset.
+    /// The non-empty ABORT markers in the current segment, as (producer id, offset).
     aborts: BTreeSet<(i64, i64)>,
     /// The last offset of each producer's transactional data.
     last_data: BTreeMap<i64, i64>,
@@ -32,7 +32,9 @@ pub struct Transactions {
 }
 
 impl Transactions {
-    /// A batch of transactional data, emptied or not. Its keys count when the transaction is committed.
+    /// Adds a transactional data batch, which may be empty. Its keys are held until the transaction commits.
+    ///
+    /// Returns a violation if the producer's open transaction has another epoch, because its marker is then missing.
     pub fn data(
         &mut self,
         producer: i64,
@@ -61,7 +63,7 @@ impl Transactions {
         broken
     }
 
-    /// A COMMIT marker: the keyed records that it commits.
+    /// Handles a COMMIT marker, and returns the keys and offsets of the committed records.
     pub fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
         let Some(open) = self.open.remove(&producer) else { return Vec::new() };
         self.last_committed.extend(open.records.map(|(_, newest)| (producer, newest)));
@@ -75,7 +77,8 @@ impl Transactions {
         lowest..=self.open.get(&producer).and_then(|open| open.records).map_or(marker, |(oldest, _)| oldest)
     }
 
-    /// An ABORT marker. `is_listed` is whether the index of its segment has an entry that ends here.
+    /// Handles an ABORT marker. `is_listed` is true if the segment's transaction index has an entry for it. Returns a
+    /// violation if aborted records remain without an entry.
     pub fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
         self.aborts.insert((producer, offset));
         let open = self.open.remove(&producer)?;
@@ -89,7 +92,7 @@ impl Transactions {
         })
     }
 
-    /// A control batch without a record: a marker was cleaned there.
+    /// Handles a marker that the cleaner has emptied. Returns a violation if its transaction still has a batch.
     pub fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
         let open = self.open.remove(&producer)?;
         let text = format!(
@@ -99,7 +102,8 @@ impl Transactions {
         Some((Rule::S8, offset, text))
     }
 
-    /// The segment ends: which of its entries have no marker.
+    /// Ends a segment. Returns a violation for each index entry (producer id, last offset) that has no ABORT marker in
+    /// it.
     pub fn end_of_segment(&mut self, entries: impl Iterator<Item = (i64, i64)>) -> Vec<Broken> {
         let aborts = std::mem::take(&mut self.aborts);
         entries
@@ -113,8 +117,8 @@ impl Transactions {
             .collect()
     }
 
-    /// The log ends. Nothing of a transaction that is open is below the first dirty offset, for the cleaner stops at the
-    /// last stable offset: a transaction that seems open there has lost its marker.
+    /// Ends the log, and returns a violation for each open transaction that starts below `first_dirty`. The cleaner
+    /// stops at the last stable offset, so such a transaction must have lost its marker.
     #[must_use]
     pub fn end(&self, first_dirty: Option<i64>) -> Vec<Broken> {
         let Some(first_dirty) = first_dirty else { return Vec::new() };
@@ -135,13 +139,13 @@ impl Transactions {
         !std::mem::take(&mut self.open).is_empty()
     }
 
-    /// The first offset of the oldest transaction that is open.
+    /// The first offset of the oldest open transaction.
     #[must_use]
     pub fn first_open(&self) -> Option<i64> {
         self.open.values().map(|open| open.first).min()
     }
 
-    /// Whether the producer has transactional data at `offset` or above.
+    /// True if the producer has transactional data at or above `offset`.
     #[must_use]
     pub fn has_data_from(&self, producer: i64, offset: i64) -> bool {
         self.last_data.get(&producer).is_some_and(|last| *last >= offset)
@@ -157,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_marker_that_was_emptied_before_its_data_breaks_s8() {
+    fn emptying_a_marker_before_its_data_is_removed_is_a_violation() {
         let mut log = Transactions::default();
         assert_eq!(data(&mut log, 7, 0, 3), None);
         assert_eq!(log.emptied_marker(7, 4).map(|(rule, ..)| rule), Some(Rule::S8));
@@ -165,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_transaction_that_a_later_epoch_overtakes_has_lost_its_marker() {
+    fn data_with_a_later_epoch_shows_that_an_open_transaction_lost_its_marker() {
         let mut log = Transactions::default();
         assert_eq!(data(&mut log, 7, 0, 3), None);
         assert_eq!(data(&mut log, 7, 0, 4), None);
@@ -182,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_needs_its_marker_and_aborted_records_their_entry() {
+    fn aborted_records_need_an_index_entry_and_an_entry_needs_a_marker() {
         let mut log = Transactions::default();
         data(&mut log, 7, 0, 3);
         assert_eq!(log.abort(7, 4, false).map(|(rule, ..)| rule), Some(Rule::S9));
@@ -191,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_transaction_wrote_counts_when_it_is_committed() {
+    fn a_commit_returns_the_keys_of_its_transaction_once() {
         let mut log = Transactions::default();
         log.data(7, 0, (3, 3), 1, std::iter::once((Box::from(&b"k"[..]), 3)));
         assert_eq!(log.commit(7), [(Box::from(&b"k"[..]), 3)]);

@@ -1,4 +1,4 @@
-//! What people read on the command line, and how it ends.
+//! Tests the output and exit codes of the command line.
 
 use insta::{Settings, assert_snapshot};
 
@@ -13,7 +13,7 @@ fn run(arguments: &str, exit: i32) -> String {
     Sandbox::new().run(&format!("fencepost-conformance {arguments} 2> errors"), exit)
 }
 
-/// Seconds differ from run to run.
+/// Runs `test` with durations masked in its snapshots, because they vary between runs.
 fn pinned(test: impl FnOnce()) {
     let mut settings = Settings::clone_current();
     settings.add_filter(r"\d+\.\d s\b", "[seconds]");
@@ -43,12 +43,12 @@ fn a_trace_that_holds_passes() {
 }
 
 #[test]
-fn the_first_wrong_step_is_told_with_what_came_before() {
+fn a_failure_shows_the_first_wrong_step_and_the_steps_before_it() {
     pinned(|| assert_snapshot!("replay_fails", run(FAILING, 1)));
 }
 
 #[test]
-fn a_run_is_reported_in_three_more_forms() {
+fn a_run_is_reported_as_markdown_junit_and_json() {
     for format in ["markdown", "junit", "json"] {
         pinned(|| assert_snapshot!(format!("report_{format}"), run(&format!("{FAILING} --format {format}"), 1)));
     }
@@ -63,7 +63,7 @@ fn traces_come_from_standard_input_too() {
 }
 
 #[test]
-fn usage_errors_end_with_2() {
+fn usage_errors_exit_with_2() {
     for arguments in [
         "replay no/such/file.yaml",
         "replay --variant kafka-9",
@@ -87,7 +87,7 @@ fn a_run_that_compared_nothing_is_an_error() {
 }
 
 #[test]
-fn an_expected_deviation_ends_with_0_and_a_stale_one_with_3() {
+fn a_listed_failure_exits_with_0_and_a_stale_entry_with_3() {
     let sandbox = Sandbox::new();
     let entry = "- trace: fencing/late-commit-after-second-revocation\n  step: '7'\n  message: 'answer: expected committed \
                  t-1, got error STALE_MEMBER_EPOCH; committed: expected t-1 = 50, got t-1 = 100'\n  reason: It is right.\n";
@@ -97,7 +97,7 @@ fn an_expected_deviation_ends_with_0_and_a_stale_one_with_3() {
 }
 
 #[test]
-fn no_color_reaches_what_is_not_a_terminal() {
+fn piped_output_with_no_color_set_has_no_escape_codes() {
     assert!(!Sandbox::new().run("NO_COLOR=1 fencepost-conformance replay my-trace.yaml", 0).contains('\u{1b}'));
 }
 
@@ -109,21 +109,21 @@ fn completions_are_printed_for_each_shell() {
 }
 
 #[test]
-fn the_python_driver_is_smoked_without_a_fault() {
+fn the_python_driver_passes_the_smoke_checks() {
     assert_snapshot!("smoke_python", run(&format!("smoke {PYTHON_DRIVER}"), 0));
 }
 
 #[test]
-fn the_python_driver_meets_every_function_trace_that_it_decides() {
+fn the_python_driver_passes_every_function_trace_that_it_supports() {
     assert_contains(&run(&format!("replay {PYTHON_DRIVER}"), 0), "Its fencing behaves like assignment-epoch-owned.");
 }
 
 #[test]
-fn the_python_driver_is_an_afternoons_work() {
+fn the_python_driver_has_at_most_150_lines() {
     assert!(include_str!("../../drivers/python/fencing_functions.py").lines().count() <= 150);
 }
 
 #[test]
-fn a_driver_that_says_nothing_is_told_what_to_do() {
+fn smoke_gives_advice_for_a_driver_without_output() {
     assert_snapshot!("smoke_nothing", run("smoke --target true", 1));
 }

@@ -1,4 +1,4 @@
-//! A list of expected deviations that is not exactly so makes the run fail, with the line that is wrong.
+//! Tests expectation lists: an entry that does not match its result exactly is reported as stale, with its line.
 
 use std::path::Path;
 use std::time::Duration;
@@ -63,7 +63,7 @@ fn stale(text: &str, result: TraceResult) -> String {
 }
 
 #[test]
-fn a_trace_that_fails_as_listed_is_no_news() {
+fn a_trace_that_fails_as_listed_is_not_stale() {
     let checked = check(LIST, &[result("fencing/late-commit", failed(Place::step(7), "committed t-1"))]);
     assert_eq!(checked.stale, Vec::<String>::new());
     assert_eq!(checked.listed.len(), 1);
@@ -82,7 +82,7 @@ fn a_listed_trace_that_fails_at_another_step_is_stale() {
 }
 
 #[test]
-fn a_listed_trace_that_fails_otherwise_is_stale() {
+fn a_listed_trace_that_fails_with_another_message_is_stale() {
     let says = stale(LIST, result("fencing/late-commit", failed(Place::step(7), "error UNKNOWN_MEMBER_ID")));
     assert!(says.contains("fails differently: answer: expected error STALE_MEMBER_EPOCH, got error UNKNOWN"), "{says}");
 }
@@ -94,7 +94,7 @@ fn an_entry_that_names_no_trace_is_stale() {
 }
 
 #[test]
-fn an_entry_that_names_none_of_a_selection_says_nothing() {
+fn an_entry_outside_a_filtered_run_is_ignored() {
     let results = [result("fencing/another", Verdict::Passed)];
     let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), true);
     assert_eq!(checked, Checked::default());
@@ -118,7 +118,7 @@ fn the_second_entry_is_named_by_its_own_line() {
 }
 
 #[test]
-fn a_wildcard_may_not_excuse_everything() {
+fn a_wildcard_may_match_at_most_20_traces() {
     let text = LIST.replace("fencing/late-commit", "fencing/*");
     let result = |number: usize| result(&format!("fencing/t{number}"), failed(Place::step(7), "committed t-1"));
     let few: Vec<TraceResult> = (0..20).map(result).collect();

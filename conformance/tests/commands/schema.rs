@@ -1,4 +1,4 @@
-//! The schema of the driver protocol is the one that is committed. `FENCEPOST_BLESS=1` writes it anew.
+//! Checks that the committed JSON Schema of the driver protocol is current. `FENCEPOST_BLESS=1` regenerates it.
 
 use std::path::Path;
 

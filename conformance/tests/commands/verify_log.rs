@@ -1,4 +1,4 @@
-//! `verify-log` on directories in Kafka's format: a log that is in order, and the same with one fault planted.
+//! Tests `verify-log` on directories in Kafka's format: healthy logs, and logs with one planted defect.
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
@@ -15,7 +15,7 @@ use crate::sandbox::Sandbox;
 
 const PRODUCER: i64 = 7;
 
-/// A batch of one record.
+/// A non-transactional batch with one record.
 fn plain(offset: i64, key: &str) -> Vec<u8> {
     BatchBuilder::new(BatchHeader::plain(Offset(offset))).record(record(offset, key)).build().expect("a batch")
 }
@@ -60,7 +60,7 @@ fn entry(first: i64, last: i64) -> Vec<u8> {
     .to_vec()
 }
 
-/// A partition's directory in a temporary one.
+/// A partition directory inside a temporary log directory.
 struct Log {
     root: tempfile::TempDir,
 }
@@ -105,7 +105,7 @@ impl Log {
     }
 }
 
-/// Two segments, an aborted transaction and a committed one, cleaned up to 5.
+/// A healthy log with two segments, one aborted and one committed transaction, and a first dirty offset of 5.
 fn sound() -> Log {
     Log::new(
         &[
@@ -118,7 +118,7 @@ fn sound() -> Log {
 }
 
 #[test]
-fn a_log_that_is_in_order_has_no_findings() {
+fn a_healthy_log_has_no_findings() {
     let report = sound().verify();
     assert_eq!(report.findings, []);
     assert_eq!((report.counts.segments, report.counts.batches, report.counts.records), (2, 7, 7));
@@ -127,14 +127,14 @@ fn a_log_that_is_in_order_has_no_findings() {
 }
 
 #[test]
-fn a_bit_that_was_flipped_in_a_record_is_a_wrong_checksum() {
+fn a_corrupt_record_fails_the_checksum() {
     let log = sound();
     Log::damage(&log.file(4, "log"), 65, 0xff);
     assert!(log.broken().contains(&(Rule::Checksum, Some(4))));
 }
 
 #[test]
-fn a_length_that_is_not_one_ends_the_look_at_its_segment() {
+fn an_invalid_length_or_magic_byte_is_a_malformed_batch() {
     for (at, byte) in [(8, 0x7f), (8, 0xff), (16, 9)] {
         let log = sound();
         Log::damage(&log.file(0, "log"), at, byte);
@@ -144,7 +144,7 @@ fn a_length_that_is_not_one_ends_the_look_at_its_segment() {
 }
 
 #[test]
-fn a_torn_tail_is_told() {
+fn a_truncated_last_batch_is_reported() {
     let log = sound();
     let path = log.file(4, "log");
     let bytes = std::fs::read(&path).expect("the file");
@@ -153,7 +153,7 @@ fn a_torn_tail_is_told() {
 }
 
 #[test]
-fn offsets_that_go_back_or_leave_their_segment_are_told() {
+fn offsets_that_repeat_or_leave_their_segment_are_reported() {
     let back = Log::new(&[(0, &[plain(1, "a"), plain(1, "b")])], &[], None);
     assert_eq!(back.broken(), [(Rule::Offsets, Some(1))]);
     let beyond = Log::new(&[(0, &[plain(0, "a"), plain(5, "b")]), (4, &[plain(6, "c")])], &[], None);
@@ -163,12 +163,12 @@ fn offsets_that_go_back_or_leave_their_segment_are_told() {
 }
 
 #[test]
-fn a_gap_between_batches_is_no_fault() {
+fn a_gap_between_batches_is_allowed() {
     assert_eq!(Log::new(&[(0, &[plain(0, "a"), plain(5, "b")])], &[], Some(6)).broken(), []);
 }
 
 #[test]
-fn a_marker_that_went_before_its_data_breaks_s8() {
+fn a_marker_removed_before_its_data_is_reported() {
     let emptied = Log::new(&[(0, &[transactional(0, 0, "x"), emptied_marker(1, 1)])], &[], Some(2));
     assert_eq!(emptied.broken(), [(Rule::S8, Some(1))]);
     let gone = Log::new(&[(0, &[transactional(0, 0, "x"), plain(2, "k")])], &[], Some(3));
@@ -181,7 +181,7 @@ fn a_marker_that_went_before_its_data_breaks_s8() {
 }
 
 #[test]
-fn an_aborted_transaction_and_its_entry_belong_together() {
+fn aborted_records_need_an_index_entry_and_an_entry_needs_a_marker() {
     let unlisted = Log::new(&[(0, &[transactional(0, 0, "x"), marker(1, 1, false)])], &[], None);
     assert_eq!(unlisted.broken(), [(Rule::S9, Some(1))]);
     let listed = |entry: Vec<u8>, batches: &[Vec<u8>]| Log::new(&[(0, batches)], &[(0, &[entry])], None).broken();
@@ -191,7 +191,7 @@ fn an_aborted_transaction_and_its_entry_belong_together() {
 }
 
 #[test]
-fn a_key_that_is_twice_below_the_checkpoint_breaks_s13() {
+fn a_duplicate_key_below_the_cleaner_checkpoint_is_reported() {
     let batches = [plain(0, "k"), plain(1, "l"), plain(2, "k")];
     assert_eq!(Log::new(&[(0, &batches)], &[], Some(3)).broken(), [(Rule::S13, Some(2))]);
     assert_eq!(Log::new(&[(0, &batches)], &[], Some(2)).broken(), []);
@@ -203,7 +203,7 @@ fn a_key_that_is_twice_below_the_checkpoint_breaks_s13() {
 }
 
 #[test]
-fn an_entry_that_the_next_round_may_take_for_a_later_transaction_is_a_warning() {
+fn an_old_index_entry_that_could_abort_a_later_transaction_is_a_warning() {
     let batches =
         [plain(0, "k"), transactional(1, 0, "x"), marker(2, 1, false), transactional(3, 1, "k"), marker(4, 2, true)];
     let report = Log::new(&[(0, &batches)], &[(0, &[entry(1, 2)])], Some(3)).verify();
@@ -213,7 +213,7 @@ fn an_entry_that_the_next_round_may_take_for_a_later_transaction_is_a_warning() 
 }
 
 #[test]
-fn what_cannot_be_looked_at_is_an_error() {
+fn an_empty_or_missing_directory_or_a_malformed_index_or_checkpoint_is_an_error() {
     let empty = tempfile::tempdir().expect("a directory");
     let error = Directory::open(empty.path()).expect_err("no segment").to_string();
     assert!(error.contains("has no segment"), "{error}");
@@ -262,7 +262,7 @@ fn damage_to_any_byte_but_a_leader_epoch_is_a_finding() {
 
 proptest! {
     #[test]
-    fn arbitrary_bytes_are_a_report(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+    fn arbitrary_segment_bytes_give_a_report(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
         // An active segment may be padded with zeros.
         let is_padding = bytes.iter().all(|byte| *byte == 0);
         prop_assert_eq!(Log::new(&[(0, &[bytes])], &[], None).verify().has_faults(), !is_padding);
@@ -277,12 +277,12 @@ fn rules_broken(root: &Sandbox) -> Vec<Rule> {
 }
 
 #[test]
-fn a_directory_that_kafka_wrote_is_in_order_and_warns_of_the_entry_that_the_next_round_will_misread() {
+fn a_directory_that_kafka_wrote_has_only_the_warning_about_an_old_index_entry() {
     assert_eq!(rules_broken(&Sandbox::new()), [Rule::N2]);
 }
 
 #[test]
-fn one_fault_in_a_directory_that_kafka_wrote_is_found() {
+fn each_defect_planted_in_a_directory_that_kafka_wrote_is_found() {
     let segment = "t-0/00000000000000000000.log";
     let plant = |file: &str, change: &dyn Fn(&mut Vec<u8>)| {
         let root = Sandbox::new();
@@ -295,9 +295,10 @@ fn one_fault_in_a_directory_that_kafka_wrote_is_found() {
     assert_eq!(plant(segment, &|bytes| bytes[64] ^= 1), [Rule::Checksum, Rule::N2]);
     assert_eq!(plant(segment, &|bytes| bytes.truncate(bytes.len() - 1)), [Rule::Batch, Rule::N2]);
     assert_eq!(plant(segment, &|bytes| bytes[7] = 9), [Rule::Offsets, Rule::N2]);
-    // The marker's offset in the entry: no ABORT is at 3.
+    // Change the index entry's last offset to 3, where there is no ABORT marker.
     assert_eq!(plant("t-0/00000000000000000000.txnindex", &|bytes| bytes[25] = 3), [Rule::S11, Rule::N2]);
-    // A checkpoint beyond what was mapped: `b` is at 4 and at 5, `a` at 3 and at 6. The segment that holds 8 has no entry.
+    // Move the checkpoint past the cleaned range, so that it covers the duplicates of `b` (offsets 4 and 5) and `a` (3
+    // and 6). The N2 warning disappears, because the segment that contains offset 8 has no index entry.
     let beyond = plant("cleaner-offset-checkpoint", &|bytes| *bytes = b"0\n1\nt 0 8\n".to_vec());
     assert_eq!(beyond, [Rule::S13, Rule::S13]);
 }

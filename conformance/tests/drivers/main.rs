@@ -1,8 +1,7 @@
-//! What a driver does wrong costs its own trace alone, is named as the driver's fault, and leaves no process behind.
+//! Tests that a misbehaving driver fails only its current trace, is blamed in the result, and leaves no process behind.
 //!
-//! This program is both sides: called as `drivers drive MODE` it is a driver that behaves well, as the reference does,
-//! until it comes to the trace `fencing/bad`, where it does what MODE says; called as a test it replays three traces on
-//! such drivers, with the bad one in the middle.
+//! This program is both the test and the driver. `drivers drive MODE` responds like the reference until the trace
+//! `fencing/bad`, where it misbehaves as MODE says. Most tests replay that trace between two good ones.
 
 mod suite;
 
@@ -26,7 +25,7 @@ use serde_json::{Value, json};
 
 const EXAMPLE: &str = include_str!("../../../fixtures/tests/examples/fencing.yaml");
 
-/// Long enough for a busy machine to answer, short enough to wait for where a driver hangs.
+/// Long enough for a busy machine to respond, and short enough for the tests of hanging drivers.
 const STEP_LIMIT: Duration = Duration::from_secs(3);
 
 fn main() {
@@ -39,28 +38,28 @@ fn main() {
         return;
     }
     let fault = |name: &'static str, mode: &'static str, kind: FaultKind, says: &'static str| {
-        Trial::test(name, move || costs_its_own_trace_alone(mode, kind, says))
+        Trial::test(name, move || fails_only_its_own_trace(mode, kind, says))
     };
     let tests = vec![
         Trial::test("a_driver_that_behaves_well_passes", || passes("none")),
         Trial::test("a_driver_that_floods_standard_error_and_answers_passes", || passes("flood-and-answer")),
-        Trial::test("several_drivers_side_by_side_give_the_same_results", side_by_side),
+        Trial::test("parallel_drivers_keep_the_order_and_verdicts_of_traces", side_by_side),
         Trial::test("a_driver_that_can_not_be_started_is_an_error", can_not_be_started),
         Trial::test("a_driver_that_never_starts_again_ends_the_run_early", never_starts_again),
         fault("a_driver_that_hangs", "hang", FaultKind::TimedOut, "did not answer step 3"),
         fault("a_driver_that_never_reads_its_input", "never-read", FaultKind::TimedOut, "did not answer step 3"),
         fault("a_driver_that_floods_standard_error", "flood", FaultKind::TimedOut, "did not answer step 3"),
         fault("a_driver_that_dies", "die", FaultKind::Died, "instead of answering step 3"),
-        fault("a_driver_that_ends_as_if_all_was_well", "end", FaultKind::Died, "instead of answering step 3"),
+        fault("a_driver_that_exits_early_with_code_0", "end", FaultKind::Died, "instead of answering step 3"),
         fault("a_driver_that_prints_garbage", "garbage", FaultKind::Garbage, "is not a valid protocol message"),
         fault("a_driver_that_prints_bytes", "bytes", FaultKind::Garbage, "is not UTF-8"),
         fault("a_driver_that_never_ends_its_line", "endless", FaultKind::Garbage, "without a line break"),
-        fault("a_driver_that_answers_nothing_and_everything", "both", FaultKind::Garbage, "exactly one of"),
+        fault("a_driver_that_answers_both_ok_and_error", "both", FaultKind::Garbage, "exactly one of"),
         fault("a_driver_that_answers_the_wrong_step", "wrong-step", FaultKind::WrongStep, "answered step 99"),
         fault("a_driver_that_answers_another_trace", "wrong-trace", FaultKind::WrongStep, "of fencing/other"),
         fault("a_driver_that_answers_twice", "twice", FaultKind::WrongStep, "exactly one answer"),
         fault("a_driver_that_says_it_is_broken", "broken", FaultKind::Broken, "out of cheese"),
-        Trial::test("what_a_driver_started_ends_with_it", grandchildren_end),
+        Trial::test("the_children_of_a_driver_are_killed_with_it", grandchildren_end),
         Trial::test("ctrl_c_ends_the_run_as_cut_short_and_leaves_no_process", ctrl_c),
         Trial::test("a_suite_that_compares_nothing_fails", suite::fails_without_comparisons),
         Trial::test("the_suite_runs_each_protocol", suite::runs_each_protocol),
@@ -68,7 +67,7 @@ fn main() {
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }
 
-// The test's side.
+// The tests.
 
 fn command(mode: &str) -> Result<DriverCommand, Failed> {
     let own = std::env::current_exe()?;
@@ -84,7 +83,7 @@ fn trace(id: &str) -> Result<Document, Failed> {
     Ok(reader::document(&example(id))?)
 }
 
-/// The bad trace with a step whose line does not fit into a pipe.
+/// The bad trace, with one command that is larger than a pipe's buffer.
 fn trace_with_a_long_line() -> Result<Document, Failed> {
     let many: Vec<String> = (0..20_000).map(|partition| format!("t-{partition}")).collect();
     let text = example("fencing/bad").replace("      a: []\n", &format!("      a: [{}]\n", many.join(", ")));
@@ -104,7 +103,7 @@ fn check(holds: bool, what: impl std::fmt::Debug) -> Result<(), Failed> {
     if holds { Ok(()) } else { Err(format!("{what:#?}").into()) }
 }
 
-fn costs_its_own_trace_alone(mode: &str, kind: FaultKind, says: &str) -> Result<(), Failed> {
+fn fails_only_its_own_trace(mode: &str, kind: FaultKind, says: &str) -> Result<(), Failed> {
     let run = run(mode, &["fencing/good", "fencing/bad", "fencing/good-again"], 1)?;
     let [before, bad, after] = run.results.as_slice() else {
         return Err("three traces have three results".into());
@@ -115,7 +114,7 @@ fn costs_its_own_trace_alone(mode: &str, kind: FaultKind, says: &str) -> Result<
         Some(Verdict::Broken(breakdown)) => {
             let Breakdown { fault, at } = breakdown.as_ref();
             check(fault.kind == kind && fault.message.contains(says), fault)?;
-            // An answer too many is found out by the step after it.
+            // An extra response is detected at the following step.
             let expected = if mode == "twice" { Place::step(4) } else { Place::step(3) };
             check(*at == Some(expected), at)?;
             check(fault.standard_error.contains("this is the end"), fault)
@@ -160,14 +159,14 @@ fn never_starts_again() -> Result<(), Failed> {
     check(run.results.last().is_some_and(|result| result.verdict.is_none()), &run.results)
 }
 
-/// Whether the process whose id stands in the file has ended. A zombie has not been reaped, and counts as running.
+/// Waits up to 10 seconds for the process whose id is in `id_file` to disappear. An unreaped zombie counts as running.
 #[cfg(target_os = "linux")]
 fn ends(id_file: &std::path::Path) -> Result<bool, Failed> {
     let id = std::fs::read_to_string(id_file)?;
     let process = PathBuf::from("/proc").join(id.trim());
     let deadline = Instant::now() + Duration::from_secs(10);
     while process.exists() && Instant::now() < deadline {
-        // The kernel ends a process when it comes to it; there is nothing to be told by.
+        // The process dies asynchronously, and it is not our child, so we can only poll.
         std::thread::yield_now();
     }
     Ok(!process.exists())
@@ -207,7 +206,7 @@ fn ctrl_c() -> Result<(), Failed> {
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()?;
-    // The driver writes the last of its files when it has come to the step at which it waits for ever.
+    // The driver creates `waiting` last, once it has reached the step at which it blocks.
     let deadline = Instant::now() + Duration::from_secs(60);
     while !directory.path().join("waiting").exists() {
         check(Instant::now() < deadline && child.try_wait()?.is_none(), "the driver never came to its step")?;
@@ -231,7 +230,7 @@ fn ctrl_c() -> Result<(), Failed> {
     Ok(())
 }
 
-// The driver's side.
+// The driver.
 
 fn driver(mode: &str) {
     if let Some(started) = mode.strip_prefix("once:") {
@@ -266,7 +265,7 @@ fn driver(mode: &str) {
     }
 }
 
-/// Does what the mode says; whether the step is then answered as it should be.
+/// Misbehaves as `mode` says. Returns true if the step should still get its normal response.
 fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
     let (trace, at) = (&command["trace"], &command["at"]);
     eprintln!("this is the end");
@@ -293,7 +292,7 @@ fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
             return false;
         }
         "endless" => loop {
-            // The replayer stops reading when it has enough, and kills this.
+            // The replayer stops reading at its line limit, and then kills this process.
             if out.write_all(&[b'x'; 1 << 12]).is_err() {
                 wait_for_ever();
             }
@@ -322,7 +321,7 @@ fn misbehave(mode: &str, command: &Value, out: &mut impl Write) -> bool {
 fn start_grandchild(id_file: &std::path::Path) {
     let mut child = Command::new("sleep").arg("1000").spawn().expect("there is a sleep");
     std::fs::write(id_file, child.id().to_string()).expect("the directory is there");
-    // Waited for by a thread that this program does not outlive: it is to be killed with its parent.
+    // Wait on a detached thread, so that the driver can exit while its child runs. The replayer must kill the child.
     std::thread::spawn(move || child.wait());
 }
 
@@ -332,14 +331,14 @@ fn wait_for_ever() -> ! {
     }
 }
 
-/// The reference's answer to a command; none to bye.
+/// Returns the reference's response to a command, or `None` for `bye`.
 fn answer(target: &mut ReferenceTarget, command: &Value) -> Option<Value> {
     let trace = command["trace"].as_str().map(|id| id.parse::<TraceId>().expect("an id"));
     match (command["cmd"].as_str(), trace) {
         (Some("hello"), _) => {
             let mut hello = Target::<Fencing>::hello(target).expect("the reference is never broken");
             hello.variants = Vec::new();
-            // As the baseline, which is what the reference is where it is not set to a variant.
+            // List no variants and no function kind: this driver runs one fixed release, and handles only steps.
             hello.kinds =
                 BTreeSet::from([fencepost_conformance::target::Kind::Wire, fencepost_conformance::target::Kind::State]);
             Some(json!({ "hello": hello }))

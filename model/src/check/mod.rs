@@ -1,12 +1,12 @@
-//! `check`: runs the configurations, and holds what they give against the matrix.
+//! The `check` command: runs configurations and compares their results with the matrix of expected results.
 //!
 //! | module | subject |
 //! |---|---|
-//! | [`plan`] | which runs there are, and their order on the threads |
-//! | [`spread`] | the same runs on several workers |
-//! | [`verdict`] | what was found against what was expected |
-//! | [`report`] | the table, the counterexamples and the sum, for people |
-//! | [`progress`] | what is shown while the runs go on |
+//! | [`plan`] | schedules the searches on this process's threads |
+//! | [`spread`] | runs each search across several workers |
+//! | [`verdict`] | compares the results with the matrix |
+//! | [`report`] | formats the table, the counterexamples and the totals |
+//! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod outcome;
 pub(crate) mod own;
@@ -34,54 +34,54 @@ use progress::Watcher;
 use spread::Spread;
 use verdict::{Dead, Report, judge};
 
-/// How many states of a configuration the labels are collected from in a smoke run.
+/// The default check collects coverage labels from this many states per configuration.
 pub const SMOKE_LABEL_STATES: usize = 20_000;
-/// The same in a full run.
+/// `check --all` collects coverage labels from this many states per configuration.
 pub const FULL_LABEL_STATES: usize = 1_000_000;
 
-/// What is to be checked, and how.
+/// The options of a check.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// Which configurations; all where there is none.
+    /// Globs that select the configurations. An empty list selects all.
     pub globs: Vec<String>,
-    /// Whether the large ones are run as well.
+    /// True to include the large configurations.
     pub all: bool,
-    /// How many runs go on at the same time.
+    /// The number of search threads.
     pub threads: usize,
-    /// Whether the matrix is rewritten.
+    /// True to record the results in the matrix as the expected ones.
     pub bless: bool,
-    /// Where the matrix is.
+    /// The directory of the matrix files.
     pub matrix: PathBuf,
-    /// What may end the runs early.
+    /// The time, state and memory limits.
     pub limits: Limits,
-    /// The workers, where the runs are spread over several, on one machine or more.
+    /// The workers that share each search, on one or more machines. `None` uses the local search.
     pub spread: Option<Spread>,
 }
 
-/// Why nothing was checked.
+/// An error that prevents a check from giving a report.
 #[derive(Debug, thiserror::Error)]
 pub enum CheckError {
     /// The matrix could not be read or written.
     #[error(transparent)]
     Matrix(#[from] MatrixError),
-    /// A glob matches nothing.
+    /// A glob matches no configuration.
     #[error("{0}. `fencepost-model check --list` lists the configurations")]
     Unknown(#[from] UnknownName),
-    /// The globs match large configurations only.
+    /// A glob matches only large configurations, and `--all` was not given.
     #[error("`{0}` matches only large configurations; add --all, or give a full name")]
     OnlyFull(String),
-    /// A part of the matrix can't be blessed alone.
+    /// `--bless` was combined with a filter, but it must rewrite the whole matrix.
     #[error("--bless rewrites the whole matrix; remove the filter")]
     BlessFiltered,
-    /// What was not exhausted can't be expected.
+    /// The results cannot be recorded, because a search was cut short or a handler ignored an event.
     #[error("the matrix was not rewritten: {0}")]
     BlessRefused(String),
-    /// The workers did not come together, or did not stay.
+    /// The distributed search could not start, or one of its processes failed.
     #[error(transparent)]
     Team(#[from] TeamError),
 }
 
-/// Runs what the options name.
+/// Checks the configurations that `options` selects against the matrix.
 pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
     let outcome = against(registry, options, Engine::default(), &[], watcher, &|protocol| {
         Matrix::read(&options.matrix, protocol)
@@ -123,7 +123,7 @@ pub(crate) fn against(
         for subject in &entry.subjects {
             if chosen.contains(subject.name()) {
                 let row = if options.bless { None } else { matrix.row(subject.name()).cloned() };
-                // What was expected before tells how long a run takes, also where it is about to be rewritten.
+                // The stored state count estimates the run time, even if the matrix is about to be rewritten.
                 let weight = matrix.row(subject.name()).map_or(0, |row| row.unique);
                 items.push(Item { subject: Arc::clone(subject), protocol: entry.name, row, weight });
             }
@@ -135,7 +135,7 @@ pub(crate) fn against(
         row: None,
         weight: u64::MAX,
     }));
-    // Labels are looked for by the local search only, so nothing is called dead where the runs are spread.
+    // Only the local search collects labels, so a distributed check cannot report unreached ones.
     let whole = unfiltered && options.spread.is_none();
     let ((results, deciders), places) = match &options.spread {
         Some(spread) => {
@@ -206,7 +206,7 @@ fn choose(registry: &Registry, options: &Options) -> Result<(BTreeSet<String>, V
     let (mut chosen, mut not_run) = (BTreeSet::new(), Vec::new());
     for subject in registry.select(&options.globs)? {
         let name = subject.name().to_owned();
-        // A configuration that is named in full is run, however large it is.
+        // A configuration given by its full name runs even without `--all`.
         if options.all || subject.tier() == Tier::Smoke || options.globs.contains(&name) {
             chosen.insert(name);
         } else {
@@ -219,7 +219,8 @@ fn choose(registry: &Registry, options: &Options) -> Result<(BTreeSet<String>, V
     }
 }
 
-/// Rows without a configuration, configurations without a row, and properties that do not exist.
+/// Lists the stale parts of the matrix: duplicate rows, rows without a configuration, configurations without a row, and
+/// unknown properties.
 fn stale(registry: &Registry, matrices: &[Matrix]) -> Vec<String> {
     let mut stale = Vec::new();
     for (entry, matrix) in registry.protocols.iter().zip(matrices) {
@@ -268,7 +269,7 @@ fn bless(
             verdict::row(&items[at], &results[at])
         };
         let rows = entry.subjects.iter().filter_map(|subject| {
-            // A row that was not run now stays as it was.
+            // Keep the stored row of a configuration that did not run.
             new_row(subject).or_else(|| old.row(subject.name()).cloned())
         });
         let of_protocol = || items.iter().zip(results).filter(|(item, _)| item.protocol == entry.name);

@@ -18,35 +18,35 @@ use crate::registry::Subject;
 use super::progress::Watcher;
 use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES};
 
-/// One configuration to run.
+/// A configuration to run, with its expected result.
 pub struct Item {
-    /// The configuration.
+    /// The configuration to search.
     pub subject: Arc<dyn Subject>,
-    /// Its protocol.
+    /// The name of its protocol.
     pub protocol: &'static str,
-    /// What is expected of it; `None` where the matrix has no row, or is about to be rewritten.
+    /// The expected result. `None` if the matrix has no row for it or is being rewritten.
     pub row: Option<Row>,
-    /// How many states it had last time.
+    /// The estimated number of states, taken from the matrix. Larger items start first.
     pub weight: u64,
 }
 
-/// What the runs of one configuration gave.
+/// The results of all searches of one configuration.
 #[derive(Clone, Debug, Default)]
 pub struct Results {
-    /// The count run.
+    /// The state counts, and the properties that were violated or exercised.
     pub counted: Option<Counted>,
-    /// The shortest runs, by the property's index.
+    /// The shortest counterexample of each property that fails or is expected to, by property index.
     pub shortest: BTreeMap<usize, Shortest>,
-    /// The steps of each counterexample that was not expected, by the property's index.
+    /// The step descriptions of each unexpected counterexample, by property index.
     pub narrated: BTreeMap<usize, Vec<String>>,
-    /// The labels that the smoke run sees; of smoke configurations only.
+    /// The labels reached within the state bound of the default check. Set only for smoke configurations.
     pub smoke_labels: Option<Labels>,
-    /// The labels that the full run sees.
+    /// The labels reached within the state bound of `check --all`.
     pub full_labels: Option<Labels>,
 }
 
 impl Results {
-    /// The first reason for which a run was cut short.
+    /// Returns the reason why a search of this configuration stopped early, if any did.
     #[must_use]
     pub fn cut(&self) -> Option<Cut> {
         let runs = self.counted.iter().map(|counted| counted.cut).chain(self.shortest.values().map(|run| run.cut));
@@ -101,7 +101,9 @@ impl Observer for Told<'_> {
     }
 }
 
-/// Runs all that `items` need. `whole` says that they are all there are, so that what none of them reaches is dead.
+/// Runs the searches for all `items`.
+///
+/// `whole` is true if no filter was applied. Labels are then collected too, so that unreached ones can be reported.
 pub fn execute(items: &[Item], options: &Options, whole: bool, watcher: &dyn Watcher) -> Vec<Results> {
     execute_with(Engine::default(), items, options, whole, watcher).0
 }

@@ -11,19 +11,19 @@ use crate::engine::limits::{Observer, Progress};
 
 use super::plan::Item;
 
-/// Is told what goes on.
+/// Receives progress events from a check.
 pub trait Watcher: Sync {
-    /// Everything that will be run.
+    /// Called once with all configurations that will run.
     fn begin(&self, items: &[Item]);
-    /// The run with this number is so far.
+    /// Reports the progress of the configuration with index `run`.
     fn progress(&self, run: usize, item: &Item, progress: Progress);
-    /// All runs of a configuration have ended.
+    /// Called when all searches of a configuration have ended.
     fn finished(&self, item: &Item);
-    /// All runs have ended.
+    /// Called once when all configurations have ended.
     fn end(&self);
 }
 
-/// Shows nothing.
+/// A [`Watcher`] that displays nothing.
 #[derive(Clone, Copy, Debug)]
 pub struct Nothing;
 
@@ -34,7 +34,7 @@ impl Watcher for Nothing {
     fn end(&self) {}
 }
 
-/// One bar a protocol, on the standard error.
+/// Draws one progress bar per protocol on standard error.
 pub struct Bars {
     all: MultiProgress,
     state: Mutex<BTreeMap<&'static str, Bar>>,
@@ -65,7 +65,7 @@ impl Watcher for Bars {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         for protocol in order {
             let bar = self.all.add(ProgressBar::new(lengths[protocol]));
-            // A template that does not parse would be a slip of ours; the bar then has its default look.
+            // An invalid template would be our bug, but is harmless: the bar keeps its default style.
             if let Ok(style) = ProgressStyle::with_template("{prefix:12} {bar:20} {pos:>3} of {len:3} {msg}") {
                 bar.set_style(style.progress_chars("██░"));
             }
@@ -106,7 +106,7 @@ impl Watcher for Bars {
     }
 }
 
-/// One line for each configuration that has ended.
+/// Writes one line for each finished configuration.
 pub struct Lines<W> {
     state: Mutex<Log<W>>,
 }
@@ -118,7 +118,7 @@ struct Log<W> {
 }
 
 impl<W: Write + Send> Lines<W> {
-    /// Writes to `out`.
+    /// Creates a watcher that writes to `out`.
     pub fn new(out: W) -> Self {
         Self { state: Mutex::new(Log { out, done: 0, all: 0 }) }
     }
@@ -135,7 +135,7 @@ impl<W: Write + Send> Watcher for Lines<W> {
         let mut log = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         log.done += 1;
         let (done, all) = (log.done, log.all);
-        // Nobody reads it any more: no reason to end the check.
+        // A closed output must not stop the check.
         let _ = writeln!(log.out, "[{done} of {all}] {}", item.subject.name());
     }
 
@@ -204,7 +204,7 @@ impl Observer for Periodic {
     }
 }
 
-/// A number of states in few characters: `8.4M`, `612k`, `84`.
+/// Abbreviates a state count, for example as `8.4M`, `612k` or `84`.
 #[must_use]
 pub fn short(number: u64) -> String {
     #[expect(clippy::cast_precision_loss, reason = "for people")]

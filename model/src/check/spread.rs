@@ -1,4 +1,4 @@
-//! The same runs on several workers, on one machine or more.
+//! Runs each configuration's search across several workers, on one or more machines.
 //!
 //! The results have the shape of a local check's, and are compared with the same matrix.
 
@@ -17,12 +17,12 @@ use super::plan::{Item, Results, collect};
 use super::progress::Watcher;
 use super::verdict::Place;
 
-/// Who runs, and by which fingerprints.
+/// The settings of a distributed check.
 #[derive(Clone, Debug)]
 pub struct Spread {
-    /// The workers.
+    /// The processes and workers that share each search.
     pub team: Team,
-    /// The fingerprints.
+    /// The size of the state fingerprints.
     pub width: Width,
 }
 
@@ -45,7 +45,7 @@ impl Shown for Told<'_> {
     }
 }
 
-/// Runs all that `items` need. Returns what ran where besides.
+/// Searches all `items`. Returns their results and the statistics of each process.
 pub(super) fn execute(
     items: &[Item],
     options: &Options,
@@ -64,7 +64,7 @@ pub(super) fn execute(
         width,
         hosts: spread.team.hosts.iter().map(ToString::to_string).collect(),
         configurations: Fingerprint::of(names.join("\n").as_bytes()),
-        // Nobody else is there to differ.
+        // A single process has no peer to compare models with, so skip the hash.
         models: if spread.team.hosts.len() < 2 { 0 } else { Fingerprint::of(&identities().collect::<Vec<u8>>()) },
     };
     watcher.begin(items);
@@ -75,12 +75,12 @@ pub(super) fn execute(
         items.iter().zip(&ran.done).map(|(item, done)| of_run(item, done, options)).collect();
     let mut cut = ran.cut;
     for _ in ran.done.len()..items.len() {
-        // The first of those that are not done was under way; the others had not begun.
+        // Only the first unfinished item had started, so only it has progress.
         let (why, progress) = cut.unwrap_or((Cut::Interrupted, Progress::default()));
         cut = Some((why, Progress::default()));
         results.push(cut_short(why, progress));
     }
-    // The last one may be done, and too large all the same.
+    // The last search may have finished and still exceed the state limit.
     if let (Some((why, _)), Some(counted)) = (ran.cut, results.last_mut().and_then(|last| last.counted.as_mut())) {
         counted.cut = Some(why);
     }
@@ -93,7 +93,7 @@ fn cut_short(why: Cut, progress: Progress) -> Results {
     Results { counted: Some(counted), ..Results::default() }
 }
 
-/// The results of a run, in the shape of a local check's.
+/// Converts the result of a distributed search into the form that a local check uses.
 fn of_run(item: &Item, done: &Done, options: &Options) -> Results {
     let Done { explored, seconds } = done;
     let properties = item.subject.properties();
@@ -102,7 +102,7 @@ fn of_run(item: &Item, done: &Done, options: &Options) -> Results {
         found.iter().enumerate().filter(|(_, first)| first.is_some()).fold(0_u64, |bits, (index, _)| bits | 1 << index)
     };
     let cost = Cost { seconds: *seconds, memory_bytes: memory(explored) };
-    // The local checker counts the states on a path, not its steps.
+    // The local checker measures depth in states, which is one more than the steps.
     let progress =
         Progress { unique: explored.unique(), generated: explored.generated(), depth: u64::from(explored.depth) + 1 };
     let counted = Counted {
@@ -119,7 +119,7 @@ fn of_run(item: &Item, done: &Done, options: &Options) -> Results {
     })
 }
 
-/// The memory of all processes together.
+/// Returns the total memory of all processes, in bytes.
 fn memory(explored: &Explored) -> u64 {
     let mut by_process = BTreeMap::new();
     for share in &explored.shares {

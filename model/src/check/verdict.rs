@@ -1,4 +1,4 @@
-//! What was found against what was expected.
+//! Compares the results of the searches with the matrix, and builds the report.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -14,17 +14,17 @@ use super::Options;
 use super::outcome::Unviolated;
 use super::plan::{Item, Results};
 
-/// What a property does in a configuration.
+/// The expected or actual result of a property in one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Answer {
-    /// It holds in every state.
+    /// The property holds in every state.
     Holds,
-    /// It fails; the shortest path to a violation has so many steps.
+    /// The property is violated, and the shortest counterexample has this many steps.
     FailsIn(u64),
-    /// The run did not end.
+    /// The search stopped early, so the result is not known.
     Cut(Cut),
-    /// The matrix says nothing.
+    /// The matrix has no row for the configuration.
     Unknown,
 }
 
@@ -39,45 +39,45 @@ impl fmt::Display for Answer {
     }
 }
 
-/// One line of the report: a property that fails, or all those that do not.
+/// One line of the report. It covers either one failing property or all remaining properties of a configuration.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Verdict {
     /// The configuration's name.
     pub configuration: String,
-    /// The property, or `all` (`others` where some are expected to fail).
+    /// The property's id. A summary line has `all`, or `others` if some properties fail or are expected to.
     pub property: String,
     /// The property's statement. For `all` and `others`: how many of them were not exercised, if any.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub statement: String,
-    /// What the matrix expects.
+    /// The result that the matrix expects.
     pub expected: Answer,
-    /// What was found.
+    /// The result of the search.
     pub found: Answer,
-    /// Whether all is as expected: the answer, and what the run pins besides.
+    /// True if the result, the state counts and the exercised properties all match the matrix.
     pub as_expected: bool,
-    /// What else is not as expected, a sentence each.
+    /// One sentence for each other mismatch with the matrix, such as a different state count.
     pub differences: Vec<String>,
-    /// An event that its handler ignored.
+    /// The description of an event whose handler neither changed state nor sent a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ignored: Option<String>,
-    /// The path of a violation, as indices of actions.
+    /// The path to the violation as action indices, such as `0/0/3`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
-    /// The steps of a violation that was not expected.
+    /// The step descriptions of an unexpected violation.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<String>,
-    /// How many states differ, of those that the run looked at.
+    /// The number of distinct states that the search visited.
     pub unique: u64,
-    /// How many states the run made.
+    /// The number of states that the search generated, including duplicates.
     pub generated: u64,
-    /// The most steps on a path; only where the run was breadth first, on one thread.
+    /// The depth in steps that the search for a violation reached. `None` for summary lines and random walks.
     pub depth: Option<u64>,
-    /// The random walks that it rests on, where the states can't be exhausted.
+    /// The random walks that gave this result, if the search was not exhaustive.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub simulated: Option<Walks>,
-    /// Wall time of the run, in seconds.
+    /// The wall-clock time of the search, in seconds.
     pub seconds: f64,
-    /// The memory of the process at the end of the run, in bytes.
+    /// The resident memory of the process at the end of the search, in bytes.
     pub memory_bytes: u64,
 }
 
@@ -87,7 +87,7 @@ impl Verdict {
         matches!(self.property.as_str(), "all" | "others")
     }
 
-    /// Takes what was found for what is expected.
+    /// Makes the actual result the expected one, for `--bless`.
     pub(super) fn accept(&mut self) {
         self.expected = self.found;
         self.as_expected = true;
@@ -95,62 +95,62 @@ impl Verdict {
     }
 }
 
-/// Something that nothing reaches.
+/// A coverage problem: a label or property antecedent that is never reached, or whose coverage differs from the matrix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Dead {
-    /// The protocol.
+    /// The protocol's name.
     pub protocol: &'static str,
-    /// What is wrong, in a sentence.
+    /// A one-sentence description of the problem.
     pub message: String,
-    /// Whether `--bless` takes it for expected.
+    /// True if `--bless` resolves the problem by recording it in the matrix.
     pub blessable: bool,
 }
 
-/// A process that took part.
+/// The statistics of one process in a distributed check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Place {
-    /// Its number.
+    /// The process's index in the hosts file.
     pub process: usize,
-    /// Where it is; empty for the only one.
+    /// The process's address. Empty if there is no hosts file.
     pub address: String,
-    /// How many states each of its workers owned, summed over all runs.
+    /// The number of states that each of its workers owned, summed over all configurations.
     pub workers: Vec<u64>,
-    /// How many states its workers made, summed over all runs.
+    /// The number of states that its workers generated, summed over all configurations.
     pub generated: u64,
-    /// The most memory that it had at the end of a run, in bytes.
+    /// Its highest resident memory at the end of any search, in bytes.
     pub memory_bytes: u64,
 }
 
-/// All that `check` found.
+/// The complete result of `check`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Report {
     /// The verdicts, in the order of the configurations.
     pub verdicts: Vec<Verdict>,
-    /// Labels and antecedents that nothing reaches, or that something reaches against expectation.
+    /// Labels and antecedents that are never reached, or whose coverage differs from the matrix.
     pub dead: Vec<Dead>,
-    /// Where the matrix and the configurations do not belong together.
+    /// One sentence for each missing, duplicate or obsolete entry of the matrix.
     pub stale: Vec<String>,
-    /// Whether a run was cut short.
+    /// True if any search was cut short.
     pub cut: bool,
-    /// How many states differ, summed over all runs.
+    /// The number of distinct states, summed over all configurations.
     pub unique: u64,
-    /// How many pairs of different states of one run are expected to share a fingerprint, by chance.
+    /// The expected number of fingerprint collisions, summed over all configurations.
     pub expected_collisions: f64,
-    /// Wall time of everything, in seconds.
+    /// The wall-clock time of the whole check, in seconds.
     pub seconds: f64,
-    /// The most memory that the process used, in bytes.
+    /// The peak resident memory of the process, in bytes.
     pub peak_memory_bytes: u64,
-    /// What ran where, if the runs were spread over several workers.
+    /// The statistics of each process, for a distributed check.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub places: Vec<Place>,
-    /// Whether the matrix was rewritten from this.
+    /// True if these results were recorded in the matrix (`--bless`).
     pub blessing: bool,
-    /// The files that changed by that.
+    /// The matrix files that `--bless` changed.
     pub blessed: Vec<String>,
 }
 
 impl Report {
-    /// The exit code: of several, the first of 4 (cut short), 3 (stale matrix) and 1 (not as expected) that applies.
+    /// Returns the first exit code that applies: 4 (cut short), 3 (stale matrix), 1 (unexpected result) or 0.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
         if self.cut {
@@ -163,7 +163,7 @@ impl Report {
     }
 }
 
-/// The expected number of pairs that share a fingerprint of 64 bits among `states`: n²/2⁶⁵.
+/// Returns the expected number of collisions among n = `states` 64-bit fingerprints, which is n²/2⁶⁵.
 #[must_use]
 pub fn expected_collisions(states: u64) -> f64 {
     #[expect(clippy::cast_precision_loss, reason = "an estimate")]
@@ -171,7 +171,7 @@ pub fn expected_collisions(states: u64) -> f64 {
     states * states / 2_f64.powi(65)
 }
 
-/// Judges every configuration.
+/// Compares each configuration's results with its row of the matrix.
 #[must_use]
 pub fn judge(items: &[Item], results: &[Results]) -> Report {
     let mut report = Report::default();
@@ -265,7 +265,7 @@ fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
             steps: results.narrated.get(index).cloned().unwrap_or_default(),
             unique: shortest.progress.unique,
             generated: shortest.progress.generated,
-            // Stateright counts the states of a path, the initial one included.
+            // The search measures depth in states, including the initial one. The report uses steps.
             depth: item.subject.walks().is_none().then(|| shortest.progress.depth.saturating_sub(1)),
             simulated: item.subject.walks(),
             seconds: shortest.cost.seconds,
@@ -275,7 +275,7 @@ fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
     verdicts.collect()
 }
 
-/// The row that says what was found.
+/// Converts a configuration's results into a row of the matrix.
 #[must_use]
 pub fn row(item: &Item, results: &Results) -> Option<Row> {
     let counted = results.counted.as_ref()?;
@@ -295,7 +295,8 @@ pub fn row(item: &Item, results: &Results) -> Option<Row> {
     })
 }
 
-/// Names in the order in which they are first met, each with whether something reached it.
+/// Merges the coverage of all configurations. Returns each name in first-seen order, with true if any configuration
+/// reached it.
 fn reached<'a>(
     of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>,
     names_of: impl Fn(&Item, &Results) -> Vec<(&'static str, bool)>,
@@ -335,18 +336,21 @@ fn unmet(reached: Vec<(&'static str, bool)>) -> Vec<String> {
     reached.into_iter().filter(|(_, met)| !met).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// The labels that the smoke run does not see.
+/// Returns the labels that the default check does not reach.
 pub(super) fn labels_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
     unmet(reached(of_protocol, |item, results| labels_met(item, results, false)))
 }
 
-/// The properties of which the smoke run meets no antecedent.
+/// Returns the properties that no smoke configuration exercises.
 pub(super) fn antecedents_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
     unmet(reached(of_protocol, |item, results| antecedents_met(item, results, false)))
 }
 
 impl Dead {
-    /// What nothing reaches of one protocol. In a smoke run, the matrix says what is expected not to be reached.
+    /// Finds the coverage problems of one protocol.
+    ///
+    /// `check --all` must reach every label and antecedent. The default check may miss exactly those that the matrix
+    /// lists.
     pub(super) fn judge<'a>(
         entry: &Entry,
         matrix: &Matrix,

@@ -247,7 +247,7 @@ fn check(
     Ok(Some(check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &matrix)?))
 }
 
-/// The workers that the runs are spread over, if they are.
+/// Builds the settings of a distributed check. Returns `None` without `--workers` or `--hosts`.
 fn spread(args: &CheckArgs) -> Result<Option<Spread>, CliError> {
     let (hosts, process) = match (&args.hosts, args.process) {
         (Some(file), Some(process)) => (hosts::read(file, process)?, process),
@@ -264,8 +264,7 @@ fn spread(args: &CheckArgs) -> Result<Option<Spread>, CliError> {
     Ok(Some(Spread { team, width: if args.exact { Width::Exact } else { Width::Short } }))
 }
 
-/// A thread of a connection that is lost panics, which is how the dataflow engine ends it. The error that follows says
-/// what happened; the panic's own message would only stand before it.
+/// Hides the panics with which `timely` reports a lost connection. The check prints a clearer error afterwards.
 fn quiet_connections() {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {

@@ -19,60 +19,60 @@ use crate::render::show::StoredError;
 /// Why a command ended without a result.
 #[derive(Debug, thiserror::Error)]
 pub enum CliError {
-    /// Of `check`.
+    /// `check` failed.
     #[error(transparent)]
     Check(#[from] CheckError),
-    /// Of a hosts file.
+    /// The hosts file is unreadable or invalid.
     #[error(transparent)]
     Hosts(#[from] HostsError),
-    /// Of `export`.
+    /// `export` failed.
     #[error(transparent)]
     Export(#[from] ExportError),
-    /// A name that nothing has.
+    /// A configuration, property or other name does not exist.
     #[error(transparent)]
     Unknown(#[from] UnknownName),
-    /// A trace that can't be followed.
+    /// A stored trace cannot be read, or is not valid in the model.
     #[error(transparent)]
     Stored(#[from] StoredError),
-    /// The explorer can't serve.
+    /// The explorer cannot listen on its address.
     #[error(transparent)]
     Serve(#[from] ServeError),
-    /// A path has no trace.
+    /// A path cannot be converted into a trace.
     #[error(transparent)]
     Render(#[from] RenderError),
-    /// A property was to be violated, and holds.
+    /// The user requested a counterexample, but the property holds.
     #[error("{property} holds in {configuration}: there is no counterexample")]
     Holds {
-        /// The property.
+        /// The requested property.
         property: String,
-        /// The configuration.
+        /// The configuration's name.
         configuration: String,
     },
-    /// A search was cut short.
+    /// The search for a counterexample was cut short.
     #[error("{property} was not decided in {configuration}: {cut}")]
     Undecided {
-        /// The property.
+        /// The requested property.
         property: String,
-        /// The configuration.
+        /// The configuration's name.
         configuration: String,
-        /// Why.
+        /// The limit that stopped the search.
         cut: Cut,
     },
-    /// Of the table of measurements.
+    /// `measure --table` failed.
     #[error(transparent)]
     Measure(#[from] MeasureError),
-    /// Something was left out that is needed here.
+    /// An argument is missing, or the arguments cannot be combined.
     #[error("{0}")]
     Usage(&'static str),
     /// A file could not be written.
     #[error("{}: {source}", path.display())]
     File {
-        /// The file.
+        /// The path of the file.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: std::io::Error,
     },
-    /// Standard output is closed.
+    /// Writing to standard output failed.
     #[error("standard output: {0}")]
     Output(#[from] std::io::Error),
     /// Any other problem with a configuration, a YAML file or a trace, as its message.
@@ -109,7 +109,7 @@ impl CliError {
         }
     }
 
-    /// The exit code.
+    /// Returns the exit code: 4 if the run was cut short, 1 if a requested violation does not exist, and otherwise 2.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
         match self {

@@ -32,7 +32,7 @@ impl LimitArgs {
     /// The flags' default values.
     pub(super) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB };
 
-    /// The limits, counted from now. Ctrl-C ends the runs as well.
+    /// Builds the limits. The time limit starts now, and Ctrl-C also stops the searches.
     pub(super) fn limits(&self) -> Limits {
         Limits { interrupted: interruption_flag(), ..self.without_signals() }
     }

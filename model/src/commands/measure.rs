@@ -12,10 +12,10 @@ use crate::registry::Registry;
 /// Arguments of `measure`.
 #[derive(Debug, Args)]
 pub struct MeasureArgs {
-    /// The configuration; with --table, any number of them, as globs
+    /// The configuration to measure; with --table, any number of globs
     #[arg(required = true)]
     pub configs: Vec<String>,
-    /// Breadth first instead of depth first
+    /// Search breadth-first instead of depth-first
     #[arg(long)]
     pub breadth_first: bool,
     /// Number of threads

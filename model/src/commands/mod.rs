@@ -32,7 +32,7 @@ use measure::MeasureArgs;
 use show::ShowArgs;
 use simulate::SimulateArgs;
 
-/// The program's name, as messages tell people to call it.
+/// The program's name, for help texts and suggested commands.
 pub const PROGRAM: &str = "fencepost-model";
 
 /// Model-checks Kafka's replication, consumer, compaction and fencing protocols, shows counterexamples and exports traces.

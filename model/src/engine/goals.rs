@@ -1,4 +1,4 @@
-//! The shortest path to each goal of the exporter, by one pass through the states of a configuration.
+//! Finds the shortest path to each export goal, in one search of a configuration's states.
 
 use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::{Indices, PathError, walk};
@@ -6,27 +6,27 @@ use crate::engine::protocol::{Aim, Exported, Protocol};
 use crate::engine::survey::{Request, StateSpace, Survey};
 use crate::engine::world::World;
 
-/// What a pass for goals gave.
+/// The result of a search for goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sought {
-    /// The shortest path to each goal, in their order; `None` where there is none.
+    /// The shortest path to each goal, in the order of the goals. `None` if the search found no path.
     pub paths: Vec<Option<Indices>>,
-    /// Why the pass was cut short. A path that is missing may then exist.
+    /// The limit that stopped the search early, if any. In that case a goal without a path may still be reachable.
     pub cut: Option<Cut>,
 }
 
-/// Why an aim makes no sense in a configuration.
+/// An [`Aim`] names a property or label that the configuration does not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AimError {
-    /// No such property.
+    /// The protocol has no property with this id.
     #[error("there is no property {0}")]
     Property(String),
-    /// No such label.
+    /// The protocol has no label with this name.
     #[error("there is no label `{0}`")]
     Label(String),
 }
 
-/// An aim with its names looked up.
+/// An [`Aim`] with its property or labels resolved to indices.
 enum Resolved {
     Violation(usize),
     Labels(Vec<u16>),
@@ -48,7 +48,7 @@ fn resolve<P: Protocol>(protocol: &P, aim: &Aim) -> Result<Resolved, AimError> {
     }
 }
 
-/// Finds the shortest path to each aim.
+/// Finds the shortest path to each aim: a state that violates a property, or a step with given labels.
 pub fn seek<P: Exported>(protocol: &P, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
     seek_in(StateSpace::uncached(protocol), protocol, aims, limits)
 }
@@ -80,19 +80,20 @@ fn shortest_paths(space: StateSpace, aims: &[Resolved], limits: &Limits) -> Soug
     Sought { paths: aims.iter().map(|aim| path(&survey, aim)).collect(), cut: survey.cut }
 }
 
-/// Why a stored path does not lead to its goal.
+/// An error from checking a stored path against its goal.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MissError {
-    /// The path is none of the model.
+    /// The path is not valid in the model.
     #[error(transparent)]
     Path(#[from] PathError),
-    /// The aim makes no sense.
+    /// The aim names an unknown property or label.
     #[error(transparent)]
     Aim(#[from] AimError),
 }
 
-/// The first place on a path at which an aim is met, as the number of steps before it. The aim of a stored trace has to
-/// be met by its last step and by none before.
+/// Returns the number of steps after which `path` first meets `aim`, or `None` if it never does.
+///
+/// A stored trace must meet its aim at its last step and no earlier.
 pub fn met_at<P: Exported>(protocol: &P, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
     let world = World::new(protocol.clone());
     let resolved = resolve(protocol, aim)?;
@@ -110,7 +111,7 @@ pub fn met_at<P: Exported>(protocol: &P, aim: &Aim, path: &Indices) -> Result<Op
     Ok(met)
 }
 
-/// The labels of the steps of a path, by index.
+/// Returns the labels of all steps of a path, as indices into [`Protocol::label_names`].
 pub fn labels_on<P: Protocol>(protocol: &P, path: &Indices) -> Result<Vec<u16>, PathError> {
     let world = World::new(protocol.clone());
     let states = walk(&world, path)?;

@@ -1,8 +1,7 @@
-//! What may end a run early, and the watch that is kept over it.
+//! The time, state and memory limits of a search, and the loop that enforces them.
 //!
-//! Stateright has limits of its own, but a run that they ended says that it is done. So none of them is used: the clock,
-//! the number of states and the process's memory are watched here, and a run that any of them ended is *cut short*,
-//! whatever it found.
+//! Stateright has its own limits, but a search that reaches one reports that it is complete. So this module enforces
+//! the limits instead. A search that reaches one is *cut short*, whatever it found.
 
 use std::fmt;
 use std::sync::Arc;
@@ -16,22 +15,22 @@ use stateright::Checker;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Control, World};
 
-/// How often a run is looked at.
+/// How often [`watch`] checks the limits and reports progress.
 const INTERVAL: Duration = Duration::from_millis(50);
 
-/// Why a run was cut short.
+/// The reason why a search stopped before it was complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cut {
-    /// By Ctrl-C.
+    /// The user pressed Ctrl-C.
     Interrupted,
-    /// By the time limit.
+    /// The time limit expired.
     Time,
-    /// By the limit on states.
+    /// The search found more unique states than the limit allows.
     States,
-    /// By the limit on memory.
+    /// The process used more memory than the limit allows.
     Memory,
-    /// The protocol's own code panicked, which is a fault of the model.
+    /// The protocol's code panicked, which is a bug in the model.
     Panicked,
 }
 
@@ -47,21 +46,21 @@ impl fmt::Display for Cut {
     }
 }
 
-/// The limits of a command, and the flag that Ctrl-C sets.
+/// The resource limits of a command, and the flag that Ctrl-C sets. `None` means no limit.
 #[derive(Clone, Debug, Default)]
 pub struct Limits {
-    /// Set by Ctrl-C.
+    /// The signal handler sets this flag on Ctrl-C.
     pub interrupted: Arc<AtomicBool>,
-    /// When the command has to end.
+    /// The time at which the command must stop.
     pub deadline: Option<Instant>,
-    /// The most unique states that one run may have.
+    /// The maximum number of unique states per search.
     pub states: Option<u64>,
-    /// The most memory that the process may use, in bytes.
+    /// The maximum resident memory of the process, in bytes.
     pub memory_bytes: Option<u64>,
 }
 
 impl Limits {
-    /// The limit that is reached, if any, by a run with so many unique states.
+    /// Returns the limit that has been reached, if any, given that the search has found `unique` states.
     #[must_use]
     pub fn reached(&self, unique: u64) -> Option<Cut> {
         self.stopped().or(self.exceeded(unique)).or_else(|| {
@@ -78,21 +77,23 @@ impl Limits {
         self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time)
     }
 
-    /// Whether a run has more unique states than it may have. True also of a run that has ended: which of the two
-    /// happens first must not depend on how often the run is looked at.
+    /// Checks only the state limit.
+    ///
+    /// It also applies to a finished search. Otherwise the result would depend on whether the search finished between
+    /// two checks.
     #[must_use]
     pub fn exceeded(&self, unique: u64) -> Option<Cut> {
         self.states.is_some_and(|limit| unique > limit).then_some(Cut::States)
     }
 }
 
-/// The memory that the process uses, in bytes; `None` where the system does not say (it does on Linux).
+/// Returns the resident memory of the process in bytes, or `None` on a system without Linux's `/proc/self/status`.
 #[must_use]
 pub fn resident_bytes() -> Option<u64> {
     status_bytes("VmRSS:")
 }
 
-/// The most memory that the process has used so far, in bytes.
+/// Returns the peak resident memory of the process in bytes, or `None` if the system does not report it.
 #[must_use]
 pub fn peak_bytes() -> Option<u64> {
     status_bytes("VmHWM:")
@@ -105,24 +106,25 @@ fn status_bytes(key: &str) -> Option<u64> {
     Some(kibibytes * 1024)
 }
 
-/// How far a run is.
+/// The counters of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// States that differ.
+    /// The number of distinct states found.
     pub unique: u64,
-    /// States that were made, the initial one included: one more than the transitions.
+    /// The number of states generated, including duplicates and the initial state. This is the number of transitions
+    /// plus one.
     pub generated: u64,
-    /// The most states on a path so far.
+    /// The number of states on the longest path so far. Random walks count steps instead.
     pub depth: u64,
 }
 
-/// What a run shows of itself while it goes on.
+/// Receives the progress of one search.
 pub trait Observer: Sync {
-    /// Called every now and then, and once at the end.
+    /// Called periodically, and once when the search ends.
     fn progress(&self, progress: Progress);
 }
 
-/// Shows nothing.
+/// An [`Observer`] that ignores all progress.
 #[derive(Clone, Copy, Debug)]
 pub struct Silent;
 
@@ -134,7 +136,9 @@ fn count(number: usize) -> u64 {
     u64::try_from(number).unwrap_or(u64::MAX)
 }
 
-/// Waits until a checker has ended, and ends it where a limit is reached.
+/// Waits for a Stateright checker to finish, and stops it if it reaches a limit.
+///
+/// Returns the final counters and the reason for an early stop, if any.
 pub fn watch<P: Protocol>(
     checker: &mut impl Checker<World<P>>,
     control: &Control,
@@ -145,7 +149,7 @@ pub fn watch<P: Protocol>(
     let (sender, ended) = mpsc::channel();
     let waiter = std::thread::spawn(move || {
         let panicked = handles.into_iter().filter_map(|handle| handle.join().err()).count() > 0;
-        // The receiver is gone only if the caller panicked.
+        // The send fails only if the calling thread has panicked.
         let _ = sender.send(panicked);
     });
     let mut cut = None;

@@ -1,9 +1,10 @@
-//! Holds a protocol under [`World`] against the same actors under Stateright's `ActorModel`.
+//! Checks that a protocol behaves the same under [`World`] and under Stateright's `ActorModel`.
 //!
-//! [`compare`] is for actors that set their own timers. At a small bound, both models go side by side through every state
-//! that can be reached, and must agree on the initial state, the actions in their order, and where each leads. So a path
-//! of indices means the same in both, and their counts are equal. `ActorModel` drops steps that do nothing, silently;
-//! here such a step is an error that names the event.
+//! [`compare`] requires actors that set their own timers, and small bounds. It steps both models through every
+//! reachable state. They must agree on the initial state, the order of the actions, and the result of each action. A
+//! path of indices then means the same in both, and their state counts are equal.
+//!
+//! `ActorModel` silently drops a step that has no effect. Here such a step is an error that names the event.
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Debug;
@@ -20,18 +21,18 @@ type Reference<P> = ActorModel<<P as Protocol>::Actor, (), ()>;
 type ReferenceState<P> = ActorModelState<<P as Protocol>::Actor, ()>;
 type ReferenceAction<P> = ActorModelAction<<P as Protocol>::Msg, <P as Protocol>::Timer, ()>;
 
-/// The counts on which both models agree.
+/// The state counts on which both models agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counts {
-    /// States that differ.
+    /// The number of distinct states.
     pub unique: usize,
-    /// States that were made, the initial one included.
+    /// The number of states generated, including duplicates and the initial state.
     pub generated: usize,
-    /// The number of states on the longest of the shortest paths.
+    /// The number of states on a shortest path to the deepest state.
     pub depth: usize,
 }
 
-/// The protocol's actors under Stateright's own model.
+/// Builds a Stateright `ActorModel` from the protocol's actors.
 pub fn reference<P: Protocol>(protocol: &P) -> Reference<P> {
     ActorModel::new((), ())
         .actors(protocol.actors().iter().cloned())
@@ -40,7 +41,9 @@ pub fn reference<P: Protocol>(protocol: &P) -> Reference<P> {
         .property(Expectation::Sometimes, "exhausted", |_, _| false)
 }
 
-/// Goes through all states of both models, and then has Stateright count both. The error says where they part.
+/// Compares both models in every reachable state, then compares Stateright's state counts for them.
+///
+/// The error describes the first difference.
 pub fn compare<P>(protocol: &P) -> Result<Counts, String>
 where
     P: Protocol,
@@ -101,7 +104,8 @@ fn equal<T: PartialEq + Debug>(what: &str, ours: &T, theirs: &T) -> Result<(), S
     if ours == theirs { Ok(()) } else { Err(format!("{what}: World has {ours:?}, ActorModel {theirs:?}")) }
 }
 
-/// `None` for what [`World`] has no word for: crashes and random choices.
+/// Converts an `ActorModel` action. Returns `None` for crashes, recoveries and random choices, which [`World`] does not
+/// have.
 fn translate<P: Protocol>(action: &ReferenceAction<P>) -> Option<ActionOf<P>> {
     match action {
         ActorModelAction::Drop(ActorEnvelope { src, dst, msg }) => {
@@ -130,7 +134,7 @@ fn same_state<P: Protocol>(world: &World<P>, ours: &WorldState<P>, theirs: &Refe
     for envelope in &ours.network {
         *in_flight.entry(*envelope).or_insert(0_usize) += 1;
     }
-    // Not `iter_all`: Stateright 0.31 gives one message too many of each that is there more than once.
+    // Avoid `iter_all`: in Stateright 0.31 it yields an extra copy of a message that is in flight more than once.
     let Network::UnorderedNonDuplicating(multiset) = &theirs.network else {
         return Err("ActorModel has another kind of network".to_owned());
     };

@@ -1,8 +1,8 @@
-//! A path as a list of indices: the first names an initial state, each further one an action of the state before it.
+//! A path through a model, as a list of indices. The first index selects the initial state, and each later one selects
+//! an action of the current state.
 //!
-//! The order of actions is stable, so `0/0/3` is a name for a behaviour: it stands in a trace's header and in the
-//! explorer's address. A path that comes from a file may not fit the model any more; that is an error here, and never a
-//! panic (Stateright's own walk panics).
+//! The order of actions is stable, so `0/0/3` identifies one execution. Trace headers and explorer URLs use this form.
+//! A path from a file may no longer be valid in the model. That is an error here, whereas Stateright panics.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,21 +12,21 @@ use stateright::Model;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, World, WorldState};
 
-/// A path of indices. Written `0/0/3`.
+/// A path as the index of an initial state followed by action indices. Its text form is `0/0/3`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Indices(pub Vec<usize>);
 
-/// The longest path that is read, in steps; more is a broken file.
+/// The maximum number of steps in a parsed path. A longer path indicates a corrupt file.
 const LIMIT: usize = 100_000;
 
 impl Indices {
-    /// The number of steps: the indices without that of the initial state.
+    /// Returns the number of steps, which excludes the index of the initial state.
     #[must_use]
     pub fn steps(&self) -> usize {
         self.0.len().saturating_sub(1)
     }
 
-    /// Whether `other` begins with this path.
+    /// Returns true if `other` starts with this path or equals it.
     #[must_use]
     pub fn is_prefix_of(&self, other: &Self) -> bool {
         other.0.starts_with(&self.0)
@@ -56,31 +56,31 @@ impl FromStr for Indices {
     }
 }
 
-/// Why a path is none of the model.
+/// An error from parsing a path or following it in a model.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PathError {
-    /// Not a list of numbers.
+    /// The text is not a list of numbers separated by `/`, or is too long.
     #[error("`{0}` is not a path; write indices, as in 0/0/3")]
     Unreadable(String),
-    /// There is no such initial state.
+    /// The model has no initial state with this index.
     #[error("the path begins in initial state {0}, and the model has only initial state 0")]
     Start(usize),
-    /// There is no such action.
+    /// A step selects an action that its state does not have.
     #[error("step {step} takes action {index}, but there are only {actions} (numbered from 0) in that state")]
     NoAction {
-        /// The step, from 1.
+        /// The number of the step, starting at 1.
         step: usize,
-        /// The action's index in the path.
+        /// The action index that the path gives for this step.
         index: usize,
-        /// How many actions the state has.
+        /// The number of actions enabled in that state.
         actions: usize,
     },
 }
 
-/// A path with its states: each with the action that is taken from it, the last with none.
+/// The states of a path, each with the action taken from it. The last state has no action.
 pub type States<P> = Vec<(WorldState<P>, Option<ActionOf<P>>)>;
 
-/// Follows a path.
+/// Executes a path in the model and returns its states.
 pub fn walk<P: Protocol>(world: &World<P>, path: &Indices) -> Result<States<P>, PathError> {
     let mut indices = path.0.iter().copied();
     let start = indices.next().ok_or_else(|| PathError::Unreadable(String::new()))?;

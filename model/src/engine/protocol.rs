@@ -1,7 +1,7 @@
-//! What the checker, the explorer and the exporter ask of a protocol.
+//! The traits that a protocol implements for the checker, the explorer and the exporter.
 //!
-//! [`Protocol`] is the model itself: actors, messages, timers, properties, and words for people. [`Catalogue`] is the
-//! list of what there is to run: configurations and goals. [`Exported`] turns a path of the model into a trace.
+//! [`Protocol`] is the model: its actors, messages, timers, properties and text descriptions. [`Catalogue`] lists its
+//! configurations and export goals. [`Exported`] converts a path of the model into a trace.
 
 use std::fmt;
 use std::hash::Hash;
@@ -16,48 +16,53 @@ use crate::engine::condition::Condition;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
 
-/// A state with the action taken from it; the last state of a path has none. As Stateright's `Path::into_vec`.
+/// The states of a path, each with the action taken from it, as in Stateright's `Path::into_vec`. The last state has no
+/// action.
 pub type Walk<P> = [(WorldState<P>, Option<ActionOf<P>>)];
 
-/// A protocol with its variant, its mutant if any, and its bounds: all that a run needs.
+/// A protocol model with a specific variant, optional mutant and bounds. One value defines one state space.
 pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
-    /// A message. Append variants, never insert them: the order names the paths.
+    /// A message between actors. Add new variants only at the end, because stored paths depend on the order.
     type Msg: Copy + Ord + Hash + fmt::Debug + Serialize + DeserializeOwned + Send + Sync;
-    /// A timer, or something that an actor may do of its own accord. Append variants.
+    /// A timer, or any other action that an actor starts without a message. Add new variants only at the end.
     type Timer: Copy + Ord + Hash + fmt::Debug + Serialize + DeserializeOwned + Send + Sync;
-    /// The state of one actor, whichever it is.
+    /// The local state of an actor. One type covers all kinds of actor.
     type ActorState: Clone + PartialEq + Hash + fmt::Debug;
-    /// Any of the protocol's actors.
+    /// An actor. One type covers all kinds of actor.
     type Actor: Actor<Msg = Self::Msg, Timer = Self::Timer, State = Self::ActorState, Random = (), Storage = ()>
         + Clone
         + fmt::Debug
         + Send
         + Sync;
-    /// The states of all actors together, packed. Its `Hash` should be a few writes of packed words: all of it is hashed
-    /// for every state that is generated.
+    /// The local states of all actors, packed together. Every generated state is hashed, so `Hash` should write only a
+    /// few packed words.
     type Actors: Clone + Eq + Hash + Serialize + DeserializeOwned + Send + Sync;
 
-    /// The protocol's name, as in a configuration's.
+    /// The protocol's name, as it appears in configuration names.
     const NAME: &'static str;
     /// Descriptive names for the properties, as pairs of id and name. A property without one is shown by its id.
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
 
-    /// The actors, by index.
+    /// Returns the actors. An actor's id is its index in this list.
     fn actors(&self) -> &[Self::Actor];
-    /// Packs the actors' states.
+    /// Packs the local states, which are given in the order of the actors.
     fn pack(&self, states: Vec<Self::ActorState>) -> Self::Actors;
-    /// The state of one actor.
+    /// Extracts the local state of the actor `id`.
     fn actor_state(&self, actors: &Self::Actors, id: u8) -> Self::ActorState;
-    /// Replaces the state of one actor.
+    /// Replaces the local state of the actor `id`.
     fn set_actor_state(&self, actors: &mut Self::Actors, id: u8, state: Self::ActorState);
-    /// The timers that are set at `id`, in ascending order: a pure function of the actor's state (and of constants).
+    /// Calls `each` for every timer that is set at the actor `id`, in ascending order.
+    ///
+    /// The timers must be a pure function of the actor's state and the configuration.
     fn timers(&self, actors: &Self::Actors, id: u8, each: &mut dyn FnMut(Self::Timer));
-    /// Whether messages can be lost.
+    /// Returns true if the network can drop messages.
     fn lossy(&self) -> bool {
         false
     }
 
-    /// The properties, in the order of the specification. The bit of a property about steps is its place in this list.
+    /// Returns the properties, in the order of the specification.
+    ///
+    /// The index of a step property in this list is its bit in [`WorldState::violated`].
     fn properties(&self) -> &'static [Claim<Self>];
     /// The events after which some properties are not claimed. Empty once [`Self::without_conditions`] has dropped them.
     fn conditions(&self) -> &'static [Condition<Self>] {
@@ -72,13 +77,17 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     fn impossible_faults(&self) -> Vec<&'static str> {
         Vec::new()
     }
-    /// The properties about steps that this step violates, one bit each.
+    /// Returns the step properties that this step violates, one bit each.
+    ///
+    /// A step property constrains a transition instead of a single state.
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
         let _ = (before, action, after);
         0
     }
-    /// Whether nothing is in flight, no fault or environment step is left, and each periodic action, taken and answered,
-    /// leads back to the same state. Liveness is claimed of such states.
+    /// Returns true if the system is at rest. Liveness properties are checked only in such states.
+    ///
+    /// No message is in flight, and no fault or environment step remains. Each periodic action, together with its
+    /// response, leads back to the same state.
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool;
 
     /// True if the system may stay in this state's cycle forever without becoming quiescent. `audit` accepts such a cycle.
@@ -87,35 +96,37 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
         false
     }
 
-    /// The names of the labels that steps can have: handler, row of a table, what changed. Every label of every
-    /// configuration, so that a dead one shows. At most 256.
+    /// Returns the names of the coverage labels, at most 256. A label names a handler, a rule or a state change.
+    ///
+    /// The list includes the labels of all configurations, so that `check` can report a label that none reaches.
     fn label_names(&self) -> &'static [&'static str];
-    /// The labels of a step.
+    /// Returns the labels of a step, as indices into [`Self::label_names`].
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Vec<u16>;
 
-    /// A state for a reader of the explorer: `member a: epoch 2, stable, owns t-0@1`.
+    /// Formats a state for the explorer, for example `member a: epoch 2, stable, owns t-0@1`.
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result;
-    /// An action in a few words: `a heartbeats, owning t-0`.
+    /// Describes an action in a few words, for example `a heartbeats, owning t-0`.
     fn describe_action(&self, action: &ActionOf<Self>) -> String;
-    /// A step in one or two lines: what happened, and what became of it.
+    /// Describes a step and its effect in one or two lines.
     fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String;
-    /// The name of the actor `id` in a diagram: `coordinator`, `a`, `b`.
+    /// Returns the name of the actor `id` in diagrams, such as `coordinator`, `a` or `b`.
     fn actor_name(&self, id: u8) -> String;
-    /// The columns of a diagram: one an actor, unless an actor stands for several places.
+    /// Returns the columns of a sequence diagram. The default is one per actor, but an actor that models several
+    /// brokers can have several.
     fn lanes(&self) -> Vec<String> {
         (0..self.actors().len()).map(|id| self.actor_name(u8::try_from(id).unwrap_or(u8::MAX))).collect()
     }
-    /// The column of the actor `id` as the sender or receiver of a message.
+    /// Returns the diagram column in which the actor `id` sends or receives `msg`.
     fn lane(&self, id: u8, msg: &Self::Msg) -> u8 {
         let _ = msg;
         id
     }
-    /// The column in which something happens at the actor `id`.
+    /// Returns the diagram column in which `timer` fires at the actor `id`.
     fn lane_of_timer(&self, id: u8, timer: &Self::Timer) -> u8 {
         let _ = timer;
         id
     }
-    /// A message by name, for an arrow of a diagram: `heartbeat 2 {t-0}`.
+    /// Describes a message for an arrow in a diagram, for example `heartbeat 2 {t-0}`.
     fn describe_message(&self, msg: &Self::Msg) -> String;
     /// The last state of a path, for its picture and for the list of what a step changed.
     fn scene(&self, _walk: &Walk<Self>) -> Scene {
@@ -131,18 +142,19 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     }
 }
 
-/// A property: always true, in every state of every path.
+/// A property: an invariant that must hold in every reachable state.
 pub struct Claim<P: Protocol> {
-    /// Its id in the specification: `S3`.
+    /// The property's id in the specification, such as `S3`.
     pub id: &'static str,
-    /// The statement, in one line.
+    /// The property as a one-line statement.
     pub statement: &'static str,
-    /// The assumption under which it is claimed; empty where there is none.
+    /// The condition under which the property is expected to hold. Empty if it is unconditional.
     pub assumption: &'static str,
-    /// Whether it holds in a state. A property about steps looks at its bit of [`WorldState::violated`].
+    /// Returns true if the property holds in a state. A step property tests its bit of [`WorldState::violated`].
     pub holds: fn(&World<P>, &WorldState<P>) -> bool,
-    /// Whether the state makes the property say something: its antecedent. A property whose antecedent is never
-    /// reached is dead, and `check` says so.
+    /// Returns true if a state meets the property's antecedent, that is, the property is not trivially true there.
+    ///
+    /// If no state does, `check` reports the property as not exercised.
     pub applies: fn(&World<P>, &WorldState<P>) -> bool,
 }
 
@@ -154,99 +166,104 @@ impl<P: Protocol> Claim<P> {
     }
 }
 
-/// How much a configuration takes.
+/// The size class of a configuration, which decides when `check` runs it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tier {
-    /// Part of `check` without `--all`.
+    /// A small configuration, which `check` runs by default.
     Smoke,
-    /// Part of `check --all`.
+    /// A large configuration, which `check` runs only with `--all` or when given its full name.
     Full,
 }
 
-/// What there is to run of a protocol.
+/// The configurations and export goals of a protocol.
 pub trait Catalogue: Protocol {
-    /// The configurations by name: protocol / variant [+ mutant] / bounds. In the order of the report.
+    /// Returns the configurations, in the order of the report.
     fn configurations() -> Vec<Configuration<Self>>;
-    /// The goals of the exporter.
+    /// Returns the goals for which `export` writes traces.
     fn goals() -> Vec<Goal>;
 }
 
-/// One configuration.
+/// A named instance of a protocol that `check` can run.
 #[derive(Clone, Debug)]
 pub struct Configuration<P> {
-    /// Its name, a path.
+    /// The name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     pub name: String,
-    /// When it is run.
+    /// Decides if `check` runs this configuration by default.
     pub tier: Tier,
-    /// Why its bounds are what they are, in a line.
+    /// A one-line description of what the bounds are chosen to test.
     pub reason: &'static str,
-    /// The walks that are taken where the states can't be exhausted; none where they can.
+    /// The random walks to take if the state space is too large to search. `None` means an exhaustive search.
     pub walks: Option<Walks>,
-    /// The model.
+    /// The model, with its variant, mutant and bounds.
     pub protocol: P,
 }
 
-/// Random walks.
+/// The parameters of a sample by random walks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Walks {
-    /// The seed.
+    /// The seed of the random number generator.
     pub seed: u64,
-    /// How many there are.
+    /// The number of walks.
     pub number: u64,
-    /// How many steps each has at most.
+    /// The maximum number of steps per walk.
     pub steps: u64,
 }
 
-/// What a trace is exported for.
+/// A violation or labelled step for which `export` writes a trace.
 #[derive(Clone, Debug)]
 pub struct Goal {
-    /// The trace's id.
+    /// The id of the exported trace.
     pub id: TraceId,
-    /// The trace's title.
+    /// The title of the exported trace.
     pub title: String,
-    /// The configuration's name.
+    /// The name of the configuration to search.
     pub configuration: String,
-    /// What is looked for.
+    /// The violation or step that ends the trace.
     pub aim: Aim,
-    /// What the trace rests on.
+    /// The sources that the trace cites, such as KIPs, Jira issues or sections of the manual.
     pub rests_on: Vec<String>,
-    /// The id of the twin under the oracle, for a counterexample.
+    /// For a counterexample, the id of its twin: the trace with the same inputs under the fixed variant.
     pub twin: Option<TraceId>,
 }
 
-/// What a goal looks for: the shortest path to it is exported.
+/// The state or step that a goal searches for. The shortest path to it becomes the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aim {
-    /// A state that violates the property.
+    /// A state that violates the property with this id.
     Violation(&'static str),
     /// A step that has all of these labels.
     Label(Vec<&'static str>),
 }
 
-/// Turns paths of the model into traces. A protocol whose traces are not written yet has the defaults: its export fails,
-/// and everything else works.
+/// Converts paths of the model into traces.
+///
+/// A protocol without traces can use the defaults. Exporting a trace then fails, and all other commands work.
 pub trait Exported: Catalogue {
-    /// The errors that the protocol's requests can be refused with: the end of `export` tells which no trace names.
+    /// Returns the errors that the protocol's responses can carry. `export` reports those that appear in no trace.
     #[must_use]
     fn errors() -> &'static [KafkaError] {
         KafkaError::ALL
     }
-    /// Why no trace has a label, or names an error, where that is meant: the end of `export` says so. `None`: it is not
-    /// meant.
+    /// Returns the reason why a label or error deliberately appears in no trace, for the report of `export`.
+    ///
+    /// `None` means that the gap is not intended.
     #[must_use]
     fn unreached(label: &str) -> Option<&'static str> {
         let _ = label;
         None
     }
-    /// The trace of a path. The exporter sets `origin`, `twin` and `holds_for` of its header. For a counterexample, the
-    /// delivery that does the harm is appended where the property is about what could be delivered now. Refusals are
-    /// asked where they are new.
+    /// Converts a path into a trace. The caller sets `origin`, `twin` and `holds_for` in the header.
+    ///
+    /// If a counterexample violates a property about messages that are still in flight, the trace ends with the harmful
+    /// delivery. A step can also list requests that the target must reject, if the trace has not yet tested that kind
+    /// of rejection.
     fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let _ = (goal, world, walk);
         Err(format!("the protocol {} does not export traces", Self::NAME))
     }
-    /// The twin: the same choices under the oracle. The exporter sets `holds_for` of its header.
+    /// Builds the twin of a counterexample, which repeats its choices under the fixed variant. The caller sets
+    /// `holds_for` in the header.
     fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let _ = (goal, world, walk);
         Err(format!("the protocol {} does not export traces", Self::NAME))
@@ -259,13 +276,13 @@ pub trait Exported: Catalogue {
     fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         one == other
     }
-    /// The variants that meet every expectation of the trace.
+    /// Returns the names of the variants that pass the trace.
     #[must_use]
     fn holds_for(document: &Document) -> Vec<String> {
         let _ = document;
         Vec::new()
     }
-    /// A random behaviour as a trace, for `simulate`. The exporter sets `origin` and `holds_for` of its header.
+    /// Converts a random path into a trace, for `simulate`. The caller sets `origin` and `holds_for` in the header.
     fn behaviour(
         id: TraceId,
         configuration: &str,

@@ -1,9 +1,10 @@
 //! The searches of `check --engine stateright`, which use Stateright's own checkers.
 //!
-//! The *count run* is exhaustive, depth first (15 bytes a state), and looks at all properties; it never ends early, so
-//! that its numbers of states can be pinned. The *shortest run* looks for one violation, breadth first, on one thread,
-//! with that property alone: with a second one, or with a second thread, Stateright's discovery need not be the
-//! shortest.
+//! [`count`] searches all states and checks all properties. It is normally depth-first, which needs 15 bytes per state.
+//! It does not stop at a violation, so its state counts can be stored in the matrix.
+//!
+//! [`shortest`] searches for a violation of one property, breadth-first and on one thread. With a second property or
+//! thread, Stateright's counterexample may not be the shortest.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -16,12 +17,12 @@ use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol};
 use crate::engine::world::World;
 
-/// What a run took.
+/// The time and memory that a search used.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Cost {
-    /// Wall time, in seconds.
+    /// The elapsed wall-clock time, in seconds.
     pub seconds: f64,
-    /// The memory of the whole process at the run's end, in bytes; 0 where the system does not say.
+    /// The resident memory of the whole process when the search ended, in bytes. 0 if the system does not report it.
     pub memory_bytes: u64,
 }
 
@@ -31,34 +32,34 @@ impl Cost {
     }
 }
 
-/// The result of a count run.
+/// The result of a search that counts the states and checks all properties.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Counted {
-    /// How many states there are.
+    /// The state counts and the depth.
     pub progress: Progress,
-    /// The properties that some state violates, one bit each.
+    /// The properties that at least one state violates, one bit each.
     pub failed: u64,
     /// The properties whose antecedent some state meets, one bit each. The bits after those of the properties stand for the
     /// protocol's [conditions](Protocol::conditions) that some state has left.
     pub applied: u64,
-    /// An event that its handler ignored.
+    /// The description of an event whose handler neither changed state nor sent a message. This is a bug in the model.
     pub ignored: Option<String>,
-    /// Why the run was cut short; then nothing of the above is final.
+    /// The reason why the search stopped early, if it did. The other fields are then incomplete.
     pub cut: Option<Cut>,
-    /// What it took.
+    /// The time and memory used.
     pub cost: Cost,
 }
 
-/// How a count run searches. The order changes neither the number of unique states nor that of generated ones.
+/// The search order of [`count`]. Both orders give the same numbers of unique and generated states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// As it is done in a check.
+    /// Depth-first, which `check --engine stateright` uses.
     DepthFirst,
-    /// To measure what breadth costs.
+    /// Breadth-first, for comparing time and memory with the depth-first search.
     BreadthFirst,
 }
 
-/// Exhausts the states of a protocol, on so many threads.
+/// Searches all states of a protocol on `threads` threads, and checks every property.
 pub fn count<P: Protocol>(
     protocol: &P,
     order: Order,
@@ -68,9 +69,9 @@ pub fn count<P: Protocol>(
 ) -> Counted {
     let start = Instant::now();
     let mut world = World::new(protocol.clone());
-    // One property that is never found: the run can't end before the space does. It is the place where Stateright
-    // visits each unique state once, so that is where all claims are looked at; as properties of their own, each would
-    // cost a look-up in a concurrent map for each state.
+    // Register one property that is never found, so that the search covers the whole state space. Stateright
+    // evaluates it once per unique state, so it also checks the real properties. Registering those separately would
+    // cost one concurrent map lookup per property and state.
     world.properties = vec![Property::sometimes("exhausted", |world: &World<P>, state| {
         world.observe(state);
         false
@@ -93,20 +94,21 @@ pub fn count<P: Protocol>(
     }
 }
 
-/// The result of a shortest run.
+/// The result of a search for the shortest violation of one property.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shortest {
-    /// The shortest path to a state that violates the property; `None` where there is none, or none was found in time.
+    /// The shortest path to a violating state. `None` if the property holds, or if the search stopped before it found
+    /// one.
     pub path: Option<Indices>,
-    /// How many states were looked at.
+    /// The number of states searched.
     pub progress: Progress,
-    /// Why the run was cut short.
+    /// The reason why the search stopped early, if it did.
     pub cut: Option<Cut>,
-    /// What it took.
+    /// The time and memory used.
     pub cost: Cost,
 }
 
-/// Looks for the shortest path to a state that violates `claim`.
+/// Searches for the shortest path to a state that violates `claim`.
 pub fn shortest<P: Protocol>(protocol: &P, claim: &Claim<P>, limits: &Limits, observer: &dyn Observer) -> Shortest {
     let start = Instant::now();
     let mut world = World::new(protocol.clone());
@@ -117,12 +119,12 @@ pub fn shortest<P: Protocol>(protocol: &P, claim: &Claim<P>, limits: &Limits, ob
     }
     let mut checker = world.checker().threads(1).spawn_bfs();
     let (progress, cut) = watch(&mut checker, &control, limits, observer);
-    // The walk that Stateright rebuilds the discovery with needs the actions of its states.
+    // Stateright replays the path to rebuild it, and a stopped `World` lists no actions.
     control.stop.store(false, Ordering::Relaxed);
     let path = checker
         .discovery(claim.id)
         .map(|path| Indices(path.encode(checker.model()).split('/').filter_map(|index| index.parse().ok()).collect()));
-    // A violation that was found before the cut is the shortest all the same: breadth first, it is the first one met.
+    // A breadth-first search finds the shortest violation first, so a later limit does not affect the result.
     let cut = if path.is_some() { None } else { cut };
     Shortest { path, progress, cut, cost: Cost::since(start) }
 }

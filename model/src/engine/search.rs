@@ -14,17 +14,17 @@ use crate::engine::protocol::Protocol;
 use crate::engine::survey::{Request, StateSpace, Survey};
 use crate::engine::world::{ActionOf, World, WorldState};
 
-/// A state by its number in the order of discovery.
+/// Identifies a state by its position in the order of discovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number(u32);
 
-/// What is done at each state and each step.
+/// The callbacks that [`search`] makes for each state and step.
 pub trait Visit<P: Protocol> {
-    /// A state is met for the first time.
+    /// Called once for each state, when it is first reached.
     fn state(&mut self, world: &World<P>, state: &WorldState<P>, number: Number) {
         let _ = (world, state, number);
     }
-    /// A step is taken: the action with this index, from the state with this number.
+    /// Called for each step. `number` identifies the source state, and `index` is the action's index in that state.
     fn step(
         &mut self,
         world: &World<P>,
@@ -34,18 +34,18 @@ pub trait Visit<P: Protocol> {
     ) {
         let _ = (world, step, number, index);
     }
-    /// Whether enough was seen.
+    /// Returns true to stop the search.
     fn done(&self) -> bool;
 }
 
-/// How each state was reached.
+/// The parent and action by which each state was first reached.
 #[derive(Debug, Default)]
 pub struct Tree {
     parents: Vec<(u32, u16)>,
 }
 
 impl Tree {
-    /// The shortest path to a state.
+    /// Returns the shortest path to a state.
     #[must_use]
     pub fn path(&self, number: Number) -> Indices {
         let mut reversed = Vec::new();
@@ -61,7 +61,7 @@ impl Tree {
         Indices(reversed)
     }
 
-    /// The shortest path to a state, and one step further.
+    /// Returns the shortest path to a state, followed by the action `index`.
     #[must_use]
     pub fn path_and(&self, number: Number, index: u16) -> Indices {
         let mut path = self.path(number);
@@ -69,35 +69,34 @@ impl Tree {
         path
     }
 
-    /// The number of states.
+    /// Returns the number of states found.
     #[must_use]
     pub fn len(&self) -> usize {
         self.parents.len()
     }
 
-    /// Whether there is no state at all.
+    /// Returns true if no state was found.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.parents.is_empty()
     }
 }
 
-/// How a pass ended.
+/// The result of [`search`].
 #[derive(Debug)]
 pub struct Searched {
-    /// How each state was reached.
+    /// The shortest paths to all states found.
     pub tree: Tree,
-    /// Whether every state that can be reached was expanded.
+    /// True if every reachable state was expanded.
     pub exhausted: bool,
-    /// The limit that ended the pass, if one did. A pass that ended because enough was seen, or at its own bound on
-    /// states, was not cut.
+    /// The limit that stopped the search, if any. `None` also if the visitor or the `bound` argument stopped it.
     pub cut: Option<Cut>,
 }
 
-/// Every how many states the limits are looked at.
+/// The number of states expanded between two checks of the limits.
 const BLOCK: usize = 4096;
 
-/// Goes through the states in order of depth, at most `bound` of them.
+/// Visits the states in breadth-first order, and stops once it has found `bound` of them.
 pub fn search<P: Protocol>(world: &World<P>, bound: usize, limits: &Limits, visit: &mut impl Visit<P>) -> Searched {
     let hasher = ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
     let mut seen = HashSet::<u64, BuildHasherDefault<NoHashHasher<u64>>>::default();
@@ -149,16 +148,16 @@ fn tree_number(tree: &Tree) -> u32 {
     u32::try_from(tree.len()).unwrap_or(u32::MAX - 1)
 }
 
-/// The labels that steps have, among the first `bound` states.
+/// The coverage labels found among the first states of a configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Labels {
-    /// Which labels were met, by index.
+    /// For each label, true if a step had it.
     pub met: Vec<bool>,
-    /// Why the pass was cut short.
+    /// The reason why the search stopped early, if it did.
     pub cut: Option<Cut>,
 }
 
-/// Collects the labels of all steps among the first `bound` states.
+/// Collects the labels of all steps taken while the search finds its first `bound` states.
 pub fn labels<P: Protocol>(protocol: &P, bound: usize, limits: &Limits) -> Labels {
     labels_in(StateSpace::uncached(protocol), protocol.label_names().len(), bound, limits)
 }

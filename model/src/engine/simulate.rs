@@ -1,4 +1,5 @@
-//! `simulate`: random behaviours, beyond what can be exhausted, reproducible by their seed.
+//! Random paths that a seed reproduces, for state spaces that are too large to search. `simulate` prints them as
+//! traces.
 
 use stateright::Model;
 
@@ -6,13 +7,14 @@ use crate::engine::path::Indices;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::World;
 
-/// A generator of random numbers (`SplitMix64`). Its numbers are part of what a seed means, so it is written out here and
-/// is no dependency's to change.
+/// The `SplitMix64` random number generator.
+///
+/// It is implemented here so that a dependency update cannot change the paths that a seed gives.
 #[derive(Clone, Debug)]
 pub struct Random(u64);
 
 impl Random {
-    /// The generator of one behaviour. Behaviours of one seed do not depend on how many there are.
+    /// Creates the generator for path `number` of a seed. A path does not depend on how many others are generated.
     #[must_use]
     pub fn new(seed: u64, number: u64) -> Self {
         let mut random = Self(seed);
@@ -28,19 +30,19 @@ impl Random {
         mixed ^ (mixed >> 31)
     }
 
-    /// One of so many, if there is one.
+    /// Returns a random index below `among`, or `None` if `among` is 0.
     pub(crate) fn choose(&mut self, among: usize) -> Option<usize> {
         (among > 0).then(|| self.below(among))
     }
 
-    /// A number below `bound`, each as likely as the others to within 2⁻⁴⁸ for the few actions that a state has.
+    /// Returns a number below `bound`. A state has few actions, and for such bounds the bias is below 2⁻⁴⁸.
     fn below(&mut self, bound: usize) -> usize {
         let wide = u128::from(self.next()) * bound as u128;
         usize::try_from(wide >> 64).unwrap_or(0)
     }
 }
 
-/// A random path of at most `depth` steps; shorter where a state has no action.
+/// Returns a random path of `depth` steps. It is shorter if it reaches a state without actions.
 pub fn random_path<P: Protocol>(protocol: &P, seed: u64, number: u64, depth: usize) -> Indices {
     let world = World::new(protocol.clone());
     let mut random = Random::new(seed, number);

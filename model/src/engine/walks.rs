@@ -1,8 +1,9 @@
-//! The run of a configuration that can't be exhausted: random walks of a seed, which say what they met and no more.
+//! Checks a configuration by seeded random walks, if it has too many states to search. The result covers only the
+//! states that the walks visit.
 //!
-//! A walk is a [behaviour of the seed](crate::engine::simulate), with the same choices. All properties are looked at in each of its
-//! states. What comes out is pinned like the numbers of a count run: the same walks meet the same states. A violation that
-//! is found is none of the shortest; of those that were met, the shortest is told.
+//! A walk makes the same choices as the [random path](crate::engine::simulate) with the same seed and number. Every
+//! property is checked in each of its states. The walks are deterministic, so the matrix stores their counts too. A
+//! reported violation is the shortest that the walks found, and a shorter one may exist.
 
 use std::collections::HashSet;
 use std::hash::BuildHasherDefault;
@@ -22,7 +23,7 @@ use crate::engine::world::{World, WorldState};
 /// Steps between two checks of the clock and the memory.
 const WATCH_STEPS: u64 = 1024;
 
-/// Takes the walks. `each` sees every state with the path to it, and says whether the walk goes on.
+/// Takes the walks. `each` receives every state with the path to it, and returns false to end the current walk.
 fn take<P: Protocol>(
     world: &World<P>,
     walks: Walks,
@@ -65,7 +66,7 @@ fn take<P: Protocol>(
     (progress, limits.exceeded(progress.unique))
 }
 
-/// Looks at all properties on the walks. The states that are counted are those that the walks met.
+/// Checks all properties along the walks, and counts the states that they visit.
 pub fn count<P: Protocol>(protocol: &P, walks: Walks, limits: &Limits, observer: &dyn Observer) -> Counted {
     let start = Instant::now();
     let world = World::new(protocol.clone());
@@ -83,7 +84,7 @@ pub fn count<P: Protocol>(protocol: &P, walks: Walks, limits: &Limits, observer:
     }
 }
 
-/// The shortest beginning of a walk that violates `claim`.
+/// Returns the shortest prefix of any walk that violates `claim`.
 pub fn shortest<P: Protocol>(
     protocol: &P,
     walks: Walks,

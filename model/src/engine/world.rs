@@ -1,18 +1,20 @@
-//! The one Stateright [`Model`] under which every protocol's actors run.
+//! The Stateright [`Model`] that runs the actors of every protocol.
 //!
-//! A protocol is a set of Stateright [`Actor`]s. Stateright's own `ActorModel` could run them, and a test for each
-//! protocol does so at a small bound, to show equal counts and equal paths; but it costs about two and a half times as
-//! much, its states can't leave the process, and it has traps (see `docs/architecture.md`). This model has the same
-//! meaning and lists its actions in the same order:
+//! A protocol is a set of Stateright [`Actor`]s. Stateright's `ActorModel` can also run them, and a test per protocol
+//! checks that both give the same counts and paths at small bounds. But `ActorModel` is about 2.5 times as expensive,
+//! its states cannot be sent to another process, and it has pitfalls (see `docs/architecture.md`). [`World`] has the
+//! same semantics, and lists actions in the same order:
 //!
-//! 1. with a lossy network, each message in flight is dropped;
-//! 2. each message in flight is delivered, by sender, receiver and content;
-//! 3. each timer that is set runs out, by actor and timer.
+//! 1. dropping each message in flight, if the network is lossy;
+//! 2. delivering each message in flight, sorted by sender, receiver and content;
+//! 3. firing each timer that is set, sorted by actor and timer.
 //!
-//! The network is unordered and does not duplicate: a multiset of envelopes, kept sorted. Two differences to
-//! `ActorModel` are deliberate. Which timers are set is a pure function of an actor's state ([`Protocol::timers`]), so it
-//! is neither stored nor hashed. And a step may be marked as a violation of a property about steps
-//! ([`Protocol::step_violations`]); the marks are part of the state, and zero in every state of a protocol that holds.
+//! The network is a sorted multiset of envelopes. It reorders messages, but does not duplicate them. [`World`]
+//! deliberately differs from `ActorModel` in two ways:
+//!
+//! - Timers are computed from an actor's state ([`Protocol::timers`]), so they are neither stored nor hashed.
+//! - A step can violate a property ([`Protocol::step_violations`]), and the next state records that in a bit. All these
+//!   bits stay zero in a correct protocol.
 
 use std::borrow::Cow;
 use std::fmt::{self, Write as _};
@@ -42,26 +44,26 @@ pub(crate) fn index_of(id: Id) -> u8 {
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Envelope<M> {
-    /// The sender's index.
+    /// The index of the sending actor.
     pub src: u8,
-    /// The receiver's index.
+    /// The index of the receiving actor.
     pub dst: u8,
-    /// What it says.
+    /// The payload.
     pub msg: M,
 }
 
-/// The messages in flight, sorted; equal ones stand side by side.
+/// The messages in flight. They are sorted, so equal messages are adjacent.
 pub type Network<M> = SmallVec<[Envelope<M>; 6]>;
 
-/// A state of the whole system: plain data.
+/// The state of the whole system: all actors and the network.
 #[derive(Serialize, Deserialize)]
 #[serde(bound = "")]
 pub struct WorldState<P: Protocol> {
-    /// The actors' states, in the protocol's own packing.
+    /// The local states of the actors, packed by the protocol.
     pub actors: P::Actors,
     /// The messages in flight.
     pub network: Network<P::Msg>,
-    /// The properties about steps that the path to this state has violated; see [`Protocol::step_violations`].
+    /// The step properties violated on the path to this state, one bit each. See [`Protocol::step_violations`].
     pub violated: u32,
 }
 
@@ -82,7 +84,7 @@ impl<P: Protocol> Eq for WorldState<P> {}
 impl<P: Protocol> Hash for WorldState<P> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.actors.hash(hasher);
-        // The length comes first, so that no message can be taken for a part of what follows.
+        // A slice hashes its length first, so a message cannot be confused with the next field.
         self.network.hash(hasher);
         self.violated.hash(hasher);
     }
@@ -97,11 +99,11 @@ impl<P: Protocol> fmt::Debug for WorldState<P> {
 /// One step of the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Action<M, T> {
-    /// A message is lost.
+    /// The network drops a message.
     Drop(Envelope<M>),
-    /// A message arrives.
+    /// The network delivers a message.
     Deliver(Envelope<M>),
-    /// A timer runs out, or an actor does something of its own accord.
+    /// A timer fires at the actor with this index. Timers also model actions that an actor starts by itself.
     Timeout(u8, T),
 }
 
@@ -117,42 +119,44 @@ impl<M, T> Action<M, T> {
 /// A step of the protocol `P`.
 pub type ActionOf<P> = Action<<P as Protocol>::Msg, <P as Protocol>::Timer>;
 
-/// What a run reports while it goes on, and by what it is told to stop. Shared with the thread that watches it.
+/// The stop flag and the results of a search, shared with the thread that enforces its limits.
 #[derive(Debug, Default)]
 pub struct Control {
-    /// Set to end the run early: no further state is expanded. The verdict is then "cut short".
+    /// Stops the search: once it is set, no state is expanded. The search is then reported as cut short.
     pub stop: AtomicBool,
-    /// The properties that some state violated, one bit each; see [`World::observe`].
+    /// The properties that at least one state violated, one bit each. [`World::observe`] sets them.
     pub failed: AtomicU64,
-    /// The properties whose antecedent some state met, one bit each; see [`World::observe`].
+    /// The properties whose antecedent at least one state met, one bit each. [`World::observe`] sets them.
     pub applied: AtomicU64,
-    /// The first event that its handler ignored: neither a new state nor an answer. `ActorModel` would silently take
-    /// such a step for none, so a protocol must not have one.
+    /// The first event whose handler neither changed state nor sent a message.
+    ///
+    /// `ActorModel` silently drops such a step, so a protocol must not have one.
     pub ignored: OnceLock<String>,
 }
 
-/// A protocol's actors and network, as a model to check.
+/// A protocol's actors and their network, as a Stateright model.
 #[derive(Clone)]
 pub struct World<P: Protocol> {
     /// The protocol with its variant, mutant and bounds.
     pub protocol: P,
-    /// The properties that this run checks.
+    /// The properties that Stateright checks in this search.
     pub properties: Vec<Property<World<P>>>,
-    /// Whether violations of properties about steps are marked in the state. Only a comparison with `ActorModel`, which
-    /// has no such marks, does without.
+    /// True if states record violated step properties. It is false only in comparisons with `ActorModel`, which cannot
+    /// record them.
     pub marks: bool,
-    /// See [`Control`].
+    /// The stop flag and the results, shared with the thread that watches the search.
     pub control: Arc<Control>,
 }
 
 impl<P: Protocol> World<P> {
-    /// A model of `protocol` that checks no property yet.
+    /// Creates a model of `protocol` with an empty list of properties.
     pub fn new(protocol: P) -> Self {
         Self { protocol, properties: Vec::new(), marks: true, control: Arc::default() }
     }
 
-    /// Looks at a state once: which properties does it violate, and which antecedents does it meet? A bit that is set
-    /// already is not asked for again.
+    /// Records in [`Control`] which properties a state violates and which antecedents it meets.
+    ///
+    /// A check is skipped if an earlier state has already set its bit.
     pub fn observe(&self, state: &WorldState<P>) {
         let failed = self.control.failed.load(Ordering::Relaxed);
         let applied = self.control.applied.load(Ordering::Relaxed);
@@ -169,7 +173,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The properties that a state violates.
+    /// Returns the properties that a state violates.
     pub fn violations<'a>(&'a self, state: &'a WorldState<P>) -> impl Iterator<Item = &'static Claim<P>> + 'a {
         self.protocol.properties().iter().filter(|claim| !(claim.holds)(self, state))
     }
@@ -198,7 +202,7 @@ impl<P: Protocol> World<P> {
         }
         let mut ignored = matches!(local, Cow::Borrowed(_));
         for command in out.iter() {
-            // Timers are a function of the state, and the protocols use neither random choices nor storage.
+            // Only sends matter: timers are computed from the state, and no protocol uses random choices or storage.
             if let Command::Send(dst, msg) = command {
                 send(Envelope { src: me, dst: u8::try_from(usize::from(*dst)).unwrap_or(u8::MAX), msg: *msg });
                 ignored = false;

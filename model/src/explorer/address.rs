@@ -5,31 +5,32 @@ use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
 
 use crate::engine::path::Indices;
 
-/// Why the explorer can't serve.
+/// An error from opening the explorer's listening socket.
 #[derive(Debug, thiserror::Error)]
 pub enum ServeError {
-    /// Not an address.
+    /// The address cannot be parsed or resolved.
     #[error("`{address}` is not a valid address: {source}; write HOST:PORT, as in 127.0.0.1:3000")]
     Address {
-        /// The address as it was given.
+        /// The address as the user gave it.
         address: String,
-        /// What the system said.
+        /// The error from parsing or resolving it.
         source: io::Error,
     },
-    /// Something else serves there.
+    /// The address is already in use.
     #[error("{0} is in use; choose another with --address, or use port 0 to pick a free port")]
     InUse(SocketAddr),
-    /// The address can't be served at.
+    /// Binding failed for another reason.
     #[error("cannot listen on {address}: {source}")]
     Bind {
-        /// The address.
+        /// The resolved address.
         address: SocketAddr,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
 }
 
-/// The address to serve at. Stateright panics where it can't; here that is an error. Port 0 stands for any that is free.
+/// Resolves an address and checks that it can be bound, because Stateright panics if it cannot. Port 0 picks a free
+/// port.
 pub fn free_address(text: &str) -> Result<SocketAddr, ServeError> {
     listen(text).map(|(_, address)| address)
 }
@@ -49,7 +50,7 @@ pub(crate) fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError
     })
 }
 
-/// The page that opens at the end of a path.
+/// Returns the URL that opens the explorer at the last state of `path`.
 #[must_use]
 pub fn page(address: SocketAddr, path: &Indices) -> String {
     if path.0.is_empty() { format!("http://{address}/") } else { format!("http://{address}/#/steps/{path}") }

@@ -1,4 +1,4 @@
-//! What no trace reaches: labels of the model's steps, and Kafka's errors.
+//! Reports the coverage labels and Kafka errors that appear in no trace.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,11 +10,12 @@ use crate::registry::Registry;
 
 use super::{Made, files};
 
-/// A line for each label that no generated trace has, and for each error that no trace names, generated or written.
+/// Returns one line for each label that no generated trace reaches, and for each error that appears in neither a
+/// generated nor a written trace.
 #[must_use]
 pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String> {
     let mut lines = Vec::new();
-    // A protocol without goals exports nothing on purpose: all of it would be a gap.
+    // Skip protocols without goals. They export no traces, so every label would be reported.
     let exported = || registry.protocols.iter().filter(|entry| !entry.goals.is_empty());
     for entry in exported() {
         let mut reached = BTreeSet::new();

@@ -1,14 +1,15 @@
-//! `export`: the generated traces, written from the goals, and held against the model.
+//! The `export` command: writes a trace for each goal, or checks that the stored traces match the model.
 //!
-//! Each goal's trace is the shortest path to it. A trace that only repeats the beginning of another one is left out; the
-//! file `model/goals/PROTOCOL.yaml` keeps which, and in which trace the goal is met instead. `export --check` follows
-//! each stored path again and renders it again, which is fast; that the path is still the shortest is proved by a search,
-//! for the smoke configurations or for all.
+//! A goal's trace is the shortest path to it. A trace that is a prefix of another is omitted, and
+//! `model/goals/PROTOCOL.yaml` records which trace covers its goal.
+//!
+//! `export --check` replays and renders each stored path again, which is fast. It also searches the smoke
+//! configurations, or all with `--prove-all`, to prove that the paths are still the shortest.
 //!
 //! | module | subject |
 //! |---|---|
 //! | [`verify`] | `export --check` |
-//! | [`gaps`] | what no trace reaches |
+//! | [`gaps`] | the labels and errors that appear in no trace |
 
 mod directory;
 pub mod gaps;
@@ -35,58 +36,58 @@ use crate::registry::{Entry, Registry, Subject, UnknownName, matches};
 /// Marks a line of [`Report::changes`] about a file that was left alone.
 const KEPT: &str = "kept (edited, or not written by export)";
 
-/// What is exported, and where to.
+/// The options of an export.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The ids of the traces; all where there is none.
+    /// Globs that select the trace ids. An empty list selects all.
     pub globs: Vec<String>,
     /// The directory of the generated traces.
     pub directory: PathBuf,
-    /// The directory of what is known of goals without a trace.
+    /// The directory of the files that record which goals other traces cover.
     pub goals: PathBuf,
-    /// How many searches go on at the same time.
+    /// The number of searches to run in parallel.
     pub threads: usize,
-    /// What may end the searches early.
+    /// The time, state and memory limits.
     pub limits: Limits,
 }
 
-/// Why nothing was exported.
+/// An error that stops an export.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
-    /// A file can't be read or written.
+    /// A file cannot be read or written.
     #[error("{}: {source}", path.display())]
     File {
-        /// The file.
+        /// The path of the file.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// A file is not what it should be.
+    /// A file's contents cannot be parsed or serialised.
     #[error("{}: {message}", path.display())]
     Syntax {
-        /// The file.
+        /// The path of the file.
         path: PathBuf,
-        /// What is wrong.
+        /// A description of the problem.
         message: String,
     },
     /// A glob matches no goal.
     #[error(transparent)]
     Unknown(#[from] UnknownName),
-    /// The goals contradict themselves.
+    /// A protocol's goals have a duplicate id, or name an unknown configuration, property or label.
     #[error("the goals of {protocol} are broken: {message}")]
     Goals {
-        /// The protocol.
+        /// The protocol's name.
         protocol: &'static str,
-        /// What is wrong.
+        /// A description of the problem.
         message: String,
     },
 }
 
-/// The goals whose trace would only repeat the beginning of another one.
+/// The goals that need no trace, because their path is a prefix of another trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Contained {
-    /// The goal's id, and the id of the trace that meets it on its way.
+    /// Maps each such goal's id to the id of the trace that covers it.
     pub contained: BTreeMap<String, String>,
 }
 
@@ -114,29 +115,29 @@ impl Contained {
     }
 }
 
-/// What `export` found or did.
+/// The result of `export` or `export --check`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     /// One line per file that was written or removed, or kept although no goal produces it.
     pub changes: Vec<String>,
-    /// How many traces there are.
+    /// The number of traces exported or checked.
     pub traces: usize,
-    /// How many goals another trace meets on its way.
+    /// The number of goals that another trace covers.
     pub contained: usize,
-    /// What is not as it should be, a sentence each.
+    /// One sentence per problem, such as an unreachable goal or a trace that differs from the model.
     pub faults: Vec<String>,
-    /// Stored files that can't be read, a sentence each.
+    /// One sentence for each stored file that cannot be read as a trace.
     pub broken: Vec<String>,
-    /// How many paths were proved to be the shortest.
+    /// The number of stored paths that a search proved to be the shortest.
     pub proved: usize,
-    /// Whether a search was cut short.
+    /// True if a search was cut short.
     pub cut: bool,
-    /// What no trace reaches, a line each.
+    /// One line for each label or error that appears in no trace.
     pub gaps: Vec<String>,
 }
 
 impl Report {
-    /// The exit code.
+    /// Returns the first exit code that applies: 2 (unreadable file), 4 (cut short), 1 (other problem) or 0.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
         if !self.broken.is_empty() {
@@ -148,7 +149,7 @@ impl Report {
         }
     }
 
-    /// The report as text.
+    /// Formats the report. `checked` selects the wording of `export --check`.
     #[must_use]
     pub fn text(&self, checked: bool) -> String {
         let mut text = String::new();
@@ -179,7 +180,8 @@ impl Report {
 /// A goal with its configuration.
 type Chosen<'a> = (&'a Goal, &'a Arc<dyn Subject>);
 
-/// The goals that the globs name, with their configurations.
+/// Returns the goals that match the globs, each with its configuration. Fails on a duplicate id or an unknown
+/// configuration.
 fn chosen<'a>(entry: &'a Entry, globs: &[String]) -> Result<Vec<Chosen<'a>>, ExportError> {
     let broken = |message| ExportError::Goals { protocol: entry.name, message };
     let mut ids = BTreeSet::new();
@@ -208,13 +210,14 @@ fn known(registry: &Registry, globs: &[String]) -> Result<(), UnknownName> {
     }
 }
 
-/// A search of one configuration for some goals, by their index.
+/// The indices of the goals that share one configuration, and therefore one search.
 struct Group<'a> {
     subject: &'a Arc<dyn Subject>,
     goals: Vec<usize>,
 }
 
-/// The shortest paths to goals, in their order. Each configuration is searched once, for all its goals.
+/// Finds the shortest path to each goal, in the order of `goals`. Each configuration is searched once for all its
+/// goals.
 fn seek_all(
     protocol: &'static str,
     goals: &[Chosen<'_>],
@@ -261,13 +264,14 @@ fn seek_all(
     }
 }
 
-/// The goals whose trace another one contains: same configuration, and the path is the beginning of the other's. A
-/// counterexample is always kept. Of equal paths the first goal's is kept.
+/// Maps each goal whose path is a prefix of another goal's path, in the same configuration, to that other goal.
+///
+/// A counterexample always keeps its own trace. Among equal paths, the first goal keeps the trace.
 fn contained(goals: &[Chosen<'_>], paths: &[Option<Indices>]) -> BTreeMap<usize, usize> {
     let mut found = BTreeMap::new();
     for (index, ((goal, subject), path)) in goals.iter().zip(paths).enumerate() {
         let (Some(path), false) = (path, matches!(goal.aim, Aim::Violation(_))) else { continue };
-        // The longest that contains it: that one is contained in none itself.
+        // Choose the longest covering path, because no other path covers that one.
         let container = goals
             .iter()
             .zip(paths)
@@ -288,13 +292,13 @@ fn contained(goals: &[Chosen<'_>], paths: &[Option<Indices>]) -> BTreeMap<usize,
     found
 }
 
-/// The file of a trace.
+/// Returns the path of the file for the trace `id`.
 #[must_use]
 pub fn file(directory: &Path, id: &TraceId) -> PathBuf {
     directory.join(format!("{id}.yaml"))
 }
 
-/// The directory of a protocol's traces: their ids begin with its name.
+/// Returns the directory of a protocol's traces, which is named after the first component of their ids.
 fn folder(directory: &Path, entry: &Entry) -> PathBuf {
     let first = entry.goals.first().and_then(|goal| goal.id.as_str().split('/').next());
     directory.join(first.unwrap_or(entry.name))
@@ -374,11 +378,11 @@ struct Output {
     made: Vec<Made>,
 }
 
-/// A trace with the configuration and path that it is of; a twin has no path.
+/// A generated trace and its source in the model.
 pub struct Made {
-    /// The trace.
+    /// The contents of the trace.
     pub document: Document,
-    /// Where its path is to be followed.
+    /// The configuration and path that produced it. `None` for a twin.
     pub from: Option<(Arc<dyn Subject>, Indices)>,
 }
 
@@ -402,7 +406,7 @@ fn export_protocol(
             report.faults.push(format!("{}: the goal is unreachable in {}", goal.id, subject.name()));
             continue;
         };
-        // Which traces contain others is known only of all of them together.
+        // A filtered export does not have all paths, so it uses the stored record of covered goals.
         if contained.contains_key(&index) || (!whole && recorded.contains_key(goal.id.as_str())) {
             report.contained += 1;
             continue;
@@ -416,7 +420,7 @@ fn export_protocol(
                 Ok(document) => {
                     let path = file(&options.directory, &document.header().id);
                     let text = to_yaml(&document)?;
-                    // What the reader would refuse must not get as far as a file.
+                    // Parse the text back, so that no invalid trace is written.
                     match reader::document(&text) {
                         Ok(read) if read == document => {}
                         Ok(_) => report.faults.push(format!("{}: it does not read back as it was written", goal.id)),

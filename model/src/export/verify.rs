@@ -1,4 +1,4 @@
-//! `export --check`: the stored traces against the model, without writing anything.
+//! `export --check`: compares the stored traces with the model, and writes nothing.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -17,16 +17,16 @@ use super::{
     seek_all, to_yaml,
 };
 
-/// Whose paths are proved to be the shortest again, by a search.
+/// Selects the configurations that are searched again, to prove that their stored paths are the shortest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Prove {
-    /// Those of the smoke configurations.
+    /// Only the smoke configurations.
     Smoke,
-    /// All.
+    /// All configurations (`--prove-all`).
     All,
 }
 
-/// Follows each stored path, renders it again, and tells every difference.
+/// Replays and renders each stored path, and reports every difference from the stored trace.
 pub fn verify(registry: &Registry, options: &Options, prove: Prove) -> Result<Report, ExportError> {
     known(registry, &options.globs)?;
     let mut report = Report::default();
@@ -53,7 +53,7 @@ fn verify_protocol(
     let recorded = Contained::read(options, entry.name)?.contained;
     let mut made = Vec::new();
     let mut wanted = BTreeSet::new();
-    // The stored path to each goal; of a contained one, the beginning of its container's.
+    // The stored path to each goal. For a covered goal, this is a prefix of the covering trace's path.
     let mut stored = vec![None; goals.len()];
     for (index, (goal, subject)) in goals.iter().enumerate() {
         if recorded.contains_key(goal.id.as_str()) {
@@ -118,7 +118,8 @@ fn stored_source(path: &Path, report: &mut Report) -> Option<Source> {
     source.map_err(|error| report.broken.push(error.to_string())).ok()
 }
 
-/// Renders a goal's traces from the stored path. `None` where the path does not lead to the goal.
+/// Renders a goal's traces from the stored path, and compares them with the files. Returns `None` unless the path first
+/// meets the goal at its last step.
 fn render_again(
     goal: &Goal,
     subject: &Arc<dyn Subject>,
@@ -178,7 +179,7 @@ fn compare(path: &Path, expected: &str, report: &mut Report) {
     if stored == expected {
         return;
     }
-    // A file that is no trace at all is another kind of fault.
+    // An invalid file has a different exit code from an outdated trace.
     if let Err(error) = reader::document(&stored) {
         report.broken.push(format!("{}: {error}", path.display()));
         return;
@@ -194,7 +195,7 @@ fn compare(path: &Path, expected: &str, report: &mut Report) {
     ));
 }
 
-/// Searches for the goals again. The search is deterministic, so the path itself has to come out.
+/// Searches for the goals again. The search is deterministic, so it must find exactly the stored paths.
 fn proofs(
     entry: &Entry,
     goals: &[Chosen<'_>],
@@ -220,7 +221,7 @@ fn proofs(
                 stored.steps(),
                 found.steps()
             )),
-            // The stored path leads there, so a search that ended would have found one.
+            // The stored path reaches the goal, so a missing path means that the search was cut short.
             _ => {}
         }
     }

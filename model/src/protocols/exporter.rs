@@ -58,13 +58,11 @@ pub(crate) struct Rendered<P: Exporter> {
     pub(crate) behaviour: Behaviour<P::Vocabulary>,
     /// The variants that pass it. Empty if [`Exporter::passes`] decides that from the finished trace.
     pub(crate) holds_for: Vec<String>,
-    /// True for a twin in which the harmful request is never sent.
-    pub(crate) averted: bool,
 }
 
 impl<P: Exporter> Rendered<P> {
     pub(crate) fn new(behaviour: Behaviour<P::Vocabulary>) -> Self {
-        Self { behaviour, holds_for: Vec::new(), averted: false }
+        Self { behaviour, holds_for: Vec::new() }
     }
 
     /// Also records the variants for which `meets` is true.

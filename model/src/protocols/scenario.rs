@@ -29,7 +29,6 @@ pub(super) struct Violation<Mutant> {
     /// The configuration's name without the protocol.
     pub(super) configuration: String,
     pub(super) properties: &'static [&'static str],
-    pub(super) title: &'static str,
     pub(super) sources: &'static [&'static str],
 }
 
@@ -138,10 +137,10 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
     }
 
     /// Exports the preceding mutant's counterexample for each of the properties.
-    pub(super) fn violates(&mut self, properties: &'static [&'static str], title: &'static str) -> &mut Self {
+    pub(super) fn violates(&mut self, properties: &'static [&'static str]) -> &mut Self {
         let &(variant, mutant) = self.runs.last().expect("a mutant precedes its violations");
         let configuration = self.configuration(variant, mutant);
-        self.violations.push(Violation { mutant, configuration, properties, title, sources: &[] });
+        self.violations.push(Violation { mutant, configuration, properties, sources: &[] });
         self
     }
 

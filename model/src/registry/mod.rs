@@ -1,4 +1,4 @@
-//! All protocols and configurations behind one type, so that the commands know no protocol.
+//! The registry of all protocols and configurations. It hides their types, so that the commands work with any protocol.
 
 pub(crate) mod custom;
 #[cfg(test)]
@@ -18,29 +18,29 @@ use self::typed::Typed;
 use crate::engine::protocol::{Exported, Goal};
 use crate::engine::survey::{Reads, StateSpace};
 
-/// A protocol with its configurations, in the order of the report.
+/// A registered protocol.
 pub struct Entry {
-    /// Its name.
+    /// The protocol's name.
     pub name: &'static str,
-    /// Its configurations.
+    /// The protocol's configurations, in the order of the report.
     pub subjects: Vec<Arc<dyn Subject>>,
-    /// The goals of the exporter.
+    /// The goals for which `export` writes traces.
     pub goals: Vec<Goal>,
-    /// The errors that its requests can be refused with.
+    /// The errors that the protocol's responses can carry.
     pub errors: &'static [KafkaError],
-    /// Why no trace has a label, or names an error, where that is meant.
+    /// Returns the reason why a label or error deliberately appears in no trace.
     pub unreached: fn(&str) -> Option<&'static str>,
 }
 
 impl Entry {
-    /// The configuration of this name.
+    /// Returns the configuration with this full name.
     #[must_use]
     pub fn subject(&self, name: &str) -> Option<&Arc<dyn Subject>> {
         self.subjects.iter().find(|subject| subject.name() == name)
     }
 }
 
-/// What there is to run.
+/// The protocols that the commands can run.
 #[derive(Default)]
 pub struct Registry {
     /// The protocols, in the order of the report.
@@ -48,13 +48,13 @@ pub struct Registry {
 }
 
 impl Registry {
-    /// Everything that fencepost models.
+    /// Returns a registry with all of fencepost's built-in protocols.
     #[must_use]
     pub fn shipped() -> Self {
         shipped::SHIPPED.iter().fold(Self::default(), |registry, protocol| (protocol.register)(registry))
     }
 
-    /// Adds a protocol.
+    /// Adds a protocol, which is searched without caching.
     #[must_use]
     pub fn with<P: Exported>(self) -> Self {
         self.with_space(StateSpace::uncached::<P>)
@@ -81,19 +81,19 @@ impl Registry {
         self
     }
 
-    /// Every configuration.
+    /// Iterates over the configurations of all protocols.
     pub fn subjects(&self) -> impl Iterator<Item = &Arc<dyn Subject>> {
         self.protocols.iter().flat_map(|entry| &entry.subjects)
     }
 
-    /// The configuration of this name.
+    /// Returns the configuration with this full name, or an error that suggests similar names.
     pub fn find(&self, name: &str) -> Result<&Arc<dyn Subject>, UnknownName> {
         self.subjects().find(|subject| subject.name() == name).ok_or_else(|| {
             UnknownName::new("configuration", name, self.subjects().map(|subject| subject.name().to_owned()))
         })
     }
 
-    /// The configurations that match one of the globs, or all where there is none. A glob that matches nothing is an
+    /// Returns the configurations that match any of the globs, or all if `globs` is empty. A glob without a match is an
     /// error.
     pub fn select(&self, globs: &[String]) -> Result<Vec<Arc<dyn Subject>>, UnknownName> {
         for glob in globs {

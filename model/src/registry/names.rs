@@ -41,15 +41,15 @@ pub(crate) fn trace_id_prefix(name: &str) -> String {
     }
 }
 
-/// A name that nothing has, with the nearest that something has.
+/// The error for a name that does not exist, with suggestions.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("there is no {what} `{name}`{}", nearest_text(nearest))]
 pub struct UnknownName {
-    /// What kind of thing was looked for.
+    /// The kind of name, such as `configuration` or `property`.
     pub what: &'static str,
-    /// The name as it was given.
+    /// The name as the user gave it.
     pub name: String,
-    /// Names that are similar, the most similar first.
+    /// Up to three similar names, most similar first.
     pub nearest: Vec<String>,
 }
 
@@ -58,12 +58,12 @@ fn nearest_text(nearest: &[String]) -> String {
 }
 
 impl UnknownName {
-    /// Looks for names that are like `name`.
+    /// Creates the error, and picks the names in `known` that are most similar to `name`.
     pub fn new(what: &'static str, name: &str, known: impl Iterator<Item = String>) -> Self {
         let mut scored: Vec<(f64, String)> = known
             .map(|candidate| {
                 let like = normalized_damerau_levenshtein(name, &candidate);
-                // Half a name is a good hint, however much is missing.
+                // A candidate that contains the name ranks first, however long it is.
                 let part = !name.is_empty() && candidate.contains(name.trim_matches(['*', '/']));
                 (if part { like + 1.0 } else { like }, candidate)
             })
@@ -75,12 +75,13 @@ impl UnknownName {
     }
 }
 
-/// Whether a name matches a glob: `*` stands for any characters, `/` among them, `?` for one. A glob that is the
-/// beginning of the name, up to a `/`, matches as well.
+/// Returns true if `name` matches `glob`. `*` matches any characters, including `/`, and `?` matches one.
+///
+/// A glob also matches if it is a prefix of the name that ends at a `/`.
 #[must_use]
 pub fn matches(glob: &str, name: &str) -> bool {
     fn whole(glob: &[u8], name: &[u8]) -> bool {
-        // The classic two-pointer match: on a mismatch, the last `*` swallows one more character.
+        // On a mismatch, backtrack to the last `*` and let it match one more character.
         let (mut at, mut from, mut star) = (0, 0, None);
         while from < name.len() {
             if at < glob.len() && glob[at] == b'*' {

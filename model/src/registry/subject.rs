@@ -20,14 +20,14 @@ use crate::engine::search::Labels;
 use crate::engine::story::{FixedStory, Story};
 use crate::engine::survey::StateSpace;
 
-/// A property, for a report.
+/// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Property {
-    /// Its id in the specification.
+    /// The property's id in the specification, such as `S3`.
     pub id: &'static str,
-    /// The statement.
+    /// The property as a one-line statement.
     pub statement: &'static str,
-    /// The assumption under which it is claimed; empty where there is none.
+    /// The condition under which the property is expected to hold. Empty if it is unconditional.
     pub assumption: &'static str,
 }
 
@@ -37,52 +37,53 @@ impl Property {
     }
 }
 
-/// A configuration of whichever protocol.
+/// A configuration of any protocol, as a trait object.
 pub trait Subject: Send + Sync {
-    /// Its name.
+    /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
-    /// When it is run.
+    /// Returns the size class, which decides if `check` runs it by default.
     fn tier(&self) -> Tier;
-    /// Why its bounds are what they are.
+    /// Returns a one-line description of what the bounds are chosen to test.
     fn reason(&self) -> &'static str;
-    /// The walks that are taken where the states can't be exhausted.
+    /// Returns the random walks that replace an exhaustive search, if any.
     fn walks(&self) -> Option<Walks>;
-    /// Its properties; the bits of a [`Counted`] follow this order.
+    /// Returns the properties, in the order of their bits in [`Counted`].
     fn properties(&self) -> Vec<Property>;
-    /// The labels that steps can have.
+    /// Returns the names of the coverage labels that steps can have.
     fn label_names(&self) -> &'static [&'static str];
-    /// Exhausts its states, on so many threads; or takes its walks.
+    /// Searches all states on `threads` threads, or takes the random walks, and checks every property.
     fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted;
-    /// The shortest path to a violation of the property with this index.
+    /// Finds the shortest path to a violation of the property with this index.
     fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
-    /// The labels of the steps among the first `bound` states.
+    /// Collects the labels of the steps among the first `bound` states.
     fn labels(&self, bound: usize, limits: &Limits) -> Labels;
-    /// The steps of a path, a line or two each.
+    /// Describes each step of a path in one or two lines.
     fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError>;
-    /// The properties that the last state of a path violates.
+    /// Returns the properties that the last state of a path violates.
     fn violated(&self, path: &Indices) -> Result<Vec<Property>, PathError>;
-    /// The sequence diagram of a path, as SVG; a path without a step has none.
+    /// Draws a path as SVG. Returns `None` if there is nothing to draw.
     fn svg(&self, path: &Indices) -> Result<Option<String>, PathError>;
-    /// The sequence diagram of a path, as Mermaid text.
+    /// Returns the sequence diagram of a path as Mermaid text.
     fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
-    /// The shortest path to each aim.
+    /// Finds the shortest path to each aim.
     fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError>;
-    /// After how many steps of a path an aim is met for the first time.
+    /// Returns the number of steps after which `path` first meets `aim`, or `None` if it never does.
     fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
-    /// The labels of the steps of a path.
+    /// Returns the names of the labels of all steps of a path.
     fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
-    /// The trace of a path.
+    /// Converts the path to a goal into a trace.
     fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
-    /// The twin of a counterexample.
+    /// Builds the twin of a counterexample: the trace with the same inputs under the fixed variant.
     fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
-    /// A random behaviour of at most `depth` steps.
+    /// Returns random path `number` of a seed as a trace, with at most `depth` steps.
     fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError>;
-    /// A worker's part in the exploration on several workers.
+    /// Runs one worker's share of a distributed search.
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped>;
-    /// A hash of what it is: its bounds, rules and properties, and its first states as they are encoded. Programs that
-    /// have the same one explore the same states.
+    /// Returns a hash of the bounds, rules, properties and first encoded states.
+    ///
+    /// The processes of a distributed search compare it, to check that they have the same model.
     fn identity(&self) -> u64;
-    /// Serves Stateright's explorer. Does not return while it serves.
+    /// Serves Stateright's explorer, and blocks while it runs.
     fn serve(&self, address: SocketAddr);
 
     /// The descriptive name of the property with this id.
@@ -146,13 +147,13 @@ impl dyn Subject + '_ {
     }
 }
 
-/// Why a path has no trace.
+/// An error from converting a path into a trace.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RenderError {
-    /// The path is none of the model.
+    /// The path is not valid in the model.
     #[error(transparent)]
     Path(#[from] PathError),
-    /// The protocol can't say it in a trace.
+    /// The protocol cannot express the path as a trace.
     #[error("{0}")]
     Trace(String),
 }

@@ -28,7 +28,7 @@ use crate::engine::walks;
 use crate::engine::world::{World, WorldState};
 use crate::render::diagram;
 
-/// Of how many states the identity of a configuration is taken.
+/// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
 /// A configuration with the representation of states that its protocol allows.
@@ -205,7 +205,7 @@ impl<P: Exported> Subject for Typed<P> {
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
         let mut world = World::new(self.0.protocol.clone());
         let claims = || self.0.protocol.properties().iter();
-        // First what must hold always, then the antecedents: each must hold somewhere.
+        // Register each property as `always`, then each antecedent as `sometimes`. The caller relies on this order.
         let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
         let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
         let leave = self.0.protocol.conditions().iter().map(|one| Always::sometimes(one.scope.outside, one.is_left));
@@ -218,7 +218,7 @@ impl<P: Exported> Subject for Typed<P> {
         struct First(Vec<u8>, Encoder);
         impl<P: Protocol> Visit<P> for First {
             fn state(&mut self, _: &World<P>, state: &WorldState<P>, _: Number) {
-                // A state that can't be encoded makes the search itself fail, with a reason.
+                // Ignore an encoding error here, because the search itself reports it.
                 self.0.extend_from_slice(self.1.encode(state).unwrap_or_default());
             }
             fn done(&self) -> bool {

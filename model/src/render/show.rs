@@ -1,4 +1,4 @@
-//! `show`: a path as numbered steps, as a sequence diagram in Mermaid's text, or as a trace.
+//! Reads stored traces for `show`, and formats a path as numbered steps or as a trace.
 
 use std::path::{Path, PathBuf};
 
@@ -12,7 +12,7 @@ use crate::engine::path::{Indices, PathError};
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::{RenderError, Subject, UnknownName};
 
-/// How a path is shown.
+/// The output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Format {
     /// Numbered steps
@@ -23,82 +23,82 @@ pub enum Format {
     Yaml,
 }
 
-/// Why a stored trace can't be followed in the model.
+/// An error from reading a stored trace or following its path in the model.
 #[derive(Debug, thiserror::Error)]
 pub enum StoredError {
-    /// The file is no trace.
+    /// The file cannot be read as a trace.
     #[error(transparent)]
     Read(#[from] ReadError),
-    /// The file has more than one trace.
+    /// The file contains more than one trace.
     #[error("{}: expected one trace, but the file has several", path.display())]
     Several {
-        /// The file.
+        /// The path of the trace file.
         path: PathBuf,
     },
-    /// The trace has no path.
+    /// The trace has no path in the model, because it is a twin or a written trace.
     #[error("{}: this trace has no path in the model ({what}); use `fencepost-conformance show`", path.display())]
     NoPath {
-        /// The file.
+        /// The path of the trace file.
         path: PathBuf,
-        /// What it is instead.
+        /// A description of the trace's origin.
         what: &'static str,
     },
-    /// The path does not fit the model.
+    /// The trace's path is not valid in the current model.
     #[error("{}: the trace no longer fits {configuration}: {source}. `fencepost-model export` regenerates it", path.display())]
     Unfit {
-        /// The file.
+        /// The path of the trace file.
         path: PathBuf,
-        /// The configuration.
+        /// The name of the trace's configuration.
         configuration: String,
-        /// Where it parts.
+        /// The reason why the path is invalid.
         source: PathError,
     },
-    /// The path ends elsewhere.
+    /// The trace is a counterexample, but its path no longer ends in a violation.
     #[error(
         "{}: the trace no longer fits {configuration}: {property} holds at its end. `fencepost-model export` regenerates it",
         path.display()
     )]
     NoViolation {
-        /// The file.
+        /// The path of the trace file.
         path: PathBuf,
-        /// The configuration.
+        /// The name of the trace's configuration.
         configuration: String,
-        /// The property that the trace is a counterexample of.
+        /// The id of the property that the trace should violate.
         property: String,
     },
-    /// The configuration is gone.
+    /// The trace names a configuration that does not exist.
     #[error("{}: {source}", path.display())]
     Configuration {
-        /// The file.
+        /// The path of the trace file.
         path: PathBuf,
-        /// Which.
+        /// The unknown name, with suggestions.
         source: UnknownName,
     },
 }
 
-/// Reads a file with one trace.
+/// Reads a file that must contain exactly one trace.
 pub fn read(path: &Path) -> Result<Document, StoredError> {
     let mut reader = Reader::new();
     let mut stream = reader.file(path)?;
-    // The reader takes a file without a trace for an error, so there is a first one.
+    // The reader returns an error for an empty file, so only a second trace reaches the last arm.
     match (stream.next().transpose()?, stream.next()) {
         (Some(fixture), None) => Ok(fixture.document),
         _ => Err(StoredError::Several { path: path.to_owned() }),
     }
 }
 
-/// Where a trace comes from in the model.
+/// The configuration and path from which a trace was generated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     /// The configuration's name.
     pub configuration: String,
-    /// The path.
+    /// The path through the model, as action indices.
     pub path: Indices,
-    /// The property that is violated at its end, if the trace is for that.
+    /// For a counterexample, the id of the property that its last state violates.
     pub property: Option<String>,
 }
 
-/// The path of a trace that was read from `file`.
+/// Extracts the configuration and path from a trace's header. `file` is used only in error messages.
 pub fn source(file: &Path, document: &Document) -> Result<Source, StoredError> {
     let no_path = |what| StoredError::NoPath { path: file.to_owned(), what };
     let (configuration, path, property) = match &document.header().origin {
@@ -118,7 +118,7 @@ pub fn source(file: &Path, document: &Document) -> Result<Source, StoredError> {
     Ok(Source { configuration: configuration.clone(), path, property })
 }
 
-/// Fails where a path of a stored trace does not lead where it should in `subject`.
+/// Checks that a stored path is valid in `subject`, and that a counterexample still ends in its violation.
 pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), StoredError> {
     let configuration = || subject.name().to_owned();
     let violated = subject.violated(&source.path).map_err(|error| StoredError::Unfit {
@@ -141,7 +141,8 @@ pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Re
     steps::text(subject, path, property, Detail::Changes)
 }
 
-/// The trace of a counterexample that is no goal of the exporter (yet): its id is made of the configuration's name.
+/// Returns any counterexample as a YAML trace, even if it is not an export goal. The trace id is derived from the
+/// configuration and the property.
 pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<String, RenderError> {
     let name = crate::registry::names::trace_id_prefix(subject.name());
     let id =

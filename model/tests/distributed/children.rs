@@ -1,4 +1,4 @@
-//! Processes for the tests: this test program again, told what to do by its environment.
+//! Starts child processes for the tests. Each child is this test executable, configured by environment variables.
 
 use std::io::Read;
 use std::net::TcpListener;
@@ -15,13 +15,13 @@ use fencepost_model::engine::limits::Limits;
 use crate::equal::{Unseen, common, task};
 use crate::puzzle::Puzzle;
 
-/// Ports that are free now.
+/// Returns `count` ports that are currently free.
 pub(crate) fn ports(count: usize) -> Vec<u16> {
     let listeners: Vec<_> = (0..count).map(|_| TcpListener::bind("127.0.0.1:0").expect("a port")).collect();
     listeners.iter().map(|listener| listener.local_addr().expect("an address").port()).collect()
 }
 
-/// A hosts file of processes on this machine.
+/// Writes a hosts file with loopback addresses, and returns its path and the ports.
 pub(crate) fn hosts_file(directory: &Path, processes: usize) -> (PathBuf, Vec<u16>) {
     let ports = ports(processes);
     let text: Vec<_> = ports.iter().map(|port| format!("127.0.0.1:{port}")).collect();
@@ -30,7 +30,7 @@ pub(crate) fn hosts_file(directory: &Path, processes: usize) -> (PathBuf, Vec<u1
     (path, ports)
 }
 
-/// What a process is to do.
+/// The settings of a child process.
 #[derive(Clone, Debug)]
 pub(crate) struct Role {
     pub(crate) hosts: PathBuf,
@@ -48,7 +48,7 @@ impl Role {
         Self { hosts: hosts.to_owned(), process, workers: 2, top: 4, pause_ms: 0, panics_at: None, models: 1, wait: 20 }
     }
 
-    /// One that goes on for minutes if it is let.
+    /// A search that runs for minutes unless the test stops it.
     pub(crate) fn long(hosts: &Path, process: usize) -> Self {
         Self { top: 15, pause_ms: 5, ..Self::new(hosts, process) }
     }
@@ -71,14 +71,14 @@ impl Role {
     }
 }
 
-/// A process that runs.
+/// A running child process, which is killed on drop.
 pub(crate) struct Running {
     child: Child,
     stdout: Receiver<String>,
     stderr: Receiver<String>,
 }
 
-/// How a process ended.
+/// The exit code and output of a child process.
 #[derive(Debug)]
 pub(crate) struct Ended {
     pub(crate) code: Option<i32>,
@@ -89,13 +89,13 @@ pub(crate) struct Ended {
 impl Running {
     pub(crate) fn of(command: &mut Command) -> Self {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("started");
-        // Read as it is written: a process whose pipe is full waits.
+        // Read both pipes on separate threads, because a full pipe would block the child.
         let stdout = read(child.stdout.take().expect("piped"));
         let stderr = read(child.stderr.take().expect("piped"));
         Self { child, stdout, stderr }
     }
 
-    /// Waits for its end; one that does not come is a failure.
+    /// Waits for the process to exit, and panics if that takes longer than `limit`.
     pub(crate) fn ended_within(mut self, limit: Duration) -> Ended {
         let start = Instant::now();
         loop {
@@ -120,7 +120,7 @@ fn read(mut pipe: impl Read + Send + 'static) -> Receiver<String> {
     std::thread::spawn(move || {
         let mut text = String::new();
         pipe.read_to_string(&mut text).expect("read");
-        // Nobody asks for what a process said that was killed.
+        // The receiver is gone if the test killed the process.
         let _ = tell.send(text);
     });
     text
@@ -128,7 +128,7 @@ fn read(mut pipe: impl Read + Send + 'static) -> Receiver<String> {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        // It has ended, or the test has failed.
+        // These calls fail harmlessly if the process has already exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -139,7 +139,7 @@ fn told<T: std::str::FromStr>(name: &str) -> Option<T> {
 }
 
 #[test]
-#[ignore = "not a test: what the tests start as a process of its own"]
+#[ignore = "not a test: the entry point of the child processes"]
 fn child() {
     let file: PathBuf = told("CHILD_HOSTS").expect("started by a test");
     let process = told("CHILD_PROCESS").expect("a number");

@@ -1,4 +1,4 @@
-//! Whatever the number of workers: the counts of Stateright's checker, its shortest lengths, and the same paths.
+//! Any number of workers gives Stateright's state counts and counterexample lengths, and the same paths.
 
 use std::sync::Arc;
 
@@ -47,17 +47,17 @@ fn counts_and_lengths_are_those_of_the_local_checker() {
     let found = explored(&model, 2, Width::Short);
     assert_eq!(found.unique(), local.unique_state_count() as u64);
     assert_eq!(found.generated(), local.state_count() as u64);
-    // Breadth first on one thread; a state more on the path than steps.
+    // Stateright measures depth in states, which is one more than the steps.
     assert_eq!(found.depth as usize + 1, local.max_depth());
 }
 
-/// By hand: seven in all is seven steps up from nothing, and six from the other start. `[3, 6, _, _]` has the smallest sum
-/// of nine, and each step adds one; the start `[0, 0, 0, 1]` saves one, and has to carry its counter over.
+/// A sum of 7 takes six increments from the initial state `[0, 0, 0, 1]`. `[3, 6, 0, 0]` takes nine increments from
+/// `[0, 0, 0, 0]`. The other initial state would save one increment, but needs two swaps.
 #[test]
 fn a_first_violation_is_a_shortest_one() {
     let found = explored(&Puzzle::up_to(6), 2, Width::Short);
     let depths: Vec<_> = found.first.iter().map(|first| first.as_ref().map(|first| first.depth)).collect();
-    // All at six: 24 steps up, one of them saved by the start.
+    // All counters at 6 need 24 increments, and the initial state `[0, 0, 0, 1]` saves one.
     assert_eq!(depths, [Some(6), Some(9), None, Some(23), None]);
     for first in found.first.iter().take(2).flatten() {
         assert_eq!(first.path.as_ref().expect("the path of a violation").steps(), first.depth as usize);
@@ -82,7 +82,7 @@ fn paths_are_the_same_for_any_number_of_workers() {
 }
 
 #[test]
-fn a_path_leads_to_what_it_is_for() {
+fn each_path_ends_in_a_violation_of_its_property() {
     let model = Puzzle::up_to(6);
     let found = explored(&model, 3, Width::Short);
     for (property, first) in model.properties().iter().zip(&found.first) {
@@ -107,10 +107,10 @@ fn a_limit_ends_all_workers_without_a_verdict() {
 }
 
 #[test]
-fn several_tasks_follow_each_other() {
+fn several_tasks_run_in_order() {
     let team = Team::local(2);
     let tasks = vec![task(Puzzle::up_to(3), Width::Short), task(Puzzle::up_to(4), Width::Exact)];
     let ran = run(&team, tasks, &common(&team), &Limits::default(), &Unseen).expect("run");
-    // (top + 1)^4 states.
+    // Four counters from 0 to `top` give (top + 1)^4 states.
     assert_eq!(ran.done.iter().map(|done| done.explored.unique()).collect::<Vec<_>>(), [256, 625]);
 }

@@ -1,4 +1,4 @@
-//! Whatever ends one process ends every other one within ten seconds, with an error that names it, and without a verdict.
+//! If one process fails, all others exit within ten seconds. They name the failed process and give no verdict.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -9,10 +9,10 @@ use std::time::{Duration, Instant};
 use crate::children::{Ended, Role, Running, hosts_file, ports};
 
 const LIMIT: Duration = Duration::from_secs(10);
-/// Until all processes are in the middle of the run; a machine that does other things as well is slow to start them.
+/// The time allowed for all processes to start searching. It is generous, because a loaded machine starts them slowly.
 const UNDER_WAY: Duration = Duration::from_secs(4);
 
-/// Starts a process for each of the roles, and waits until they are at it.
+/// Starts one process per role, and waits for their search to begin.
 fn under_way(roles: &[Role]) -> Vec<Running> {
     let running = roles.iter().map(Role::start).collect();
     std::thread::sleep(UNDER_WAY);
@@ -26,7 +26,7 @@ fn assert_ended_by(ended: &Ended, cause: &str) {
 }
 
 #[test]
-fn two_processes_find_what_one_does() {
+fn two_processes_give_the_same_result_as_one() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, _) = hosts_file(directory.path(), 2);
     let running: Vec<_> = (0..2).map(|process| Role::new(&hosts, process).start()).collect();
@@ -67,7 +67,7 @@ fn a_process_that_falls_silent_ends_the_others() {
 fn a_panic_in_one_worker_of_several_ends_all_processes() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
-    // The second process alone panics, and of its workers the one that owns the first state of this sum.
+    // Only process 1 panics, in the first worker that expands a state with this sum.
     let panics = Role { panics_at: Some(9), ..Role::new(&hosts, 1) };
     let running = [Role::new(&hosts, 0).start(), panics.start()];
     for ended in running.map(|running| running.ended_within(3 * LIMIT)) {
@@ -83,7 +83,7 @@ fn a_panic_in_one_worker_of_one_process_does_not_hang() {
     assert_ended_by(&role.start().ended_within(3 * LIMIT), "the puzzle was told to panic");
 }
 
-/// A machine between two others that can be taken away: it passes on what it gets.
+/// Starts a TCP relay between two local ports. Returns its streams, so that the test can close a connection.
 fn wire(from: u16, to: u16) -> Arc<Mutex<Vec<TcpStream>>> {
     let listener = TcpListener::bind(("127.0.0.1", from)).expect("bound");
     let streams = Arc::new(Mutex::new(Vec::new()));
@@ -111,17 +111,17 @@ fn wire(from: u16, to: u16) -> Arc<Mutex<Vec<TcpStream>>> {
 }
 
 #[test]
-fn a_lost_connection_ends_both_sides_whichever_of_the_two_it_is() {
+fn losing_the_data_or_control_connection_stops_both_processes() {
     for lost in [0, 1] {
         let directory = tempfile::tempdir().expect("a directory");
         let ports = ports(3);
         let hosts = directory.path().join("hosts");
-        // The others reach the first process through the wire.
+        // Process 0 advertises the relay's port, so process 1 connects through the relay.
         let text = format!("127.0.0.1:{} 127.0.0.1:{}\n127.0.0.1:{}\n", ports[0], ports[1], ports[2]);
         std::fs::write(&hosts, text).expect("written");
         let streams = wire(ports[0], ports[1]);
         let running = under_way(&[Role::long(&hosts, 0), Role::long(&hosts, 1)]);
-        // Attempts that came too early left streams behind; two pairs are alive, those of the two connections.
+        // Failed early attempts may have left dead streams. The two live pairs are the data and control connections.
         let streams = streams.lock().expect("not poisoned");
         let alive = |pair: &&[TcpStream]| pair.iter().all(|stream| stream.peer_addr().is_ok());
         let used: Vec<_> = streams.chunks(2).filter(alive).collect();
@@ -142,7 +142,7 @@ fn a_lost_connection_ends_both_sides_whichever_of_the_two_it_is() {
 }
 
 #[test]
-fn ctrl_c_on_any_one_ends_all() {
+fn ctrl_c_in_one_process_stops_all_processes() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, _) = hosts_file(directory.path(), 2);
     let running: Vec<_> = (0..2)

@@ -1,4 +1,4 @@
-//! The check on several workers and several processes: equal to the local one, and ended as a whole by any fault.
+//! Tests of the distributed check: it gives the same results as a local check, and any failure stops all its processes.
 
 mod children;
 mod equal;

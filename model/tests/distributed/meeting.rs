@@ -1,4 +1,4 @@
-//! What is refused at the start.
+//! The startup handshake rejects peers whose settings differ, and ignores unrelated connections.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -13,7 +13,7 @@ fn assert_refused(ended: &Ended, why: &str) {
     assert!(ended.stderr.contains(why), "{why}: {ended:?}");
 }
 
-/// The two differ in something; each names the other.
+/// Starts two processes that differ by `change`, and asserts that each rejects the other with its message in `why`.
 fn refused(change: impl Fn(&mut Role), why: [&str; 2]) {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
@@ -43,7 +43,7 @@ fn another_hosts_file_is_refused() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
     let other = directory.path().join("other");
-    // The same first process, and a second one with another name.
+    // The second file has the same first line, but a different host name for process 1.
     std::fs::write(&other, format!("127.0.0.1:{}\nlocalhost:{}\n", ports[0], ports[1])).expect("written");
     let running = [Role::new(&hosts, 0).start(), Role::new(&other, 1).start()];
     for running in running {
@@ -64,19 +64,19 @@ fn another_version_is_refused() {
         }
         std::thread::sleep(Duration::from_millis(20));
     };
-    // The magic, the version with its length, and a hello that only that version understands.
+    // The magic bytes, then a length-prefixed version and a hello in an unknown format.
     let hello = [&b"fencpost"[..], &5_u32.to_le_bytes(), b"9.9.9", &3_u32.to_le_bytes(), b"new"].concat();
     stream.write_all(&hello).expect("said");
     let ended = running.ended_within(LIMIT);
     assert_refused(&ended, "is version 9.9.9, this one is");
-    // The other side hears which version it met.
+    // The rejected peer still receives a hello, so it can report the mismatch too.
     let mut heard = Vec::new();
     let _ = stream.read_to_end(&mut heard);
     assert!(heard.starts_with(b"fencpost"), "{heard:?}");
 }
 
 #[test]
-fn a_stranger_is_ignored() {
+fn a_connection_from_another_program_is_ignored() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
     let first = Role::new(&hosts, 0).start();
@@ -104,7 +104,7 @@ fn a_port_in_use_is_refused() {
 }
 
 #[test]
-fn a_process_that_does_not_come_is_named() {
+fn the_error_names_a_process_that_never_connects() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
     let ended = Role { wait: 1, ..Role::new(&hosts, 0) }.start().ended_within(LIMIT);

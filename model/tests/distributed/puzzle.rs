@@ -1,17 +1,18 @@
-//! A model that is none of the protocols: four counters that go up, and change places. Many paths lead to a state.
+//! A small test model: four counters that can be incremented or swapped with a neighbour. Many paths lead to each
+//! state.
 
 use std::time::Duration;
 
 use stateright::{Model, Property};
 
-/// The model, and how it may misbehave.
+/// The model, with settings that make it slow or make it panic.
 #[derive(Clone, Debug)]
 pub(crate) struct Puzzle {
-    /// Up to where a counter goes.
+    /// The maximum value of a counter.
     pub(crate) top: u8,
-    /// How long a state takes, so that a run lasts.
+    /// A delay per expanded state, to keep a search running.
     pub(crate) pause: Duration,
-    /// Panics at the state of this sum.
+    /// The model panics when it expands a state whose counters have this sum.
     pub(crate) panics_at: Option<u32>,
 }
 
@@ -45,7 +46,7 @@ impl Model for Puzzle {
         if up {
             next[place] += 1;
         } else if next[place] == next[place + 1] {
-            // Nothing would change: not a step.
+            // Swapping equal counters changes nothing, so it is not a step.
             return None;
         } else {
             next.swap(place, place + 1);

@@ -10,7 +10,7 @@ use fencepost_model::explore::{free_address, page};
 
 const CHROMIUM: &str = "chromium";
 
-/// The page as the browser has it when it has settled.
+/// Opens a URL, and returns the DOM after the page's scripts have run.
 fn opened(url: &str) -> String {
     let profile = tempfile::tempdir().expect("a directory");
     let is_root = profile.path().metadata().expect("metadata").uid() == 0;
@@ -20,7 +20,7 @@ fn opened(url: &str) -> String {
         .args(["--headless", "--disable-gpu", "--disable-quic", "--no-first-run"])
         .args(["--disable-background-networking", "--disable-component-update", "--disable-sync"])
         .arg(format!("--user-data-dir={}", profile.path().display()))
-        // The browser's own clock runs ahead while it waits for nothing, so this takes no time.
+        // Virtual time skips idle periods, so this budget adds no real delay.
         .args(["--virtual-time-budget=12000", "--dump-dom", url])
         .output()
         .expect("chromium runs");
@@ -41,7 +41,7 @@ fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram()
     let address = free_address("127.0.0.1:0").expect("a free port");
     std::thread::spawn(move || subject.serve(address));
     let dom = opened(&page(address, &path));
-    // The last state, as it is described; the steps; the diagram; the properties.
+    // The page shows the violation, the last state, the steps, the diagram and the properties.
     assert!(dom.contains("VIOLATES T1 \"one client at most holds the ticket\""), "{dom}");
     assert!(dom.contains("client 2: Holding"), "{dom}");
     assert!(dom.contains("Granted of desk arrives"), "{dom}");

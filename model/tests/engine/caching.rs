@@ -82,4 +82,20 @@ fn counts_and_paths_depend_on_neither_the_engine_nor_the_threads() {
     let expected = verdicts("--engine stateright");
     assert_eq!(verdicts("--threads 1"), expected);
     assert_eq!(verdicts("--threads 3"), expected);
+    assert_eq!(verdicts("--engine symbolic"), expected);
+    assert_eq!(folder.report()["verdicts"][0]["engine"], "symbolic");
+}
+
+#[test]
+fn a_large_search_moves_to_the_symbolic_engine_and_keeps_its_count() {
+    let folder = Folder::new();
+    let summary = |flags: &str| {
+        let name = "replication/fixed/two-failures:min_isr=2:writes=1:fences=1:unfences=1";
+        let (code, text) = folder.run(&format!("check {name} --report r.json {flags}"));
+        assert_eq!(code, 0, "{text}");
+        ["engine", "unique", "generated", "exercised"].map(|key| folder.report()["verdicts"][0][key].clone())
+    };
+    let (automatic, explicit) = (summary(""), summary("--engine fencepost"));
+    assert_eq!([&automatic[0], &explicit[0]], ["symbolic", "fencepost"]);
+    assert_eq!(automatic[1..], explicit[1..]);
 }

@@ -28,7 +28,7 @@ fn run(options: &Options) -> Result<Report, CheckError> {
     check(&registry(), options, &Nothing)
 }
 
-/// A directory with the matrix of the toy as it is.
+/// Returns a directory with an up-to-date matrix for the toy protocol.
 fn blessed() -> tempfile::TempDir {
     let directory = tempfile::tempdir().expect("a directory");
     let report = run(&Options { bless: true, ..options(directory.path()) }).expect("blessed");
@@ -42,7 +42,7 @@ fn edit(directory: &Path, edit: impl FnOnce(&mut Matrix)) {
     matrix.write(directory, "toy").expect("written");
 }
 
-/// The report as text, without what differs from run to run, and without colours.
+/// Formats the report without times, memory figures and colours, so that it is the same in every run.
 fn text(report: &Report) -> String {
     let mut report = report.clone();
     for verdict in &mut report.verdicts {
@@ -67,11 +67,11 @@ fn the_matrix_of_the_toy_says_what_the_rules_say() {
     let directory = blessed();
     let matrix = Matrix::read(directory.path(), "toy").expect("a matrix");
     let careless = matrix.row("toy/careless/one-ask").expect("a row");
-    // Granted twice: ask, arrive, ask, arrive. Held twice: two answers more.
+    // Two grants take two requests and two deliveries. Two holders need both responses to be delivered too.
     assert_eq!(careless.fails.get("T2"), Some(&4));
     assert_eq!(careless.fails.get("T1"), Some(&6));
     assert!(matrix.row("toy/polite/one-ask").expect("a row").fails.is_empty());
-    // Without losses, the polite desk gets its ticket back.
+    // The polite desk fails only L1, and only because a lost message can keep the ticket from returning.
     assert_eq!(matrix.row("toy/polite/lossy").expect("a row").fails.keys().collect::<Vec<_>>(), ["L1"]);
     insta::assert_snapshot!(std::fs::read_to_string(Matrix::file(directory.path(), "toy")).expect("a file"));
 }
@@ -96,15 +96,15 @@ fn a_smaller_state_space_is_a_failure() {
 }
 
 #[test]
-fn walks_say_what_they_met_and_are_pinned_with_their_seed() {
+fn the_matrix_pins_random_walks_and_their_seed() {
     let directory = blessed();
     let matrix = Matrix::read(directory.path(), "toy").expect("a matrix");
     let row = matrix.row("toy/careless/walks").expect("a row");
     let walks = row.simulated.expect("walks");
     assert_eq!((walks.seed, walks.number), (7, 20));
-    // At most a state a step, and the one that each walk begins in.
+    // Each walk generates its initial state and at most one state per step.
     assert!(row.unique <= row.generated && row.generated <= walks.number * (walks.steps + 1));
-    // What a walk meets is not shorter than the shortest.
+    // A random walk cannot find a shorter violation than the exhaustive search.
     let shortest = &matrix.row("toy/careless/one-ask").expect("a row").fails;
     assert!(row.fails["T2"] >= shortest["T2"]);
     let report = run(&options(directory.path())).expect("checked");
@@ -132,7 +132,7 @@ fn a_violation_that_nobody_expects_is_told_in_steps() {
 }
 
 #[test]
-fn a_violation_that_is_gone_or_longer_is_a_failure() {
+fn a_missing_violation_or_a_changed_length_is_a_failure() {
     let directory = blessed();
     edit(directory.path(), |matrix| {
         matrix.rows[0].fails.insert("T1".to_owned(), 6);
@@ -150,7 +150,7 @@ fn a_violation_that_is_gone_or_longer_is_a_failure() {
 }
 
 #[test]
-fn a_stale_matrix_has_an_exit_code_of_its_own() {
+fn a_stale_matrix_exits_with_3() {
     let directory = blessed();
     edit(directory.path(), |matrix| {
         matrix.rows[0].configuration = "toy/gone/one-ask".to_owned();
@@ -162,7 +162,7 @@ fn a_stale_matrix_has_an_exit_code_of_its_own() {
 }
 
 #[test]
-fn a_run_cut_short_beats_every_other_exit_code_and_says_nothing() {
+fn a_run_cut_short_exits_with_4_even_if_the_matrix_is_stale() {
     let directory = blessed();
     edit(directory.path(), |matrix| matrix.rows[0].configuration = "toy/gone/one-ask".to_owned());
     let limits = Limits { states: Some(10), ..Limits::default() };
@@ -173,11 +173,11 @@ fn a_run_cut_short_beats_every_other_exit_code_and_says_nothing() {
 }
 
 #[test]
-fn what_nothing_reaches_is_dead() {
+fn unreached_labels_and_antecedents_fail_the_check() {
     let directory = tempfile::tempdir().expect("a directory");
     let registry = Registry::default().with::<crate::toy::DeadToy>();
     let report = check(&registry, &Options { bless: true, ..options(directory.path()) }, &Nothing).expect("blessed");
-    // Blessing does not bring it to life.
+    // `--bless` does not accept a label or antecedent that even `--all` misses.
     assert_eq!(report.exit_code(), 1);
     let messages: Vec<_> = report.dead.iter().map(|dead| dead.message.as_str()).collect();
     assert_eq!(
@@ -197,7 +197,7 @@ fn what_nothing_reaches_is_dead() {
 }
 
 #[test]
-fn a_part_is_not_blessed() {
+fn a_filtered_or_incomplete_run_cannot_be_blessed() {
     let directory = blessed();
     let globs = vec!["toy/polite/*".to_owned()];
     let result = run(&Options { globs, bless: true, ..options(directory.path()) });
@@ -217,7 +217,7 @@ fn blessing_the_smoke_run_keeps_the_rows_of_the_full_run() {
 }
 
 #[test]
-fn a_filter_runs_what_it_names() {
+fn a_filter_runs_only_the_matching_configurations() {
     let directory = blessed();
     let names = |globs: &[&str], all: bool| {
         let globs = globs.iter().map(|glob| (*glob).to_owned()).collect();
@@ -254,10 +254,10 @@ fn the_report_is_written_as_json() {
 }
 
 #[test]
-fn a_broken_matrix_names_the_place() {
+fn a_matrix_syntax_error_names_the_file_and_the_key() {
     let directory = blessed();
     let file = Matrix::file(directory.path(), "toy");
     std::fs::write(&file, "rows:\n- configuration: toy/polite/one-ask\n  uniqe: 3\n").expect("written");
-    let error = run(&options(directory.path())).expect_err("a slip of the pen").to_string();
+    let error = run(&options(directory.path())).expect_err("a misspelled key").to_string();
     assert!(error.contains("toy.yaml:") && error.contains("uniqe"), "{error}");
 }

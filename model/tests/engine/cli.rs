@@ -1,11 +1,11 @@
-//! The command line: what people read, and the exit codes.
+//! Tests of the command line's help, error messages and exit codes.
 
 use clap::{CommandFactory, Parser};
 use fencepost_model::cli::{Cli, run};
 
 use crate::toy::registry;
 
-/// The exit code of a command line, and the message where it is an error.
+/// Runs a command line, and returns its exit code and its error message, if any.
 fn code(arguments: &[&str]) -> (u8, String) {
     let cli = match Cli::try_parse_from(std::iter::once("fencepost-model").chain(arguments.iter().copied())) {
         Ok(cli) => cli,
@@ -29,13 +29,13 @@ fn the_help_texts_are_as_they_were_reviewed() {
 }
 
 #[test]
-fn the_command_line_contradicts_itself_nowhere() {
+fn the_argument_definitions_pass_claps_checks() {
     Cli::command().debug_assert();
     fencepost_model::cli::command().debug_assert();
 }
 
 #[test]
-fn an_unknown_name_has_the_nearest_ones() {
+fn an_unknown_name_gets_suggestions() {
     let (exit, message) = code(&["show", "toy/carless/one-ask", "--violates", "T1"]);
     assert_eq!(exit, 2);
     assert!(message.contains("did you mean toy/careless/one-ask"), "{message}");
@@ -48,7 +48,7 @@ fn an_unknown_name_has_the_nearest_ones() {
 }
 
 #[test]
-fn what_can_not_be_shown_is_an_error() {
+fn show_fails_without_a_counterexample_a_property_or_a_file() {
     let (exit, message) = code(&["show", "toy/polite/one-ask", "--violates", "T1"]);
     assert_eq!((exit, message.as_str()), (1, "T1 holds in toy/polite/one-ask: there is no counterexample"));
     let (exit, message) = code(&["show", "toy/polite/one-ask", "--format", "yaml"]);
@@ -85,7 +85,7 @@ fn a_trace_that_no_longer_fits_is_an_error() {
 }
 
 #[test]
-fn usage_has_an_exit_code_of_its_own() {
+fn a_usage_error_exits_with_2() {
     assert_eq!(code(&["check", "--threads", "0"]).0, 2);
     assert_eq!(code(&["explore"]).0, 2);
     assert_eq!(code(&["export", "--prove-all"]).0, 2);

@@ -43,11 +43,11 @@ fn read(directory: &Path, name: &str) -> Document {
 }
 
 #[test]
-fn what_was_exported_is_what_the_model_makes() {
+fn a_fresh_export_passes_the_check_and_is_reproducible() {
     let directory = exported();
     let report = check(directory.path());
     assert_eq!(report.exit_code(), 0, "{report:?}");
-    // Two holders, its twin, given back, refused; "granted" is the beginning of both.
+    // The traces are `two-holders`, its twin, `given-back` and `refused`. `granted` is a prefix of the last two.
     assert_eq!((report.traces, report.contained, report.proved), (4, 1, 4));
     let again = export::export(&registry(), &options(directory.path())).expect("exported");
     assert_eq!(again.changes, Vec::<String>::new(), "an unchanged model changes no byte");
@@ -61,7 +61,9 @@ fn a_trace_is_the_shortest_path_to_its_goal() {
             Origin::Counterexample { path, .. } | Origin::Coverage { path, .. } => path.matches('/').count(),
             _ => 0,
         });
-    // Held: ask, arrive, answer; twice. Given back: held, given back, arrived. Refused: granted, and the other asks.
+    // `two-holders`: each client sends a request, the desk receives it, and the client receives the grant.
+    // `given-back`: one client does that, then returns the ticket, and the desk receives it.
+    // `refused`: each client sends a request, and the desk receives both.
     assert_eq!(paths, [6, 5, 4]);
     assert_eq!(
         read(directory.path(), "one-holder").header().origin,
@@ -73,7 +75,7 @@ fn a_trace_is_the_shortest_path_to_its_goal() {
 }
 
 #[test]
-fn a_trace_that_another_one_begins_with_is_left_out() {
+fn a_trace_that_is_a_prefix_of_another_is_omitted() {
     let directory = exported();
     assert!(!trace(directory.path(), "granted").exists());
     let record = fs::read_to_string(directory.path().join("goals/toy.yaml")).expect("a record");
@@ -81,7 +83,7 @@ fn a_trace_that_another_one_begins_with_is_left_out() {
 }
 
 #[test]
-fn every_difference_is_a_fault() {
+fn the_check_reports_every_kind_of_difference() {
     let fault = |edit: &dyn Fn(&Path)| {
         let directory = exported();
         edit(directory.path());
@@ -130,12 +132,12 @@ fn every_difference_is_a_fault() {
 }
 
 #[test]
-fn a_path_that_is_not_the_shortest_is_a_fault() {
+fn the_check_rejects_a_path_other_than_the_first_shortest_one() {
     let directory = exported();
     let file = trace(directory.path(), "refused");
     let text = fs::read_to_string(&file).expect("a file");
     let path = text.lines().find_map(|line| line.trim().strip_prefix("path: ")).expect("a path").to_owned();
-    // The other client asks first: as short, but not the first of the shortest.
+    // Here the other client requests first. This path is equally short, but the search does not find it first.
     let other = "0/1/1/1/1";
     assert_ne!(path, other);
     fs::write(&file, text.replace(&path, other)).expect("written");
@@ -220,7 +222,7 @@ fn a_filter_writes_some_and_removes_none() {
 }
 
 #[test]
-fn what_no_trace_reaches_is_told() {
+fn labels_and_errors_without_a_trace_are_reported() {
     let directory = exported();
     let gaps = check(directory.path()).gaps;
     assert_eq!(gaps[0], "toy: the label `message lost`: nobody looks for it");
@@ -237,7 +239,7 @@ fn a_search_that_was_cut_short_is_no_proof() {
 }
 
 #[test]
-fn a_check_that_compared_nothing_is_a_fault() {
+fn a_check_without_any_trace_fails() {
     let directory = tempfile::tempdir().expect("a directory");
     let report = verify(&Registry::default(), &options(directory.path()), Prove::Smoke).expect("checked");
     assert_eq!(report.exit_code(), 1);

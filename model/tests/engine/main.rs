@@ -1,4 +1,4 @@
-//! The front end on a toy protocol: what it promises of any protocol.
+//! Tests of the checker and its commands, mostly on a toy protocol.
 
 mod browser;
 mod caching;

@@ -1,9 +1,9 @@
-//! Globs and the nearest names.
+//! Tests of globs, name suggestions and property names.
 
 use fencepost_model::registry::{Registry, UnknownName, matches};
 
 #[test]
-fn a_glob_matches_whole_names_and_beginnings_up_to_a_slash() {
+fn a_glob_matches_a_whole_name_or_a_prefix_that_ends_at_a_slash() {
     let name = "fencing/kafka-4.3+late-marker/two-members";
     for glob in
         ["fencing", "fencing/", "fencing/kafka-4.3+late-marker", name, "*", "*two*", "fencing/*/two-member?", "**s"]
@@ -14,12 +14,12 @@ fn a_glob_matches_whole_names_and_beginnings_up_to_a_slash() {
     {
         assert!(!matches(glob, name), "{glob}");
     }
-    // A glob that backtracks a lot ends all the same.
+    // This glob would take exponential time with naive backtracking.
     assert!(!matches(&"*a".repeat(200), &"a".repeat(150)));
 }
 
 #[test]
-fn the_nearest_names_come_in_the_order_of_their_likeness() {
+fn suggestions_are_sorted_by_similarity() {
     let known = ["fencing/kafka-4.3/two", "fencing/kafka-4.4/two", "compaction/kafka-4.4/one", "zzz"];
     let nearest =
         |name: &str| UnknownName::new("configuration", name, known.iter().map(|name| (*name).to_owned())).nearest;

@@ -1,4 +1,4 @@
-//! Paths of indices.
+//! Tests of parsing paths and following them in a model.
 
 use fencepost_model::engine::path::{Indices, PathError, walk};
 use fencepost_model::engine::world::World;
@@ -14,7 +14,7 @@ fn a_path_reads_back_as_it_is_written() {
 }
 
 #[test]
-fn what_is_no_path_is_an_error() {
+fn a_malformed_path_is_an_error() {
     for text in ["", "/", "0/", "0/a", "-1", "0/99999999999999999999999", "0 1"] {
         assert!(matches!(text.parse::<Indices>(), Err(PathError::Unreadable(_))), "{text:?}");
     }
@@ -27,7 +27,7 @@ fn a_path_that_does_not_fit_the_model_names_the_step() {
     let world = World::new(Toy::new(Rule::Polite, 1));
     let follow = |text: &str| walk(&world, &text.parse().expect("a path")).map(|states| states.len());
     assert_eq!(follow("0"), Ok(1));
-    // Both clients may ask; after one did, its request may arrive, or the other may ask.
+    // Either client can send a request. After one does, its request can arrive or the other client can send one.
     assert_eq!(follow("0/1/0"), Ok(3));
     assert_eq!(follow("1"), Err(PathError::Start(1)));
     assert_eq!(follow("0/2"), Err(PathError::NoAction { step: 1, index: 2, actions: 2 }));

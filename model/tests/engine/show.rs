@@ -39,7 +39,7 @@ fn a_diagram_has_an_arrow_for_each_message_and_says_what_is_violated() {
 fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
     let registry = registry();
     let subject = registry.find("toy/polite/lossy").expect("a configuration");
-    // Client 1 asks, and client 2; the request of client 1 is lost, that of client 2 is under way.
+    // Both clients send a request. Client 1's is lost, and client 2's is still in flight.
     let path = "0/0/2/0".parse().expect("a path");
     let svg = subject.svg(&path).expect("a path").expect("a diagram");
     let count = |class: &str| svg.matches(&format!("class=\"{class}\"")).count();
@@ -48,7 +48,7 @@ fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
 }
 
 #[test]
-fn a_seed_names_its_behaviours() {
+fn the_seed_and_number_determine_a_random_behaviour() {
     let registry = registry();
     let subject = registry.find("toy/polite/three-asks").expect("a configuration");
     let behaviour = |seed, number| subject.simulated(seed, number, 12).expect("a trace");
@@ -60,7 +60,7 @@ fn a_seed_names_its_behaviours() {
 }
 
 #[test]
-fn an_address_in_use_is_an_error_and_port_zero_is_none() {
+fn a_used_address_is_an_error_and_port_zero_picks_a_free_port() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = taken.local_addr().expect("an address");
     assert!(matches!(free_address(&address.to_string()), Err(ServeError::InUse(at)) if at == address));

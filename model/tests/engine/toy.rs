@@ -1,8 +1,8 @@
-//! A toy protocol, small enough to reason about: a desk gives one ticket to one client at a time.
+//! A toy protocol for testing the checker: a desk lends one ticket to one client at a time.
 //!
-//! A client asks; the desk grants or refuses; a client that holds the ticket gives it back. The polite desk refuses while
-//! the ticket is out. The careless one grants always, so both clients hold it after six steps. The deaf one does not
-//! answer where it should refuse.
+//! A client requests the ticket, the desk grants or refuses it, and the holder later returns it. There are three
+//! variants. The polite desk refuses while the ticket is out. The careless desk always grants, so both clients can hold
+//! the ticket after six steps. The deaf desk ignores a request that it should refuse.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -42,9 +42,9 @@ pub(crate) enum Phase {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) enum State {
-    /// Who has the ticket; 0 is nobody.
+    /// The index of the client that has the ticket, or 0 if the desk has it.
     Desk(u8),
-    /// How often it may still ask.
+    /// The client's phase and its number of remaining requests.
     Client(Phase, u8),
 }
 
@@ -139,7 +139,7 @@ impl Actor for ToyActor {
     }
 }
 
-/// The toy; the one that is `DEAD` has a label and a property more, which nothing reaches.
+/// The toy protocol. With `DEAD`, it has one extra label and one extra property that no state reaches.
 #[derive(Clone, Debug)]
 pub(crate) struct AnyToy<const DEAD: bool> {
     actors: Vec<ToyActor>,
@@ -366,7 +366,7 @@ fn document<P: Protocol>(id: &TraceId, title: &str, origin: Origin, world: &Worl
         .collect();
     Document::Fencing(Trace {
         header: Header {
-            // The grammar of traces knows no toys.
+            // The trace format accepts only the real protocols, so toy traces use fencing ids.
             id: if id.as_str().starts_with("fencing/") { id.clone() } else { self::id(&format!("fencing/{id}")) },
             title: title.to_owned(),
             protocol: TraceProtocol::Fencing,

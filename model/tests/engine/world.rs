@@ -1,4 +1,4 @@
-//! `World` means the same as Stateright's `ActorModel`, without its traps.
+//! `World` has the same semantics as Stateright's `ActorModel`, but avoids its pitfalls.
 
 use std::borrow::Cow;
 use std::sync::atomic::Ordering;
@@ -43,7 +43,8 @@ fn a_path_of_indices_names_the_same_steps_under_actor_model() {
     assert_eq!(holding, 2);
 }
 
-/// An actor without state that rings once: the fingerprint of `ActorModel` has the set timers, but not whose they are.
+/// A stateless actor whose timer fires once. `ActorModel` hashes the timers that are set, but not which actor owns
+/// them.
 #[derive(Clone, Debug)]
 struct Bell;
 
@@ -61,7 +62,7 @@ impl Actor for Bell {
     fn on_timeout(&self, _: Id, _: &mut Cow<'_, ()>, (): &(), _: &mut Out<Self>) {}
 }
 
-/// For each state, which of the clients may still ask.
+/// Collects the combinations of clients that have a timer set, across all states.
 struct Asked(std::collections::HashSet<Vec<bool>>);
 impl Visit<Toy> for Asked {
     fn state(&mut self, world: &World<Toy>, state: &WorldState<Toy>, _: Number) {
@@ -79,22 +80,23 @@ impl Visit<Toy> for Asked {
 
 #[test]
 fn two_actors_with_the_same_timer_have_four_states() {
-    // Stateright takes "only the first is set" and "only the second is set" for one state.
+    // `ActorModel` merges "only the first timer is set" with "only the second timer is set".
     let reference = ActorModel::<Bell, (), ()>::new((), ())
         .actors([Bell, Bell])
         .init_network(Network::new_unordered_nonduplicating([]))
         .property(Expectation::Sometimes, "exhausted", |_, _| false);
     assert_eq!(reference.checker().spawn_bfs().join().unique_state_count(), 3);
 
-    // Two clients that each may ask once, and a world in which nothing arrives: asked or not, by two.
+    // `World` reaches all four combinations of the two clients' timers.
     let mut asked = Asked(std::collections::HashSet::new());
     search(&World::new(Toy::new(Rule::Polite, 1)), usize::MAX, &Limits::default(), &mut asked);
     assert_eq!(asked.0.len(), 4);
-    // The states that differ in nothing but whose timer is set have fingerprints of their own.
+    // States that differ only in which actor's timer is set have different fingerprints.
     let mut world = World::new(Toy::new(Rule::Polite, 1));
     world.properties = vec![Property::sometimes("exhausted", |_, _| false)];
     let checker = world.checker().target_max_depth(3).spawn_bfs().join();
-    // The start; either asked; and after one asked: the other too (the same state both ways), or the request arrived.
+    // One initial state, two after either client's request, and three at the next depth: both clients have sent
+    // a request (in either order), or one of the two single requests has arrived.
     assert_eq!(checker.unique_state_count(), 1 + 2 + 3);
 }
 
@@ -103,10 +105,10 @@ fn the_counterexample_is_the_shortest_although_later_ones_are_in_the_same_block(
     let protocol = Toy::new(Rule::Careless, 2);
     let claim = &protocol.properties()[0];
     let found = shortest(&protocol, claim, &Limits::default(), &Silent);
-    // Each client asks, each request arrives, each answer arrives.
+    // Each of the two clients needs three steps: it sends a request, the request arrives, and the grant arrives.
     assert_eq!(found.path.as_ref().map(fencepost_model::engine::path::Indices::steps), Some(6));
 
-    // With a second property, Stateright goes on to the end of its block of states, and reports the last one it saw.
+    // With a second property, Stateright finishes its block of states and reports the last violation in it.
     let mut world = World::new(protocol.clone());
     world.properties = vec![Property::always(claim.id, claim.holds), Property::sometimes("exhausted", |_, _| false)];
     let path = world.checker().threads(1).spawn_bfs().join().discovery(claim.id).expect("two holders");
@@ -146,7 +148,7 @@ fn a_handler_that_ignores_an_event_is_caught() {
 }
 
 #[test]
-fn a_run_that_was_cut_short_is_never_done() {
+fn a_run_that_reaches_a_limit_is_reported_as_cut_short() {
     let protocol = Toy::new(Rule::Polite, 2);
     let all = count(&protocol, Order::DepthFirst, 1, &Limits::default(), &Silent);
     assert_eq!(all.cut, None);
@@ -164,7 +166,7 @@ fn a_run_that_was_cut_short_is_never_done() {
     interrupted.interrupted.store(true, Ordering::Relaxed);
     assert_eq!(count(&protocol, Order::DepthFirst, 1, &interrupted, &Silent).cut, Some(Cut::Interrupted));
 
-    // A property that holds is not shown to hold by a run that was cut short.
+    // An incomplete search that finds no violation must not report that the property holds.
     let claim = &protocol.properties()[0];
     let cut = shortest(&protocol, claim, &states, &Silent);
     assert_eq!((cut.path, cut.cut), (None, Some(Cut::States)));

@@ -1,5 +1,7 @@
-//! What Kafka 4.4.0 was seen to do (its cleaner, driven class by class), step by step: first dirty offset, bound, offset
-//! cleaned to, and what is left in the log.
+//! Compares the model, step by step, with results observed by running the log cleaner classes of Kafka 4.4.0.
+//!
+//! The tests check the first dirty offset, the first uncleanable offset, the offset cleaned to, and the remaining
+//! records.
 
 use fencepost_model::compaction::words;
 use fencepost_model::protocols::compaction::batch::NONE;
@@ -26,14 +28,17 @@ impl Log {
         self
     }
 
-    /// A round with a map of one: first dirty offset, bound, cleaned to, entries.
+    /// Runs the cleaner with an offset map that holds `entries` keys.
+    ///
+    /// Returns the first dirty offset, the first uncleanable offset, the offset cleaned to, and the number of mapped
+    /// keys.
     fn cleans(&mut self, entries: u8) -> (u8, u8, u8, usize) {
         let round = self.broker.time_out(&self.setting, Timer::Clean { entries }).round.expect("a round");
         let mapped = round.map.iter().filter(|offset| **offset != NONE).count();
         (round.from, round.bound, round.cleaned_to, mapped)
     }
 
-    /// What a consumer that may see committed records alone reads from `from` to the end.
+    /// Returns the batches that a `read_committed` consumer reads from `from` to the end of the log.
     fn reads(&self, mut from: u8) -> Vec<String> {
         let mut read = Vec::new();
         loop {
@@ -60,7 +65,7 @@ const ABORT: Timer = Timer::End { producer: 1, commit: false };
 const COMMIT: Timer = Timer::End { producer: 1, commit: true };
 
 #[test]
-fn a_tombstone_above_the_mapped_part_is_stamped_and_goes_with_its_value() {
+fn a_tombstone_beyond_the_offset_map_gets_a_delete_horizon_and_is_removed_with_its_value() {
     let mut log = Log::new("kafka-4.4", Bounds::PARTIAL);
     log.does(&[VALUE, TOMBSTONE, Timer::Roll]);
     assert_eq!(log.cleans(1), (0, 2, 1, 1));
@@ -72,7 +77,7 @@ fn a_tombstone_above_the_mapped_part_is_stamped_and_goes_with_its_value() {
 }
 
 #[test]
-fn a_committed_tombstone_is_taken_for_aborted_and_the_deleted_key_comes_back() {
+fn the_cleaner_treats_a_committed_tombstone_as_aborted_and_the_deleted_key_returns() {
     for protocol in [1, 2] {
         let mut log = Log::new("kafka-4.4", Bounds { keys: 2, protocol, ..Bounds::TRANSACTION });
         log.does(&[VALUE, P_VALUE, ABORT, P_TOMBSTONE, COMMIT, Timer::Roll]);
@@ -89,7 +94,7 @@ fn a_committed_tombstone_is_taken_for_aborted_and_the_deleted_key_comes_back() {
 }
 
 #[test]
-fn without_an_index_entry_mapping_begins_with_the_segment_and_the_key_stays_deleted() {
+fn without_an_index_entry_the_offset_map_starts_at_the_segment_base_and_the_key_stays_deleted() {
     let mut log = Log::new("kafka-4.4", Bounds { keys: 2, indexed: false, ..Bounds::TRANSACTION });
     log.does(&[VALUE, P_VALUE, ABORT, P_TOMBSTONE, COMMIT, Timer::Roll]);
     assert_eq!(log.cleans(1), (0, 5, 3, 1));
@@ -99,7 +104,7 @@ fn without_an_index_entry_mapping_begins_with_the_segment_and_the_key_stays_dele
 }
 
 #[test]
-fn a_client_writes_a_horizon_that_has_passed_and_value_and_tombstone_go_together() {
+fn an_expired_delete_horizon_from_a_client_removes_the_tombstone_and_its_value_together() {
     let mut log = Log::new("kafka-4.4", Bounds::BASE);
     log.does(&[VALUE, Timer::WriteStamped { key: 0 }, Timer::Roll]);
     log.cleans(3);
@@ -120,7 +125,7 @@ fn a_truncation_under_policy_delete_leaves_the_first_dirty_offset_above_the_end(
     log.cleans(3);
     assert!(log.reads(0).contains(&"0 k=v0".to_owned()), "{:?}", log.reads(0));
     assert!(!log.reads(0).iter().any(|batch| batch.contains("k=null")), "{:?}", log.reads(0));
-    // While the policy contains compact, the checkpoint is lowered.
+    // If `cleanup.policy` includes `compact` during the truncation, the cleaner checkpoint is lowered.
     let mut log = Log::new("kafka-4.4", Bounds { keys: 3, ..Bounds::BASE });
     log.does(&[VALUE, write(1), write(2), Timer::Roll]);
     assert_eq!(log.cleans(3), (0, 3, 3, 3));

@@ -6,7 +6,7 @@ use fencepost_model::protocols::fencing::Fencing;
 use fencepost_model::protocols::fencing::export::ORACLE;
 use fencepost_model::protocols::fencing::mutant::Mutant;
 
-/// The variant, with the slip if any, and the bounds.
+/// Splits a configuration's name into `VARIANT[+MUTANT]` and the bounds.
 fn parts(configuration: &str) -> (&str, &str) {
     let mut words = configuration.split('/').skip(1);
     (words.next().unwrap_or_default(), words.next().unwrap_or_default())
@@ -22,7 +22,7 @@ fn every_expected_violation_is_a_counterexample() {
                 let fixture = corpus::find(&goal.id).expect("the trace of a goal");
                 fixture.document.header().holds_for.iter().any(|variant| variant == rules)
             };
-            // The same steps under another variant are the same counterexample; a slip has its own.
+            // A trace also counts for the other variants that pass it. A mutant needs its own trace.
             let (own, _) = parts(&goal.configuration);
             matches!(goal.aim, Aim::Violation(id) if id == property)
                 && (own == rules || (!own.contains('+') && holds()))

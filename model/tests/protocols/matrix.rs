@@ -22,11 +22,11 @@ fn a_violated_property_counts_as_exercised() {
 }
 
 #[test]
-fn what_is_claimed_of_the_oracle_holds_in_every_row_of_it() {
+fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
     let matrix = matrix("replication");
-    // A damaged file of epochs is no rule's fault: what it breaks is said in its row. A proposal that is taken back leaves
-    // the high watermark where it is in Kafka, and there is no repair of that among the variants.
-    // What has no epochs, or epochs on one side only, is not promised to survive (2.12 d).
+    // The exceptions: no variant protects against a damaged leader epoch checkpoint. No variant fixes the stalled
+    // high watermark after a rejected ISR expansion. Safe truncation is not guaranteed if either replica uses a
+    // message format without leader epochs (`docs/replication.md` 2.12).
     let said = [
         "-damaged",
         "/proposal-taken-back",
@@ -48,7 +48,8 @@ fn what_is_claimed_of_the_oracle_holds_in_every_row_of_it() {
 
 #[test]
 fn the_strict_rule_holds_where_the_position_has_an_epoch() {
-    // No epoch to validate by, an offset that was never read from, and transactions over unclean elections.
+    // The exceptions are positions without an epoch, offsets that were never read, and transactions that span an
+    // unclean election.
     let said = [
         "without-epoch",
         "/old-message-format",
@@ -63,7 +64,8 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
     let rows: Vec<_> = matrix.rows.iter().filter(|row| of_oracle(&row.configuration)).collect();
     assert!(rows.len() > 10);
     for row in rows {
-        // One pair does not tell where the logs part: that no record is skipped is promised with the full history.
+        // One offset and epoch cannot always locate the divergence, so `no-record-skipped` (P5-ALO) needs the full
+        // history.
         let broken: Vec<_> = row.fails.keys().filter(|property| *property != "P5-ALO").collect();
         assert!(broken.is_empty(), "{}: {broken:?}", row.configuration);
     }
@@ -72,9 +74,27 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
 #[test]
 fn with_the_full_history_no_record_is_skipped() {
     for row in matrix("consumer").rows.iter().filter(|row| row.configuration.starts_with("consumer/history-kept/")) {
-        // But for a position that was sought without an epoch beyond what the history knows.
+        // The exception is a seek without an epoch to an offset that the history does not cover.
         if !row.configuration.ends_with("/seek-to-offset") {
             assert!(!row.fails.contains_key("P5-ALO"), "{}", row.configuration);
         }
     }
+}
+
+#[test]
+fn every_property_holds_in_one_configuration_and_fails_in_another() {
+    let mut gaps = Vec::new();
+    for entry in Registry::shipped().protocols.iter().filter(|entry| !entry.name.starts_with("tla-parity")) {
+        let rows = matrix(entry.name).rows;
+        for id in entry.subjects[0].properties().iter().map(|property| property.id.to_owned()) {
+            let mut unviolated = rows.iter().filter(|row| row.simulated.is_none() && !row.fails.contains_key(&id));
+            if unviolated.all(|row| row.vacuous.contains(&id)) {
+                gaps.push(format!("{} {id} never holds", entry.name));
+            }
+            if !rows.iter().any(|row| row.fails.contains_key(&id)) {
+                gaps.push(format!("{} {id} never fails", entry.name));
+            }
+        }
+    }
+    assert_eq!(gaps, [""; 0]);
 }

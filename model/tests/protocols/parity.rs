@@ -198,7 +198,7 @@ fn replication(bounds: Bounds) -> Replication {
     crate::models::replication(KAFKA, bounds)
 }
 
-/// Two brokers, two elections, a crash, requests that are given up; the controller's records are messages.
+/// Two brokers, two elections, a crash and a failed request. The controller sends its metadata records as messages.
 const SMALL: Bounds = Bounds {
     chosen: 1,
     fences: 1,
@@ -212,13 +212,14 @@ const SMALL: Bounds = Bounds {
     ..Bounds::BASE
 };
 
-/// An election, and a request that is given up.
+/// One election and one failed request.
 const ELECTS: Bounds = Bounds { crashes: [0; 4], fences: 0, unfences: 0, epochs: 1, ..SMALL };
 
 /// A crash that may lose records.
 const CRASHES: Bounds = Bounds { chosen: 0, fails: [0; 4], unfences: 0, epochs: 1, ..SMALL };
 
-/// What the actors can come to, without the messages about the controller's records and without its log.
+/// Returns the reachable states without the metadata messages and the controller's log, so that both ways of
+/// propagating metadata can be compared.
 fn reached(bounds: Bounds) -> HashSet<(Actors, Vec<Envelope<Msg>>)> {
     let world = World::new(replication(bounds));
     let mut pending = world.init_states();
@@ -243,7 +244,7 @@ fn reached(bounds: Bounds) -> HashSet<(Actors, Vec<Envelope<Msg>>)> {
 }
 
 #[test]
-fn a_broker_that_reads_the_controllers_log_comes_to_what_it_would_come_to_by_messages() {
+fn reading_the_metadata_log_reaches_the_same_states_as_metadata_messages() {
     for bounds in [ELECTS, CRASHES] {
         let by_messages = reached(bounds);
         let by_log = reached(Bounds { metadata: Metadata::Log, ..bounds });

@@ -1,4 +1,4 @@
-//! The future replica and cuts inside a batch, step by step (`docs/replication.md` 2.8, 2.10).
+//! Step-by-step tests of future replicas and of truncation inside a batch (`docs/replication.md` 2.8, 2.10).
 
 use fencepost_model::engine::world::{Action, World, WorldState};
 use fencepost_model::protocols::replication::Replication;
@@ -41,13 +41,13 @@ impl Cluster {
         self.take(Action::Timeout(id, timer));
     }
 
-    /// The broker applies all that the controller has decided.
+    /// Makes a broker apply all of the controller's metadata records.
     fn apply(&mut self, id: u8) {
         let newest = *self.state.actors.controller.log.last().expect("a record");
         self.at(id, Timer::Apply(newest));
     }
 
-    /// Everything that is on its way arrives, until nothing is.
+    /// Delivers messages until none is in flight.
     fn arrive(&mut self) {
         while let Some(envelope) = self.state.network.first().copied() {
             self.take(Action::Deliver(envelope));
@@ -59,7 +59,8 @@ fn epochs(log: &Log) -> Vec<(Offset, Epoch)> {
     log.iter().map(|(offset, record)| (offset, record.epoch())).collect()
 }
 
-/// B leads with two records that A lacks. Its future replica has the first when A is elected; B truncates and copies.
+/// B leads and writes two records that A lacks. B's future replica has copied the first when A is elected. B then
+/// truncates both and fetches A's record, so its future replica has diverged.
 fn current_replica_is_replaced(variant: &str, disk_away: bool) -> Cluster {
     let start = Start { leader: B, ..Bounds::BASE.start };
     let outages = u8::from(disk_away);
@@ -88,7 +89,7 @@ fn current_replica_is_replaced(variant: &str, disk_away: bool) -> Cluster {
 }
 
 #[test]
-fn a_future_replica_is_told_when_the_current_one_truncates() {
+fn a_future_replica_truncates_when_the_current_replica_does() {
     for variant in [ORACLE, "future-replica-marked"] {
         let mut cluster = current_replica_is_replaced(variant, false);
         while cluster.broker(B).future.disk == Disk::Here {
@@ -99,7 +100,7 @@ fn a_future_replica_is_told_when_the_current_one_truncates() {
 }
 
 #[test]
-fn a_future_replica_whose_disk_was_away_has_to_ask() {
+fn a_future_replica_that_was_offline_needs_leader_epochs_to_truncate() {
     for (variant, kept) in [(ORACLE, 1), ("future-replica-marked", 0)] {
         let mut cluster = current_replica_is_replaced(variant, true);
         while cluster.broker(B).future.disk == Disk::Here {
@@ -110,8 +111,8 @@ fn a_future_replica_whose_disk_was_away_has_to_ask() {
 }
 
 #[test]
-fn an_epoch_without_records_goes_with_the_swap() {
-    // KAFKA-15608: without it the leader would not know the epoch that it leads in.
+fn the_swap_to_a_future_replica_keeps_an_epoch_without_records() {
+    // KAFKA-15608: otherwise the leader's epoch cache would lose its current epoch.
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [0; 4], moves: 0b10, start: with_records(1), ..Bounds::BASE };
     let mut cluster = Cluster::new(ORACLE, bounds);
     cluster.at(CONTROLLER, Timer::Elect(Election::Chosen(B)));
@@ -129,7 +130,7 @@ fn with_records(records: u8) -> Start {
 }
 
 #[test]
-fn a_log_cut_inside_a_batch_loses_the_whole_batch_and_ends_where_it_was_told() {
+fn truncating_inside_a_batch_removes_the_batch_but_ends_the_log_at_the_requested_offset() {
     let mut log = Log::empty(0);
     log.append(Record::new(0, 0, 0, false));
     log.append(Record::new(0, 0, 1, false));
@@ -142,7 +143,7 @@ fn a_log_cut_inside_a_batch_loses_the_whole_batch_and_ends_where_it_was_told() {
 }
 
 #[test]
-fn after_a_cut_inside_a_batch_kafkas_follower_fails_and_one_that_goes_back_to_the_base_does_not() {
+fn after_truncating_inside_a_batch_a_follower_fails_unless_it_fetches_from_the_base_offset() {
     for (variant, end, phase) in [(ORACLE, 1, Phase::Failed), ("batch-base-after-cut", 2, Phase::Fetching)] {
         let bounds = Bounds {
             start: Start { leader: B, records: 1, isr: 0b10, checkpointed: true },
@@ -157,7 +158,7 @@ fn after_a_cut_inside_a_batch_kafkas_follower_fails_and_one_that_goes_back_to_th
             ..Bounds::BASE
         };
         let mut cluster = Cluster::new(variant, bounds);
-        // A is elected without B's record, so that B loses it; the checkpoint of B's high watermark remembers it.
+        // A is elected without B's record, so B truncates it. B's high watermark checkpoint still includes that offset.
         cluster.at(CONTROLLER, Timer::Fence(B));
         cluster.at(CONTROLLER, Timer::Elect(Election::Unclean));
         cluster.at(CONTROLLER, Timer::Unfence(B));

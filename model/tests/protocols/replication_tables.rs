@@ -1,5 +1,5 @@
-//! The decision tables of replication against the vectors of `LeaderEpochFileCacheTest`, as `docs/replication.md` 1.3 has
-//! them.
+//! Tests the model's leader epoch cache with the cases of Kafka's `LeaderEpochFileCacheTest`, listed in
+//! `docs/replication.md` 1.3.
 
 use fencepost_model::protocols::replication::epochs::{EpochEnd, Epochs};
 use fencepost_model::protocols::replication::labels::Trail;
@@ -17,7 +17,7 @@ fn cache(entries: &[(i8, i8)]) -> Epochs {
 }
 
 #[test]
-fn assigning_an_epoch_drops_what_contradicts_it() {
+fn assigning_an_epoch_removes_conflicting_entries() {
     let rows: &[(Entries, Entry, Entries)] = &[
         (&[], (0, 0), &[(0, 0)]),
         (&[(2, 6)], (2, 7), &[(2, 6)]),
@@ -35,7 +35,7 @@ fn assigning_an_epoch_drops_what_contradicts_it() {
 }
 
 #[test]
-fn truncating_from_the_end_drops_what_starts_there_or_later() {
+fn truncating_from_the_end_removes_epochs_that_start_at_or_after_the_offset() {
     let before = [(2, 6), (3, 8), (4, 11)];
     let rows: &[(i8, Entries)] = &[(8, &[(2, 6)]), (9, &[(2, 6), (3, 8)]), (12, &[(2, 6), (3, 8), (4, 11)]), (0, &[])];
     for (end, after) in rows {

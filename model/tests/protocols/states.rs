@@ -75,11 +75,11 @@ fn consumer_states_hash_differently() {
 }
 
 #[test]
-fn no_configuration_has_more_epochs_than_a_log_can_name() {
+fn no_configuration_exceeds_the_epochs_that_a_packed_state_can_hold() {
     for configuration in consumer::Consumer::configurations() {
         let bounds = configuration.protocol.setting.bounds;
         let last = bounds.start.epoch + (bounds.clean + bounds.unclean).cast_signed();
-        // Where the topic is created anew, the ghosts have half of the bits for each.
+        // If the topic is recreated, each of the two topics gets half of the bits that record what was read.
         let limit = if bounds.recreations > 0 { 3 } else { 6 };
         assert!(last <= limit, "{}", configuration.name);
     }

@@ -1,8 +1,8 @@
-//! The models of the public TLA+ modules against what TLC finds on the modules themselves.
+//! Compares the ports of the public TLA+ modules with TLC's results on the original modules.
 //!
-//! All numbers are TLC's (commit `cc6b616`, breadth first, one worker, no symmetry) on
-//! <https://github.com/hachikuji/kafka-specification> at `d68782b`. What is large is counted by `check --all`, which holds
-//! it against the matrix; so here the matrix is held against TLC, and the small ones are run.
+//! All numbers come from TLC (commit `cc6b616`, breadth-first, one worker, no symmetry) on
+//! <https://github.com/hachikuji/kafka-specification> at `d68782b`. These tests run the small configurations, and
+//! compare the matrix with TLC's numbers. `check --all` compares the large configurations with the matrix.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
@@ -19,7 +19,7 @@ use fencepost_model::protocols::tla::variants::Replication;
 use fencepost_model::protocols::tla::{Module, Tla};
 use fencepost_model::registry::Registry;
 
-/// A whole state space: the variant and its constants, distinct states, generated states, depth in states.
+/// The result of an exhaustive search: the configuration, distinct states, generated states, and depth in states.
 type Counted = (&'static str, u64, u64, u64);
 
 const COUNTED: &[Counted] = &[
@@ -39,14 +39,14 @@ const COUNTED: &[Counted] = &[
     ("kip-320/3-3-3-2", 4_093_531, 11_663_770, 31),
 ];
 
-/// The same of `AsyncIsr`, where TLC generates states that its constraint discards.
+/// The results for `AsyncIsr`. TLC's generated states include those that the state constraint discards.
 const ASYNC_ISR: &[Counted] = &[
     ("async-isr/2-3-3", 280, 983, 17),
     ("async-isr/3-2-2", 4_088, 23_153, 17),
     ("async-isr/3-2-3", 22_456, 134_129, 21),
 ];
 
-/// State spaces of which TLC's distinct states are known, and no more.
+/// The configurations for which only TLC's number of distinct states was recorded.
 const DISTINCT: &[(&str, u64)] = &[
     ("kip-101/2-2-2-2", 9_045),
     ("kip-101+clamped-truncation/2-2-2-2", 9_047),
@@ -54,7 +54,7 @@ const DISTINCT: &[(&str, u64)] = &[
     ("kip-320-first-try/2-3-3-3", 196_973),
 ];
 
-/// What fails, with the states of the shortest trace, the initial one included.
+/// The violated properties, each with the number of states in its shortest counterexample, including the initial state.
 const FAILS: &[(&str, &str, u64)] = &[
     ("high-watermark/2-2-1-1", "WeakIsr", 9),
     ("high-watermark/2-2-1-1", "StrongIsr", 10),
@@ -79,7 +79,7 @@ const FAILS: &[(&str, &str, u64)] = &[
     ("async-isr/3-2-2", "TypeOk", 1),
 ];
 
-/// What holds in the whole state space.
+/// The properties that hold in every state of a configuration.
 const HOLDS: &[(&str, &[&str])] = &[
     ("kip-101/2-2-1-3", &["WeakIsr", "StrongIsr"]),
     ("kip-101/3-2-1-1", &["WeakIsr"]),
@@ -101,7 +101,7 @@ const HOLDS: &[(&str, &[&str])] = &[
     ("async-isr/3-2-3", &["TypeOkFixed", "ValidHighWatermark"]),
 ];
 
-/// What a test runs in a moment, without an optimised build.
+/// An unoptimised build quickly searches a configuration with fewer states than this.
 const SMALL: u64 = 60_000;
 
 fn full(name: &str) -> String {
@@ -147,7 +147,7 @@ fn the_matrix_expects_the_verdicts_and_the_traces_that_tlc_found() {
 }
 
 #[test]
-fn no_leader_is_in_the_isr_before_there_is_one() {
+fn leader_in_isr_fails_in_the_initial_state_because_there_is_no_leader() {
     let replication = rows().into_iter().filter(|row| !row.configuration.contains("async-isr"));
     for row in replication {
         assert_eq!(row.fails.get("LeaderInIsr"), Some(&0), "{}", row.configuration);
@@ -156,7 +156,7 @@ fn no_leader_is_in_the_isr_before_there_is_one() {
 }
 
 #[test]
-fn the_isr_can_lose_its_last_member_as_soon_as_there_is_an_epoch_for_each() {
+fn the_isr_can_become_empty_if_there_is_one_epoch_per_replica() {
     for row in rows().into_iter().filter(|row| !row.configuration.contains("async-isr")) {
         let (_, constants) = row.configuration.rsplit_once('/').expect("constants");
         let numbers: Vec<u64> = constants.split('-').map(|number| number.parse().expect("a number")).collect();
@@ -192,7 +192,7 @@ fn large_state_spaces_have_tlcs_counts_and_depth() {
     }
 }
 
-/// Counts what a constraint discards.
+/// Counts the successors that the state constraint discards.
 struct Discards(u64);
 
 impl Visit<Tla<AsyncIsr>> for Discards {
@@ -230,7 +230,7 @@ fn shortest_traces(chosen: impl Fn(&str, u64) -> bool) {
 
 #[test]
 fn the_shortest_traces_have_tlcs_length() {
-    // A short trace is found in a moment, however many states there are.
+    // A short counterexample is found quickly, even in a large state space.
     shortest_traces(|name, states| states < 5 || row(name).unique < SMALL);
 }
 
@@ -285,7 +285,7 @@ fn states_that_differ_have_hashes_that_differ() {
 }
 
 #[test]
-fn what_was_truncated_leaves_no_trace_in_a_log() {
+fn a_truncated_log_equals_one_that_never_had_the_records() {
     let short = Replica::default().appended(Record { id: 0, epoch: 1 });
     let long = short.appended(Record { id: 3, epoch: 3 });
     assert_ne!(long, short);
@@ -294,7 +294,7 @@ fn what_was_truncated_leaves_no_trace_in_a_log() {
 }
 
 #[test]
-fn a_request_is_there_once_its_epoch_is_given_out() {
+fn starting_an_epoch_adds_its_leader_and_isr_request() {
     let state = State::initial(3);
     assert_eq!(state.requests().count(), 0);
     let state = state.decided(Some(Id(2)), state.quorum_isr().without(Id(0)));

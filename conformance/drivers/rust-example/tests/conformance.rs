@@ -1,4 +1,4 @@
-//! The toy as a target: only the decision it has is answered, and everything else is skipped.
+//! Wraps the example as a target. It handles only the commit check, and skips every other call and operation.
 
 use std::collections::BTreeSet;
 
@@ -40,10 +40,10 @@ impl Target<Fencing> for Toy {
         let Call::CommitCheck { member: name, epoch, partitions, transactional: false, version: None, .. } =
             question.call
         else {
-            return Ok(Decision::Skipped("the toy decides plain commits of the newest version alone".to_owned()));
+            return Ok(Decision::Skipped("the toy checks only non-transactional commits of the latest version".to_owned()));
         };
         let Some(given) = question.given.members.get(name).filter(|_| epoch.0 >= 0) else {
-            return Ok(Decision::Skipped("the toy decides for members alone".to_owned()));
+            return Ok(Decision::Skipped("the toy checks only commits from group members".to_owned()));
         };
         let owned = given.assigned.iter().chain(&given.pending_revocation);
         let member = Member {

@@ -1,5 +1,5 @@
-//! What a client does about the answer to a fetch, and which of its records an application is handed (docs/consumers.md 4, 9;
-//! docs/replication.md 3.7; Kafka's `FetchCollector`, `CompletedFetch`).
+//! Handles fetch responses, and selects the records that the application receives (docs/consumers.md 4 and 9; Kafka's
+//! `FetchCollector` and `CompletedFetch`).
 
 use std::collections::BTreeSet;
 
@@ -12,14 +12,14 @@ use super::slip::Slip;
 use super::state::{FetchState, Position};
 use crate::replica::error::ErrorCode;
 
-/// A fetch that is answered.
+/// The client's state when a fetch response arrives.
 #[derive(Debug, Clone, Copy)]
 pub struct Fetching<'a> {
-    /// What the client does about the partition by now.
+    /// The partition's current fetch state.
     pub state: FetchState,
-    /// Where it stands by now.
+    /// The current position.
     pub position: Option<&'a Position>,
-    /// Where it stood when it fetched.
+    /// The position when the request was sent.
     pub sent: &'a Position,
     /// `auto.offset.reset`.
     pub policy: ResetPolicy,
@@ -27,41 +27,47 @@ pub struct Fetching<'a> {
     pub from_follower: bool,
 }
 
-/// What a client does about the answer.
+/// The client's reaction to a fetch response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OnFetchReply {
-    /// Nothing.
+    /// Discard the response.
     Ignore,
-    /// The application is handed the records.
+    /// Return the records to the application.
     HandOut,
-    /// It asks for metadata, and goes to the leader.
+    /// Request metadata, and fetch from the leader instead of a preferred replica.
     AskForMetadata,
-    /// It fetches again.
+    /// Repeat the fetch.
     FetchAgain,
-    /// It leaves the preferred replica.
+    /// Forget the preferred replica, and fetch from the leader.
     LeaveReplica,
-    /// It asks where its epoch ends (7a).
+    /// Validate the position, because the leader reported a truncation (docs/consumers.md 7a).
     Validate,
-    /// It gives its position up.
+    /// Reset the position with this strategy.
     Reset(ResetStrategy),
-    /// The application is told.
+    /// Throw `OffsetOutOfRangeException`.
     ThrowOutOfRange,
 }
 
-/// The table, in its order. `error` is none for records.
+/// Decides how to handle a fetch response (docs/consumers.md 4). `error` is `None` for a successful one.
 #[must_use]
 pub fn on_fetch_reply(rules: Rules, fetching: Fetching<'_>, error: Option<ReadError>) -> OnFetchReply {
+    // A reset or validation has started since the request, so the response is obsolete.
     let Some(position) = fetching.position.filter(|_| fetching.state == FetchState::Fetching) else {
         return OnFetchReply::Ignore;
     };
     // Leader epochs restart in a recreated topic, so an equal epoch identifies the leader only within one topic id.
     let other_topic = fetching.sent.topic.is_some() && fetching.sent.topic != position.topic;
+    // The Java client compares only offsets, so it accepts late records from a former leader. The fixed variant also
+    // compares the leader and its epoch.
     let other_leader =
         rules.late_fetch == LateFetch::ByLeaderEpoch && (position.leader != fetching.sent.leader || other_topic);
     let late = position.offset != fetching.sent.offset || other_leader;
     match error {
+        // The records belong to an earlier position.
+        // Mutant: `LateRecordsHandedOut` returns them anyway.
         None if late && !rules.slips(Slip::LateRecordsHandedOut) => OnFetchReply::Ignore,
         None => OnFetchReply::HandOut,
+        // These errors suggest that our metadata is stale.
         Some(
             ReadError::ReplicaNotAvailable
             | ReadError::Kafka(
@@ -77,30 +83,35 @@ pub fn on_fetch_reply(rules: Rules, fetching: Fetching<'_>, error: Option<ReadEr
         Some(ReadError::Kafka(ErrorCode::OffsetOutOfRange)) => {
             let believes = rules.slips(Slip::OutOfRangeAtFollowerBelieved);
             match by_policy(fetching.policy) {
+                // A follower may just be lagging, so only the leader can confirm that the offset is out of range.
+                // Mutant: `OutOfRangeAtFollowerBelieved` trusts the follower.
                 _ if fetching.from_follower && !believes => OnFetchReply::LeaveReplica,
+                // The error concerns an earlier position.
+                // Mutant: `LateOutOfRangeUsed` applies it to the current one.
                 _ if late && !rules.slips(Slip::LateOutOfRangeUsed) => OnFetchReply::Ignore,
                 Some(strategy) => OnFetchReply::Reset(strategy),
                 None => OnFetchReply::ThrowOutOfRange,
             }
         }
-        // What was asked for had an epoch; the position has none since, and nothing to ask with.
+        // The error concerns an earlier position, or the current one has no epoch to validate.
         Some(ReadError::LogTruncation) if late || position.offset_epoch.is_none() => OnFetchReply::Ignore,
         Some(ReadError::LogTruncation) => OnFetchReply::Validate,
-        // UNKNOWN_LEADER_EPOCH among them: the broker is behind.
+        // This includes UNKNOWN_LEADER_EPOCH, where the broker's metadata is behind ours and will catch up.
         Some(_) => OnFetchReply::FetchAgain,
     }
 }
 
-/// What comes of records that were fetched.
+/// The result of processing fetched records.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Consumed {
-    /// What the application is handed.
+    /// The records that the application receives.
     pub handed_out: Vec<Record>,
-    /// What was gone past, by epoch and offset: markers and aborted records too.
+    /// The epoch and offset of every record that the position moves past, including markers and aborted records.
     pub passed: Vec<(Option<LeaderEpoch>, Offset)>,
 }
 
-/// Goes through the records from `position` on.
+/// Processes the fetched records from `position` on. Markers are never returned, and `read_committed` also skips
+/// aborted records.
 #[must_use]
 pub fn consume(rules: Rules, position: Offset, fetched: Fetched, read_committed: bool) -> Consumed {
     let mut waiting = fetched.aborted;
@@ -121,12 +132,15 @@ pub fn consume(rules: Rules, position: Offset, fetched: Fetched, read_committed:
         let is_aborted = record.producer.as_ref().is_some_and(|producer| aborted.contains(producer));
         match &record.entry {
             Entry::Marker { .. } => {
+                // The producer's later records belong to a new transaction.
+                // Mutant: `MarkerDoesNotEnd` treats them as aborted too.
                 if let (true, Some(producer)) = (record.is_abort(), &record.producer)
                     && !rules.slips(Slip::MarkerDoesNotEnd)
                 {
                     aborted.remove(producer);
                 }
             }
+            // Mutant: `AbortedHandedOut` returns aborted records.
             Entry::Value(_) if is_aborted && !rules.slips(Slip::AbortedHandedOut) => {}
             Entry::Value(_) => consumed.handed_out.push(record),
         }

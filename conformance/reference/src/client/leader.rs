@@ -1,5 +1,6 @@
-//! The brokers, as far as a client sees them: a log with its epochs, a high watermark, and what they answer
-//! (docs/consumers.md 2 to 4, 9; docs/replication.md 3.1 to 3.5). How records come from one to another is told to them.
+//! A simplified broker for testing consumers: a log, an epoch cache, a high watermark and the client-facing requests
+//! (docs/consumers.md 2 to 4 and 9; docs/replication.md 3.1 to 3.5). The caller replicates records between brokers
+//! directly.
 
 use std::collections::BTreeMap;
 
@@ -13,38 +14,38 @@ use crate::replica::error::ErrorCode;
 use crate::replica::message::OffsetSpec;
 use crate::storage::epoch_cache::{EpochCache, EpochEnd};
 
-/// What a broker is.
+/// A broker's role for the partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BrokerRole {
-    /// It has heard of no leader.
+    /// The broker has received no metadata for the partition.
     None,
-    /// It leads.
+    /// The broker leads the partition.
     Leader {
-        /// Whether it is the only replica in sync.
+        /// True if it is the only in-sync replica, so that appended records are committed at once.
         alone: bool,
-        /// Where its epoch began.
+        /// The log end offset when its leader epoch began.
         epoch_start: Offset,
     },
-    /// It follows.
+    /// The broker is a follower.
     Follower,
 }
 
-/// What a broker is set up with.
+/// A broker's settings.
 #[derive(Debug, Clone, Copy)]
 pub struct BrokerSetup {
-    /// Who it is.
+    /// The broker's id.
     pub broker: BrokerId,
-    /// Its rules, as far as brokers differ.
+    /// The variant's rules. The broker uses only the mutant.
     pub rules: Rules,
-    /// Whether its records have no epochs.
+    /// True if the log uses a message format without leader epochs.
     pub old_message_format: bool,
-    /// Whether its clients read what is committed alone.
+    /// True if the broker's clients use `read_committed`.
     pub read_committed: bool,
-    /// Whom it sends its clients to, and who serves them though it follows.
+    /// The preferred read replica (KIP-392). The leader redirects clients to it, and it serves them even as a follower.
     pub preferred: Option<BrokerId>,
 }
 
-/// A broker.
+/// A broker that serves one partition to consumers.
 #[derive(Debug, Clone)]
 pub struct Broker {
     setup: BrokerSetup,
@@ -56,40 +57,41 @@ pub struct Broker {
     topic: TopicId,
 }
 
-/// What a broker shows of itself.
+/// A read-only view of a broker's state.
 #[derive(Debug, Clone, Copy)]
 pub struct BrokerView<'a> {
-    /// What it is.
+    /// The broker's role for the partition.
     pub role: BrokerRole,
-    /// The leader epoch that it knows.
+    /// The latest leader epoch that the broker has applied.
     pub leader_epoch: LeaderEpoch,
-    /// Its log.
+    /// The records in its log, including uncommitted ones.
     pub log: &'a [Record],
-    /// Its epochs.
+    /// The log's leader epoch cache.
     pub epochs: &'a EpochCache,
-    /// Its high watermark.
+    /// The broker's own high watermark.
     pub high_watermark: Offset,
-    /// The topic.
+    /// The id of the topic that the log belongs to.
     pub topic: TopicId,
 }
 
-/// What a follower has when it has all that its leader has.
+/// The changes with which a follower catches up with its leader in one step.
 #[derive(Debug, Clone)]
 pub struct Followed {
-    /// In which epoch it follows.
+    /// The current leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// Where its log was cut.
+    /// The follower first removes its records from this offset on.
     pub truncate_to: Offset,
-    /// What it appended.
+    /// The records that it then appends.
     pub records: Vec<Record>,
-    /// Its epochs.
+    /// Its resulting epoch cache.
     pub epochs: EpochCache,
-    /// Its high watermark.
+    /// Its resulting high watermark.
     pub high_watermark: Offset,
 }
 
-/// Whether a leader sees a truncation by the epoch before the offset of a fetch: an epoch that is larger starts below that
-/// offset (7a, the draft of KIP-320).
+/// Implements the leader-side check in a draft of KIP-320 (docs/consumers.md 7a). `last_epoch` is the epoch of the
+/// client's record before `offset`. If a later epoch starts below `offset`, the leader has a different record there,
+/// and this returns [`ReadError::LogTruncation`].
 pub fn detect_truncation(
     epochs: &EpochCache,
     offset: Offset,
@@ -102,7 +104,7 @@ pub fn detect_truncation(
 }
 
 impl Broker {
-    /// A broker with an empty log.
+    /// Creates a broker with an empty log and no role.
     #[must_use]
     pub fn new(setup: BrokerSetup) -> Self {
         Self {
@@ -116,7 +118,7 @@ impl Broker {
         }
     }
 
-    /// What it shows.
+    /// Returns a view of the broker's state.
     #[must_use]
     pub const fn view(&self) -> BrokerView<'_> {
         BrokerView {
@@ -137,12 +139,12 @@ impl Broker {
         self.setup.rules.slips(slip)
     }
 
-    /// It leads, with the log that it has.
+    /// Makes the broker the leader in `epoch`, with its current log. `alone` means that no other replica is in sync.
     pub fn lead(&mut self, epoch: LeaderEpoch, alone: bool) {
         self.leader_epoch = epoch;
         self.role = BrokerRole::Leader { alone, epoch_start: self.log_end() };
         if !self.setup.old_message_format {
-            // Refused are epochs and offsets below 0.
+            // `assign` fails only for a negative epoch or offset.
             let _ = self.epochs.assign(epoch, self.log_end());
         }
         self.raise_if_alone();
@@ -154,7 +156,7 @@ impl Broker {
         }
     }
 
-    /// It follows, and has what its leader has.
+    /// Makes the broker a follower, and brings its log in line with the leader's.
     pub fn follow(&mut self, followed: Followed) {
         self.role = BrokerRole::Follower;
         self.leader_epoch = followed.leader_epoch;
@@ -164,7 +166,7 @@ impl Broker {
         self.high_watermark = followed.high_watermark.min(self.log_end());
     }
 
-    /// A leader appends; the offset of the first record.
+    /// Appends records as the leader, and returns the offset of the first.
     pub fn append(&mut self, entries: Vec<Entry>, producer: Option<&str>) -> Result<Offset, ReadError> {
         if !matches!(self.role, BrokerRole::Leader { .. }) {
             return Err(ErrorCode::NotLeaderOrFollower.into());
@@ -179,23 +181,23 @@ impl Broker {
         Ok(base)
     }
 
-    /// The followers in sync have everything below this offset.
+    /// Sets the high watermark, limited to the log end offset.
     pub fn set_high_watermark(&mut self, high_watermark: Offset) {
         self.high_watermark = high_watermark.min(self.log_end());
     }
 
-    /// The topic is there anew, in its first epoch.
+    /// Recreates the topic with a new id. The broker becomes a follower with an empty log in epoch 0.
     pub fn recreate(&mut self, topic: TopicId) {
         *self = Self { topic, role: BrokerRole::Follower, leader_epoch: LeaderEpoch(0), ..Self::new(self.setup) };
     }
 
-    /// The same broker, which serves whoever comes and sends nobody elsewhere.
+    /// Returns a copy of the broker without a preferred read replica, so that it redirects no client.
     #[must_use]
     pub fn serving_all(&self) -> Self {
         Self { setup: BrokerSetup { preferred: None, ..self.setup }, ..self.clone() }
     }
 
-    /// Answers.
+    /// Returns the response to a client's request.
     #[must_use]
     pub fn answer(&self, question: &Question) -> Answer {
         match question {
@@ -211,6 +213,7 @@ impl Broker {
             is_leader: matches!(self.role, BrokerRole::Leader { .. }),
             has_log: true,
         };
+        // Mutant: `ClientNotFenced` ignores the request's leader epoch.
         let requested = requested.filter(|_| !self.slips(Slip::ClientNotFenced));
         Ok(check_leader_epoch(local, requested, leader_required)?)
     }
@@ -238,16 +241,19 @@ impl Broker {
         Ok(Fetched { records, high_watermark, aborted, preferred: None })
     }
 
-    /// Up to where its clients read.
+    /// Returns the offset below which clients may read.
     fn limit(&self) -> Offset {
         match () {
+            // Mutant: serves uncommitted records.
             () if self.slips(Slip::ReadsAboveHighWatermark) => self.log_end(),
+            // Mutant: `ReadsOpenTransaction` ignores the last stable offset.
             () if self.setup.read_committed && !self.slips(Slip::ReadsOpenTransaction) => self.last_stable(),
             () => self.high_watermark,
         }
     }
 
-    /// Below it every transaction is decided, and below the high watermark.
+    /// Returns the last stable offset: the start of the oldest open transaction, or the high watermark if that is
+    /// lower.
     fn last_stable(&self) -> Offset {
         let mut open: BTreeMap<&str, Offset> = BTreeMap::new();
         for record in self.log.iter().filter(|record| record.offset < self.high_watermark) {
@@ -289,13 +295,16 @@ impl Broker {
     }
 
     fn epoch_end(&self, asked: &EpochQuestion) -> Result<EpochEnd, ReadError> {
+        // Mutant: `FollowerTellsEpochEnd` responds although the broker is not the leader.
         self.check(asked.current_leader_epoch, !self.slips(Slip::FollowerTellsEpochEnd))?;
         let end = self.epochs.end_offset_for(asked.epoch, self.log_end());
         let future = self.epochs.latest().is_some_and(|latest| asked.epoch > latest);
         Ok(match () {
+            // Mutant: an epoch that the log has not reached ends at the log end, instead of being undefined.
             () if future && self.slips(Slip::FutureEpochEnds) => {
                 EpochEnd { epoch: asked.epoch, end_offset: self.log_end() }
             }
+            // Mutant: reports the current leader epoch instead of the epoch that ends.
             () if end.is_defined() && self.slips(Slip::CurrentEpochAnswered) => {
                 EpochEnd { epoch: self.leader_epoch, ..end }
             }
@@ -311,7 +320,8 @@ impl Broker {
         let leader_epoch = Some(self.leader_epoch);
         let end = if self.setup.read_committed { self.last_stable() } else { self.high_watermark };
         let latest = || {
-            // KIP-207: the end is not told until it is as far as it was under the leader before.
+            // The previous leader may have reported a higher offset, so wait until our high watermark reaches the start
+            // of our epoch (KIP-207).
             if self.high_watermark < epoch_start {
                 return Err(ErrorCode::OffsetNotAvailable.into());
             }
@@ -321,8 +331,9 @@ impl Broker {
             OffsetSpec::Earliest => {
                 let first = self.log.first();
                 let offset = first.map_or(Offset(0), |record| record.offset);
-                // Of the cache, so that a leader that has written nothing has one too.
+                // The epoch comes from the cache, so that even a leader with an empty log has one.
                 let epoch = self.epochs.epoch_for_offset(offset);
+                // Mutant: `StartHasCurrentEpoch` reports the current leader epoch.
                 let epoch = if self.slips(Slip::StartHasCurrentEpoch) { leader_epoch } else { epoch };
                 Ok(FoundOffset { offset, epoch })
             }

@@ -1,5 +1,5 @@
-//! What a client and brokers send each other (docs/consumers.md 3, 4; Kafka's `FetchRequest`, `OffsetsForLeaderEpochRequest`,
-//! `ListOffsetsRequest`).
+//! The messages between a consumer and brokers (docs/consumers.md 3 and 4; Kafka's `FetchRequest`,
+//! `OffsetsForLeaderEpochRequest` and `ListOffsetsRequest`).
 
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset, TopicId};
 use super::record::Record;
@@ -7,119 +7,121 @@ use crate::replica::error::ErrorCode;
 use crate::replica::message::OffsetSpec;
 use crate::storage::epoch_cache::EpochEnd;
 
-/// A request of a client.
+/// A request from the client to a broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Request {
-    /// Who is asked.
+    /// The destination broker.
     pub to: BrokerId,
-    /// Its number.
+    /// The correlation id, which the response repeats.
     pub correlation: Correlation,
-    /// What is asked.
+    /// The request's body.
     pub question: Question,
 }
 
-/// What a client asks.
+/// The body of a client's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Question {
-    /// For records.
+    /// A `Fetch` request.
     Fetch(Fetch),
-    /// Where an epoch ends.
+    /// An `OffsetsForLeaderEpoch` request.
     EpochEnd(EpochQuestion),
-    /// For an offset.
+    /// A `ListOffsets` request.
     Offset(OffsetQuestion),
 }
 
-/// A fetch.
+/// A consumer's `Fetch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Fetch {
-    /// From where.
+    /// The first offset to return.
     pub offset: Offset,
-    /// The leader epoch that the client knows.
+    /// The leader epoch in the client's metadata.
     pub current_leader_epoch: Option<LeaderEpoch>,
-    /// The epoch before the offset (7a).
+    /// The epoch of the record before `offset`. Only variants in which the leader detects truncation send it
+    /// (docs/consumers.md 7a).
     pub last_epoch: Option<LeaderEpoch>,
-    /// The topic, if the request says.
+    /// The topic id, if the variant sends one.
     pub topic: Option<TopicId>,
 }
 
-/// Where does an epoch end?
+/// An `OffsetsForLeaderEpoch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EpochQuestion {
-    /// The epoch.
+    /// The epoch whose end offset is requested.
     pub epoch: LeaderEpoch,
-    /// The leader epoch that the client knows.
+    /// The leader epoch in the client's metadata.
     pub current_leader_epoch: Option<LeaderEpoch>,
 }
 
-/// Which offset?
+/// A `ListOffsets` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OffsetQuestion {
-    /// This one.
+    /// The offset to look up.
     pub spec: OffsetSpec,
-    /// The leader epoch that the client knows.
+    /// The leader epoch in the client's metadata.
     pub current_leader_epoch: Option<LeaderEpoch>,
 }
 
-/// The answer of a broker.
+/// A broker's response to a client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reply {
-    /// Who answers.
+    /// The responding broker.
     pub from: BrokerId,
-    /// What is answered.
+    /// The request's correlation id.
     pub correlation: Correlation,
-    /// The answer.
+    /// The response's body.
     pub answer: Answer,
 }
 
-/// What a broker answers.
+/// The body of a broker's response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Answer {
-    /// Records.
+    /// The response to `Fetch`.
     Fetched(Result<Fetched, ReadError>),
-    /// Where the epoch ends.
+    /// The response to `OffsetsForLeaderEpoch`.
     EpochEnd(Result<EpochEnd, ReadError>),
-    /// The offset.
+    /// The response to `ListOffsets`.
     Offset(Result<FoundOffset, ReadError>),
 }
 
-/// Records that were fetched.
+/// A successful fetch response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fetched {
-    /// They.
+    /// The records, including transaction markers.
     pub records: Vec<Record>,
-    /// The high watermark of the broker.
+    /// The responding broker's high watermark.
     pub high_watermark: Offset,
-    /// The transactions that were aborted: each producer with its first offset.
+    /// The producer and first offset of each aborted transaction in the fetched range.
     pub aborted: Vec<(String, Offset)>,
-    /// The follower to go to (KIP-392).
+    /// The preferred read replica, if the client should fetch from it instead (KIP-392).
     pub preferred: Option<BrokerId>,
 }
 
-/// An offset that was found.
+/// A successful `ListOffsets` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FoundOffset {
-    /// It.
+    /// The requested offset.
     pub offset: Offset,
-    /// The epoch there.
+    /// The epoch of the record at that offset, or the leader's epoch for the latest offset.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// Why a broker does not answer.
+/// An error in a broker's response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum ReadError {
-    /// One of Kafka's errors.
+    /// An error code that replication also uses.
     #[error("{0}")]
     Kafka(#[from] ErrorCode),
-    /// A larger epoch starts below the offset of the fetch: of the draft of KIP-320, and never shipped (7a).
+    /// A later epoch starts below the fetch offset. A draft of KIP-320 proposed this error, but it was never released
+    /// (docs/consumers.md 7a).
     #[error("LOG_TRUNCATION")]
     LogTruncation,
-    /// A replica that is not there (any more); brokers of this reference do not say it.
+    /// `REPLICA_NOT_AVAILABLE`. The client handles it, but the reference's brokers never return it.
     #[error("REPLICA_NOT_AVAILABLE")]
     ReplicaNotAvailable,
-    /// The same of a leader.
+    /// `LEADER_NOT_AVAILABLE`. The reference's brokers never return it.
     #[error("LEADER_NOT_AVAILABLE")]
     LeaderNotAvailable,
-    /// An error that this reference has no name for.
+    /// Any other error code.
     #[error("another error")]
     Other,
 }

@@ -1,48 +1,54 @@
-//! What a client knows of the leader (docs/consumers.md 2, 8; Kafka's `Metadata#updateLatestMetadata`,
-//! `#updateLastSeenEpochIfNewer`, `#currentLeader`; KIP-232, KIP-516).
+//! The client's metadata about the partition's leader (docs/consumers.md 2 and 8; Kafka's
+//! `Metadata#updateLatestMetadata`, `#updateLastSeenEpochIfNewer` and `#currentLeader`; KIP-232 and KIP-516).
 
 use super::names::{BrokerId, LeaderEpoch, TopicId};
 use super::rules::{Confirmation, Detection, Rules, TopicIdentity};
 use super::slip::Slip;
 use super::state::LeaderAndEpoch;
 
-/// What an answer of metadata says.
+/// The partition's entry in a metadata response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Heard {
     /// The leader, if there is one.
     pub leader: Option<BrokerId>,
-    /// Its epoch, if that is told and can be relied on.
+    /// The leader epoch, if the response has a reliable one.
     pub epoch: Option<LeaderEpoch>,
-    /// The topic.
+    /// The topic id.
     pub topic: TopicId,
 }
 
-/// What a client knows.
+/// The last accepted metadata, and the highest leader epoch that the client has seen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Metadata {
     heard: Option<Heard>,
     last_seen: Option<LeaderEpoch>,
 }
 
-/// Whether an answer is taken, by the last epoch and the topic that the client has seen.
+/// Returns true if the client accepts the metadata in `heard`, given the last epoch that it has seen and its current
+/// topic id.
 #[must_use]
 pub fn accept_metadata(rules: Rules, last_seen: Option<LeaderEpoch>, known: Option<TopicId>, heard: Heard) -> bool {
     let not_older = match (heard.epoch, last_seen) {
+        // An older epoch could lead us back to a former leader.
+        // Mutant: `OlderMetadataTaken` accepts it.
         (Some(epoch), Some(last_seen)) => epoch >= last_seen || rules.slips(Slip::OlderMetadataTaken),
-        // It says nothing that could be compared.
+        // Without two epochs there is nothing to compare.
         _ => true,
     };
     match (rules.detection, rules.topic, known) {
+        // Clients before KIP-320 accept any metadata.
         (Detection::None, ..) => true,
+        // KIP-232's partition epoch rises across recreations. The ids stand in for it here.
         (_, TopicIdentity::PartitionEpoch, Some(known)) if heard.topic != known => heard.topic > known,
         (_, TopicIdentity::LeaderEpoch | TopicIdentity::PartitionEpoch, _) | (_, _, None) => not_older,
+        // Epochs restart in a recreated topic, so another topic id overrides the epoch check (KIP-516).
         (_, TopicIdentity::IdOfMetadata | TopicIdentity::Id, Some(known)) => heard.topic != known || not_older,
     }
 }
 
 impl Metadata {
-    /// Takes an answer over, or not.
-    pub(super) fn hear(&mut self, rules: Rules, heard: Heard) {
+    /// Applies a metadata response unless it is stale.
+    pub(super) fn update(&mut self, rules: Rules, heard: Heard) {
         let known = self.heard.map(|heard| heard.topic);
         if accept_metadata(rules, self.last_seen, known, heard) {
             self.heard = Some(heard);
@@ -50,20 +56,23 @@ impl Metadata {
         }
     }
 
-    /// An epoch was seen elsewhere: with a committed offset, a seek, or an answer. As Kafka has it, an epoch that is seen
-    /// before any of metadata is none that metadata could be older than.
+    /// Raises the last seen epoch from a committed offset, a seek or a `ListOffsets` response.
+    ///
+    /// Kafka ignores an epoch that arrives before the first metadata. Variants with the fixed validation rule,
+    /// `Confirmation::EndOffsetAndEpoch`, keep it.
     pub(super) fn raise_last_seen(&mut self, rules: Rules, epoch: Option<LeaderEpoch>) {
         let newer = match (epoch, self.last_seen) {
             (Some(epoch), Some(last_seen)) => epoch > last_seen,
             (Some(_), None) => self.heard.is_none() && rules.confirmation == Confirmation::EndOffsetAndEpoch,
             (None, _) => false,
         };
+        // Mutant: `SeenEpochNotRaised` ignores all such epochs.
         if newer && !rules.slips(Slip::SeenEpochNotRaised) {
             self.last_seen = epoch;
         }
     }
 
-    /// The leader; none while a newer epoch was seen than the one that it led in when the client heard of it.
+    /// Returns the current leader. It is unknown while the client has seen a newer epoch than its metadata has.
     pub(super) fn current_leader(&self) -> LeaderAndEpoch {
         match (self.heard, self.last_seen) {
             (Some(heard), last_seen) if last_seen.is_none() || heard.epoch == last_seen => {
@@ -73,7 +82,7 @@ impl Metadata {
         }
     }
 
-    /// The topic, as far as it is known.
+    /// Returns the topic id, once metadata has arrived.
     pub(super) fn topic(&self) -> Option<TopicId> {
         self.heard.map(|heard| heard.topic)
     }

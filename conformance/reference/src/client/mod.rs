@@ -1,23 +1,22 @@
-//! A client that reads one partition, and the brokers as far as it sees them, written from the protocol's specification
-//! (docs/consumers.md) to be read beside it: what KIP-320 made of the consumer, what was proposed for it, and what would be
-//! right.
+//! A consumer of one partition, and simplified brokers for it, as specified in docs/consumers.md. It implements
+//! KIP-320, the alternatives from that KIP's discussion, and a fixed variant.
 //!
-//! The decisions stand alone, each in the file that has the name of its subject:
+//! The decisions are pure functions, with one module per subject:
 //!
-//! | Section | File |
+//! | Section | Module |
 //! | --- | --- |
-//! | 1 states and positions | [`state`] |
-//! | 2, 8 who leads, of which topic | [`metadata`] |
-//! | 2, 3 whether a position stands | [`validation`] |
-//! | 4, 9 what is made of records | [`fetching`] |
-//! | 5, 7 where to go on without a position | [`reset`] |
-//! | 7c what was read | [`history`] |
+//! | 1 fetch states and positions | [`state`] |
+//! | 2, 8 leaders and topic ids | [`metadata`] |
+//! | 2, 3 position validation | [`validation`] |
+//! | 4, 9 fetch responses | [`fetching`] |
+//! | 5, 7 offset resets | [`reset`] |
+//! | 7c the client's epoch cache | [`history`] |
 //!
-//! The client around them: [`reader`] (what it remembers, and its inputs), `positions` (how its position changes),
-//! `requests` (what it asks, and the answers), with [`message`] as what goes to the brokers and back. [`leader`] is a broker.
+//! [`reader`] holds the client's state and handles its inputs, `positions` changes its position, and `requests` sends
+//! requests and applies responses. [`message`] defines those messages, and [`leader`] is the broker.
 //!
-//! There is no clock, no randomness and no thread in here. What differs between clients is a value in [`rules`]; what a fix
-//! undoes is a [`slip`].
+//! The client has no clock, randomness or threads. [`rules`] holds the differences between variants, and [`slip`] lists
+//! the mutants.
 
 pub mod fetching;
 pub mod history;

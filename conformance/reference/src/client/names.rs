@@ -1,12 +1,12 @@
-//! The numbers and names of a client (docs/consumers.md). Brokers, offsets and leader epochs are replication's.
+//! The client's id types. Broker ids, offsets and leader epochs are shared with replication.
 
 pub use crate::replica::names::{BrokerId, Correlation, LeaderEpoch, Offset};
 
-/// The id of a topic; a topic that is created anew has another one (KIP-516).
+/// A topic id. A recreated topic gets a new one (KIP-516).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct TopicId(pub u16);
 
 impl TopicId {
-    /// That of the first topic, and of requests that do not say.
+    /// The id of the original topic, and the default where no id is given.
     pub const FIRST: Self = Self(1);
 }

@@ -1,5 +1,5 @@
-//! How a client's position changes: by the application, by the group, by a new leader, by a reset (docs/consumers.md 2, 5;
-//! Kafka's `SubscriptionState#seekUnvalidated`, `#maybeValidatePositionForCurrentLeader`, `#requestOffsetReset`).
+//! Changes the client's position after a seek, a committed offset, a leader change or a reset (docs/consumers.md 2 and
+//! 5; Kafka's `SubscriptionState#seekUnvalidated`, `#maybeValidatePositionForCurrentLeader` and `#requestOffsetReset`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::reader::{Client, Exception, Place, Returned};
@@ -10,7 +10,7 @@ use super::state::{FetchState, LeaderAndEpoch, Position};
 use super::validation::{OnLeader, on_leader};
 
 impl Client {
-    /// Whether requests and positions have epochs at all.
+    /// Returns false for clients before KIP-320, whose requests and positions have no epochs.
     pub(super) fn has_epochs(&self) -> bool {
         self.setup.rules.detection != Detection::None
     }
@@ -21,11 +21,13 @@ impl Client {
         self.metadata.raise_last_seen(self.setup.rules, epoch.filter(|_| comparable));
     }
 
-    /// The application seeks. Nobody is asked who led before the epoch of the seek.
+    /// Handles the application's `seek`. Its epoch counts as seen, so the client will not contact a leader of an older
+    /// epoch.
     pub(super) fn seek(&mut self, place: Place, nearest: bool) {
         let epoch = place.epoch.filter(|_| self.has_epochs()).or(self.epoch_of_sought(place.offset));
         self.raise_last_seen(epoch);
         let leader = self.metadata.current_leader();
+        // Mutant: `SeekNotValidated` fetches without validating.
         let validates = !self.slips(Slip::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);
         if let Some(partition) = &mut self.partition {
@@ -33,8 +35,8 @@ impl Client {
         }
     }
 
-    /// The epoch before an offset to which an application seeks without one: what is remembered, or what the leader is told
-    /// (7a to 7d).
+    /// Returns an offset epoch for a seek that has none. It comes from the epoch history, or from the last consumed
+    /// record if the leader detects truncation (docs/consumers.md 7a to 7d).
     fn epoch_of_sought(&self, offset: Offset) -> Option<LeaderEpoch> {
         let partition = self.partition.as_ref()?;
         match self.setup.rules.detection {
@@ -46,7 +48,7 @@ impl Client {
         }
     }
 
-    /// The client stands here, and asks whether that stands if it can.
+    /// Sets the position. If `validates` is true and both epochs are known, the client validates it before fetching.
     pub(super) fn go_to(
         &mut self,
         offset: Offset,
@@ -67,8 +69,9 @@ impl Client {
         partition.nearest = false;
     }
 
-    /// The client has no position until it has been told this offset.
+    /// Drops the position and waits for a `ListOffsets` response to supply a new one.
     pub(super) fn give_up_position(&mut self, strategy: ResetStrategy) {
+        // Mutant: keeps a placeholder position with offset -1 (KAFKA-10123).
         let keeps = self.slips(Slip::ResetKeepsPosition);
         let Some(partition) = &mut self.partition else { return };
         partition.state = FetchState::AwaitReset;
@@ -81,15 +84,17 @@ impl Client {
         partition.position = keeps.then_some(none);
     }
 
-    /// The client goes on where its group has committed.
-    pub(super) fn go_on_at(&mut self, place: Place) {
+    /// Sets the position to the group's committed offset.
+    pub(super) fn resume_from_commit(&mut self, place: Place) {
         let epoch = place.epoch.filter(|_| self.has_epochs());
         self.raise_last_seen(epoch);
+        // Mutant: `CommittedNotValidated` fetches without validating.
         let validates = !self.slips(Slip::CommittedNotValidated);
         self.go_to(place.offset, epoch, self.metadata.current_leader(), validates);
     }
 
-    /// What a poll does first: a position if there is none, and the leader as it is known now.
+    /// Runs at the start of a poll. Starts a reset if there is no position, and applies topic and leader changes.
+    /// Returns the exception that this causes, if any.
     pub(super) fn update_position(&mut self) -> Option<Returned> {
         let partition = self.partition.as_mut()?;
         if partition.state == FetchState::Initializing {
@@ -104,7 +109,8 @@ impl Client {
         })
     }
 
-    /// A topic that was created anew has none of what was read (8).
+    /// Detects a recreated topic, which has none of the consumed records. The client then resets its position or throws
+    /// (docs/consumers.md 8).
     fn follow_topic(&mut self) -> Option<Returned> {
         let known = self.metadata.topic()?;
         let has_topic = self.setup.rules.position_has_topic();
@@ -129,19 +135,20 @@ impl Client {
         None
     }
 
-    /// Whether the position is of an earlier topic, so that nothing can be asked about it.
+    /// Returns true if the position belongs to a deleted topic, so that no leader can validate it.
     pub(super) fn is_of_another_topic(&self, position: &Position) -> bool {
         let other = position.topic.is_some() && position.topic != self.metadata.topic();
         other && self.setup.rules.position_has_topic()
     }
 
-    /// A leader that the client has not known makes it ask.
+    /// Applies the current leader to the position, and starts validation if the leader or its epoch changed.
     fn follow_leader(&mut self) {
         let (rules, leader) = (self.setup.rules, self.metadata.current_leader());
         let can_ask = !self.setup.old_brokers;
         if self.position().is_some_and(|position| self.is_of_another_topic(&position)) {
             return;
         }
+        // Mutant: keeps the preferred replica that the previous leader chose.
         let keeps_preferred = self.slips(Slip::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };

@@ -1,11 +1,11 @@
-//! A client with one partition, and its application (docs/consumers.md 1 to 5).
+//! A consumer of one partition, as a state machine (docs/consumers.md 1 to 5).
 //!
 //! ```text
 //!  Input ──▶ Client ──▶ Effects: requests, and what the application's poll returns
 //! ```
 //!
-//! One input is one step: an answer is handled in it, and whatever the client asks next goes out in it, unless the poll ends
-//! by throwing.
+//! Each input is handled in one step. That step also sends the client's next requests, unless the poll throws an
+//! exception.
 
 use std::collections::BTreeMap;
 
@@ -20,75 +20,76 @@ use super::slip::Slip;
 use super::state::{FetchState, LeaderAndEpoch, Position};
 use crate::storage::epoch_cache::{EpochEnd, EpochEntry};
 
-/// How a client is set up.
+/// A client's settings.
 #[derive(Debug, Clone, Copy)]
 pub struct ClientSetup {
-    /// Its rules.
+    /// The variant's rules.
     pub rules: Rules,
     /// `auto.offset.reset`.
     pub policy: ResetPolicy,
-    /// Whether `isolation.level` is `read_committed`.
+    /// True if `isolation.level` is `read_committed`.
     pub read_committed: bool,
-    /// Whether the brokers are so old that they cannot be asked for epochs, and that those of metadata cannot be relied on.
+    /// True if the brokers are too old to serve `OffsetsForLeaderEpoch` to clients. The epochs in their metadata are
+    /// also unreliable.
     pub old_brokers: bool,
 }
 
-/// An offset, and the epoch of the record before it.
+/// An offset and the epoch of the record before it, as in a commit or a seek.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Place {
-    /// The offset.
+    /// The offset of the next record to consume.
     pub offset: Offset,
-    /// The epoch, if it is known.
+    /// The leader epoch of the previous record, if known.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// What comes to a client.
+/// An application call, a network event or a timeout.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Input {
-    /// The partition is assigned.
+    /// The partition is assigned to the client.
     Assign {
-        /// What the group has committed.
+        /// The group's committed offset, if any.
         committed: Option<Place>,
-        /// What the application has kept of the epochs that it read.
+        /// The epoch history that the application has stored (docs/consumers.md 7d).
         history: Vec<EpochEntry>,
     },
-    /// The application seeks.
+    /// The application calls `seek`.
     Seek(Place),
-    /// It seeks to an edge of the log.
+    /// The application requests a reset, as with `seekToBeginning` or `seekToEnd`.
     SeekTo(ResetStrategy),
-    /// It seeks to the nearest place (7g).
+    /// The application calls the proposed `seekToNearest` (docs/consumers.md 7g).
     SeekToNearest(Place),
-    /// It looks up where a place is now (7e).
+    /// The application calls the proposed `findOffsets` to learn where to resume (docs/consumers.md 7e).
     FindOffset(Place),
-    /// It polls.
+    /// The application calls `poll`.
     Poll,
-    /// Metadata come.
+    /// A metadata response arrives.
     Metadata {
-        /// The leader.
+        /// The partition's leader, if it has one.
         leader: Option<BrokerId>,
-        /// Its epoch, if that is told.
+        /// The leader epoch, if the response has one.
         epoch: Option<LeaderEpoch>,
-        /// The topic.
+        /// The topic id.
         topic: TopicId,
     },
-    /// An answer comes.
+    /// A broker's response arrives.
     Deliver(Reply),
-    /// A request has failed.
+    /// A request times out or loses its connection.
     Fail(Correlation),
-    /// What the client waits for runs out.
+    /// The retry backoff ends.
     Elapse,
-    /// A new process.
+    /// The client restarts and loses its state.
     Restart,
 }
 
-/// What a poll throws.
+/// An exception that `poll` throws.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exception {
     /// `LogTruncationException`.
     LogTruncation {
-        /// The position.
+        /// The client's position.
         offset: Offset,
-        /// What the leader answered, where that says where the logs part.
+        /// The epoch and offset at which the logs diverge, if known.
         divergent: Option<EpochEnd>,
     },
     /// `OffsetOutOfRangeException`, at this position.
@@ -97,40 +98,40 @@ pub enum Exception {
     NoOffset,
 }
 
-/// What the application is given.
+/// A result for the application.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Returned {
-    /// Records; at least one.
+    /// At least one record.
     Records(Vec<Record>),
-    /// An exception.
+    /// The call throws this exception.
     Thrown(Exception),
-    /// The offset that it looked up.
+    /// The result of [`Input::FindOffset`].
     Found(Offset),
 }
 
-/// What comes of an input.
+/// The output of one step.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Effects {
-    /// Requests.
+    /// The requests that the client sends.
     pub requests: Vec<Request>,
-    /// What the application is given.
+    /// The result for the application, if any.
     pub returned: Option<Returned>,
 }
 
-/// A request that is not answered.
+/// The context of a request in flight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Asked {
     /// Records, at this position.
     Records(Position),
-    /// Whether this position stands.
+    /// The validation of this position.
     Validation(Position),
-    /// An offset.
+    /// A `ListOffsets` request for this reset.
     Offset(ResetStrategy),
-    /// Where a place is now.
+    /// A lookup for [`Input::FindOffset`].
     Lookup(Place),
 }
 
-/// The partition.
+/// The client's state for its assigned partition.
 #[derive(Debug, Clone)]
 pub(super) struct Partition {
     pub(super) state: FetchState,
@@ -138,19 +139,19 @@ pub(super) struct Partition {
     /// The group's committed offset, until the first poll fetches it.
     committed: Option<Place>,
     pub(super) reset: Option<ResetStrategy>,
-    /// Whether nothing is asked until time has passed: the answer is awaited, or was an error.
+    /// True while a validation or reset request is in flight, or backing off after an error.
     pub(super) waits: bool,
     /// True if that wait is for a response, and so outlasts a back-off. Any error turns it into a back-off.
     pub(super) in_flight: bool,
-    /// The place before its position that it asks about, to tell where the logs part (7c).
+    /// An earlier position that the client is validating to find the exact divergence (docs/consumers.md 7c).
     pub(super) walk: Option<Position>,
     pub(super) preferred: Option<BrokerId>,
-    /// Whether the application wants the nearest place (7g).
+    /// True if the position comes from `seekToNearest` (docs/consumers.md 7g).
     pub(super) nearest: bool,
     pub(super) history: History,
 }
 
-/// A client. See the module.
+/// A consumer of one partition. [`Client::handle`] drives it.
 #[derive(Debug)]
 pub struct Client {
     pub(super) setup: ClientSetup,
@@ -164,7 +165,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client without a partition.
+    /// Creates a client without an assigned partition.
     #[must_use]
     pub fn new(setup: ClientSetup) -> Self {
         Self {
@@ -178,7 +179,7 @@ impl Client {
         }
     }
 
-    /// Handles one input.
+    /// Handles one input, and returns the resulting requests and the application's result.
     pub fn handle(&mut self, input: Input) -> Effects {
         let polls =
             matches!(input, Input::Poll | Input::Metadata { .. } | Input::Deliver(_) | Input::Fail(_) | Input::Elapse);
@@ -193,7 +194,7 @@ impl Client {
             returned => returned,
         };
         if polls && matches!(returned, Some(Returned::Records(_))) {
-            // The next ones are under way when the application has these.
+            // Like Kafka's consumer, send the next fetch before returning the records.
             self.fetch();
         }
         if looks_up {
@@ -210,7 +211,7 @@ impl Client {
             Input::SeekTo(strategy) => self.give_up_position(strategy),
             Input::FindOffset(place) => self.lookup = Some(place),
             Input::Poll => {}
-            Input::Metadata { leader, epoch, topic } => self.hear(leader, epoch, topic),
+            Input::Metadata { leader, epoch, topic } => self.update_metadata(leader, epoch, topic),
             Input::Deliver(reply) => return self.on_reply(reply),
             Input::Fail(correlation) => self.on_failure(correlation),
             Input::Elapse => self.elapse(),
@@ -245,15 +246,16 @@ impl Client {
     fn fetch_committed(&mut self) {
         let initializing = self.partition.as_mut().filter(|partition| partition.state == FetchState::Initializing);
         if let Some(place) = initializing.and_then(|partition| partition.committed.take()) {
-            self.go_on_at(place);
+            self.resume_from_commit(place);
         }
     }
 
-    fn hear(&mut self, leader: Option<BrokerId>, epoch: Option<LeaderEpoch>, topic: TopicId) {
+    fn update_metadata(&mut self, leader: Option<BrokerId>, epoch: Option<LeaderEpoch>, topic: TopicId) {
+        // Mutant: `UnreliableEpochUsed` trusts the epochs of old brokers (KAFKA-9840).
         let relied_on = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
         let epoch = epoch.filter(|_| relied_on && self.has_epochs());
         let before = self.metadata.topic();
-        self.metadata.hear(self.setup.rules, Heard { leader, epoch, topic });
+        self.metadata.update(self.setup.rules, Heard { leader, epoch, topic });
         let changed = before.is_some() && before != self.metadata.topic();
         if let Some(partition) = self.partition.as_mut().filter(|_| changed && self.setup.rules.position_has_topic()) {
             // Epochs restart in a recreated topic, so the remembered ones say nothing about it.
@@ -264,7 +266,7 @@ impl Client {
         }
     }
 
-    /// Sends a question, and remembers what it was.
+    /// Queues a request, and stores its context until the response arrives.
     pub(super) fn ask(&mut self, to: BrokerId, asked: Asked, question: super::message::Question) {
         let correlation = self.next_correlation;
         self.next_correlation = Correlation(correlation.0.wrapping_add(1));
@@ -272,40 +274,41 @@ impl Client {
         self.requests.push(Request { to, correlation, question });
     }
 
-    /// What the client does about its partition.
+    /// Returns the partition's fetch state.
     #[must_use]
     pub fn fetch_state(&self) -> FetchState {
         self.partition.as_ref().map_or(FetchState::Initializing, |partition| partition.state)
     }
 
-    /// Where it stands.
+    /// Returns the position, including one that still awaits validation.
     #[must_use]
     pub fn position(&self) -> Option<Position> {
         let partition = self.partition.as_ref()?;
         partition.position.filter(|_| partition.state.has_position())
     }
 
-    /// What it tells its application: nothing while that is not confirmed.
+    /// Returns the offset that the application would get from `position()`. It is `None` until the client is fetching.
     #[must_use]
     pub fn confirmed_offset(&self) -> Option<Offset> {
         self.position().filter(|_| self.fetch_state() == FetchState::Fetching).map(|position| position.offset)
     }
 
-    /// What it would commit.
+    /// Returns the offset and epoch that the client would commit now.
     #[must_use]
     pub fn committed(&self) -> Option<Place> {
         let position = self.position()?;
+        // Mutant: `CommitsWithoutEpoch` omits the epoch (KAFKA-19902).
         let epoch = position.offset_epoch.filter(|_| !self.slips(Slip::CommitsWithoutEpoch));
         Some(Place { offset: position.offset, epoch })
     }
 
-    /// The epochs that it has read, where it remembers them.
+    /// Returns the epochs of the consumed records, if the variant keeps them.
     #[must_use]
     pub fn history(&self) -> Option<&History> {
         self.partition.as_ref().map(|partition| &partition.history).filter(|_| self.setup.rules.remembers())
     }
 
-    /// All that it waits for fails, and it does not poll.
+    /// Fails all requests in flight, without polling.
     pub fn lose_requests(&mut self) {
         let lost: Vec<_> = self.outstanding().collect();
         for correlation in lost {
@@ -313,7 +316,7 @@ impl Client {
         }
     }
 
-    /// The requests that it waits for.
+    /// Returns the correlation ids of the requests in flight.
     pub fn outstanding(&self) -> impl Iterator<Item = Correlation> + '_ {
         self.outstanding.keys().copied()
     }

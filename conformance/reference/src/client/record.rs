@@ -1,15 +1,15 @@
-//! A record as a reader sees it (docs/consumers.md 4, 9).
+//! A record as a consumer sees it (docs/consumers.md 4 and 9).
 
 use super::names::{LeaderEpoch, Offset};
 
-/// What a record is.
+/// A record's content.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Entry {
-    /// A value, which an application is handed.
+    /// Application data.
     Value(String),
-    /// The end of its producer's transaction, which is for the client alone.
+    /// A transaction marker, which the application never receives.
     Marker {
-        /// Whether it was committed.
+        /// True for COMMIT, false for ABORT.
         committed: bool,
     },
 }
@@ -17,37 +17,37 @@ pub enum Entry {
 /// A record in a log.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Its offset.
+    /// The record's offset in the log.
     pub offset: Offset,
-    /// The epoch of its leader; [`LeaderEpoch::NONE`] in a format that has none.
+    /// The leader epoch in which it was written, or [`LeaderEpoch::NONE`] in an old message format.
     pub epoch: LeaderEpoch,
-    /// What it is.
+    /// The data or marker.
     pub entry: Entry,
-    /// Whose transaction it belongs to.
+    /// The producer, if the record is part of a transaction.
     pub producer: Option<String>,
 }
 
 impl Record {
-    /// Its epoch, where it has one.
+    /// Returns the record's leader epoch, or `None` in an old message format.
     #[must_use]
     pub fn known_epoch(&self) -> Option<LeaderEpoch> {
         Some(self.epoch).filter(|epoch| *epoch != LeaderEpoch::NONE)
     }
 
-    /// Its time, where a look-up by time needs one: later epochs are later, and later offsets within them.
+    /// Returns a synthetic timestamp for lookups by time. It rises with the epoch and with the offset.
     #[must_use]
     pub fn timestamp(&self) -> i64 {
         timestamp(self.epoch, self.offset)
     }
 
-    /// Whether it ends a transaction that was aborted.
+    /// Returns true for an ABORT marker.
     #[must_use]
     pub const fn is_abort(&self) -> bool {
         matches!(self.entry, Entry::Marker { committed: false })
     }
 }
 
-/// The time of the record at `offset`, written in `epoch`.
+/// Returns the synthetic timestamp of the record at `offset` that was written in `epoch`.
 #[must_use]
 pub fn timestamp(epoch: LeaderEpoch, offset: Offset) -> i64 {
     i64::from(epoch.0).saturating_mul(10).saturating_add(offset.0)

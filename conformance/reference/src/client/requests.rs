@@ -1,4 +1,5 @@
-//! What a client asks, and what it does about the answers (docs/consumers.md 3 to 5; Kafka's `OffsetFetcher`, `Fetcher`).
+//! Sends the client's requests and applies their responses (docs/consumers.md 3 to 5; Kafka's `OffsetFetcher` and
+//! `Fetcher`).
 
 use super::fetching::{Fetching, OnFetchReply, consume, on_fetch_reply};
 use super::history::{History, divergence};
@@ -13,7 +14,7 @@ use super::validation::{OnValidationReply, Validating, on_validation_reply};
 use crate::storage::epoch_cache::EpochEnd;
 
 impl Client {
-    /// Polls until nothing more happens.
+    /// Runs one poll: updates the position, then sends every request that is due. Returns an exception, if any.
     pub(super) fn run(&mut self) -> Option<Returned> {
         if let Some(thrown) = self.update_position() {
             return Some(thrown);
@@ -29,6 +30,7 @@ impl Client {
         let Some(partition) = &self.partition else { return };
         let Some(position) = partition.position else { return };
         let about = partition.walk.unwrap_or(position);
+        // Mutant: `OldBrokersAsked` sends a request version that the broker lacks (KAFKA-8422).
         let can_ask = !self.setup.old_brokers || self.slips(Slip::OldBrokersAsked);
         let waits = partition.waits || !can_ask;
         if partition.state != FetchState::AwaitValidation || waits || self.is_of_another_topic(&position) {
@@ -53,10 +55,11 @@ impl Client {
         self.wait(true);
     }
 
-    /// One fetch at each broker.
+    /// Sends a fetch, unless one is already in flight to the same broker.
     pub(super) fn fetch(&mut self) {
         let fetches = |state| match state {
             FetchState::Fetching => true,
+            // Mutant: `FetchesWhileValidating` fetches from an unvalidated position.
             FetchState::AwaitValidation => self.slips(Slip::FetchesWhileValidating),
             FetchState::Initializing | FetchState::AwaitReset => false,
         };
@@ -89,7 +92,7 @@ impl Client {
         self.ask(leader, Asked::Lookup(place), Question::EpochEnd(question));
     }
 
-    /// Time passes. What is asked for and not answered is awaited further: that it fails is another event.
+    /// Ends the backoff. A request in flight is still awaited, because its timeout is a separate input.
     pub(super) fn elapse(&mut self) {
         if let Some(partition) = &mut self.partition {
             partition.waits &= partition.in_flight;
@@ -116,7 +119,7 @@ impl Client {
         }
     }
 
-    /// An answer comes. One that is not awaited any more is dropped.
+    /// Handles a response. It is dropped if its request has already failed.
     pub(super) fn on_reply(&mut self, reply: Reply) -> Option<Returned> {
         let (from, asked) = self.outstanding.remove(&reply.correlation)?;
         match (asked, reply.answer) {
@@ -127,7 +130,7 @@ impl Client {
                 None
             }
             (Asked::Lookup(place), Answer::EpochEnd(end)) => self.on_found(place, end),
-            // No answer to what was asked.
+            // The response does not match the request's type, so treat it as a failure.
             _ => {
                 self.wait(false);
                 None
@@ -173,6 +176,7 @@ impl Client {
 
     fn hand_out(&mut self, fetched: Fetched) -> Option<Returned> {
         let (rules, read_committed) = (self.setup.rules, self.setup.read_committed);
+        // Mutant: `RecordEpochDropped` leaves the position without an offset epoch.
         let (has_epochs, keeps_epoch) = (self.has_epochs(), !self.slips(Slip::RecordEpochDropped));
         let partition = self.partition.as_mut()?;
         if fetched.preferred.is_some() {
@@ -232,6 +236,8 @@ impl Client {
                 self.give_up_position(strategy);
             }
             OnValidationReply::Throw(divergent) => {
+                // The state stays `AwaitValidation`, so the exception recurs until the application seeks.
+                // Mutant: `TruncationToldOnce` resumes fetching.
                 if self.slips(Slip::TruncationToldOnce)
                     && let Some(partition) = &mut self.partition
                 {
@@ -241,6 +247,7 @@ impl Client {
                 (partition.walk, partition.in_flight) = (None, false);
                 let position = partition.position.map_or(sent.offset, |position| position.offset);
                 let offset = match divergent {
+                    // Mutant: reports the divergent offset as the position (KAFKA-10113).
                     Some(end) if self.slips(Slip::DivergentOffsetAsPosition) => end.end_offset,
                     _ => position,
                 };
@@ -250,7 +257,7 @@ impl Client {
         None
     }
 
-    /// The logs part before the position.
+    /// Moves the position back to the divergence, and forgets the history beyond it.
     fn move_to(&mut self, offset: Offset, epoch: Option<LeaderEpoch>, state: FetchState) {
         let Some(partition) = &mut self.partition else { return };
         if let Some(position) = &mut partition.position {
@@ -268,6 +275,8 @@ impl Client {
         let awaited = partition.state == FetchState::AwaitReset && partition.reset == Some(strategy);
         match found {
             Err(_) => self.wait(false),
+            // The application has sought or requested another reset since the request.
+            // Mutant: `LateOffsetUsed` applies the response anyway.
             Ok(_) if !awaited && !self.slips(Slip::LateOffsetUsed) => {}
             Ok(found) => {
                 let leader = self.metadata.current_leader();

@@ -1,5 +1,5 @@
-//! Where a client goes on that gives its position up (docs/consumers.md 5, 7; Kafka's `OffsetFetcher#resetPositionIfNeeded`,
-//! `AutoOffsetResetStrategy`).
+//! Chooses the offset at which a client resumes after it drops its position (docs/consumers.md 5 and 7; Kafka's
+//! `OffsetFetcher#resetPositionIfNeeded` and `AutoOffsetResetStrategy`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::record::{Record, timestamp};
@@ -9,19 +9,19 @@ use crate::replica::message::OffsetSpec;
 use crate::storage::epoch_cache::EpochCache;
 use crate::storage::names::Millis;
 
-/// Which offset a client asks for.
+/// The offset that a reset requests with `ListOffsets`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResetStrategy {
-    /// The start of the log.
+    /// The log start offset.
     Earliest,
-    /// Its end.
+    /// The latest offset that the client may read.
     Latest,
-    /// That of the first record of this time or a later one.
+    /// The offset of the first record with this timestamp or a later one.
     Timestamp(i64),
 }
 
 impl ResetStrategy {
-    /// What is asked for.
+    /// Converts the strategy to a `ListOffsets` query.
     #[must_use]
     pub const fn spec(self) -> OffsetSpec {
         match self {
@@ -31,7 +31,7 @@ impl ResetStrategy {
         }
     }
 
-    /// By the time of the record before a position.
+    /// Returns a reset to the timestamp of the record before `position`.
     #[must_use]
     pub fn of_last_record(position: &Position) -> Self {
         let epoch = position.offset_epoch.unwrap_or(LeaderEpoch::NONE);
@@ -39,7 +39,7 @@ impl ResetStrategy {
     }
 }
 
-/// What the policy says.
+/// Returns the strategy for an `auto.offset.reset` value, or `None` if the client must throw instead.
 #[must_use]
 pub const fn by_policy(policy: ResetPolicy) -> Option<ResetStrategy> {
     match policy {
@@ -49,20 +49,21 @@ pub const fn by_policy(policy: ResetPolicy) -> Option<ResetStrategy> {
     }
 }
 
-/// Where a client goes on that cannot know where the logs part (7).
+/// A guess of where to resume when one offset and epoch cannot locate the divergence (docs/consumers.md 7j).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResetChoice {
-    /// Where the first epoch above its own starts: no record of an epoch up to its own is behind that.
+    /// The start of the leader's first epoch above the client's. All later records are new to the client.
     FirstLargerEpoch,
-    /// At the time of the last record that it read.
+    /// The timestamp of the last consumed record.
     Timestamp,
-    /// At the start of the log.
+    /// The log start offset.
     Earliest,
-    /// At its end.
+    /// The log end offset.
     Latest,
 }
 
-/// The offset of a choice in a leader's log, for a client at `offset` whose last record is of `epoch`.
+/// Returns the offset that `choice` selects in the leader's log, for a client at `offset` whose last record has
+/// `epoch`.
 #[must_use]
 pub fn reset_target(
     epochs: &EpochCache,
@@ -76,7 +77,7 @@ pub fn reset_target(
     match choice {
         ResetChoice::FirstLargerEpoch => {
             let larger = epochs.entries().iter().find(|entry| entry.epoch > epoch);
-            // Nobody goes forward because of a truncation.
+            // A truncation must never move the client forward.
             larger.map_or(end, |entry| entry.start_offset).min(offset)
         }
         ResetChoice::Timestamp => {

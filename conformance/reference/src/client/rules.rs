@@ -1,144 +1,147 @@
-//! What differs between clients, shipped and proposed (docs/consumers.md 3, 4, 7, 8; KIP-320 and its discussion).
+//! The rules that differ between released and proposed clients (docs/consumers.md 3, 4, 7 and 8; KIP-320 and its
+//! discussion).
 
 use super::slip::Slip;
 
-/// How a truncation is seen.
+/// The way in which truncation is detected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Detection {
-    /// Not at all: no request has an epoch.
+    /// There is no detection, and requests have no epochs.
     None,
-    /// The client asks where its epoch ends, at each new leader.
+    /// The client asks each new leader where its offset epoch ends (KIP-320).
     Validation,
-    /// The leader compares the epoch before the offset of a fetch (7a).
+    /// Each fetch has the previous record's epoch, and the leader checks it (docs/consumers.md 7a).
     Leader,
-    /// The same, but a seek to an offset leaves the epoch out (7b).
+    /// Like [`Detection::Leader`], but a fetch after `seek(offset)` has no epoch (docs/consumers.md 7b).
     LeaderNotAfterSeek,
 }
 
-/// When an answer confirms a position.
+/// The condition under which an `OffsetsForLeaderEpoch` response validates a position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Confirmation {
-    /// An end at or behind the position does.
+    /// The end offset is at or above the position.
     EndOffset,
-    /// It has to be the end of the epoch that was asked for.
+    /// The end offset is at or above the position, and the response has the requested epoch.
     EndOffsetAndEpoch,
 }
 
-/// When an answer to a fetch is taken.
+/// The condition under which the client uses a fetch response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LateFetch {
-    /// While the position is where the fetch began.
+    /// The position still has the request's offset.
     ByOffset,
-    /// And under the leader, and in the leader epoch, that were asked.
+    /// The position still has the request's offset, leader and leader epoch.
     ByLeaderEpoch,
 }
 
-/// What is remembered of the epochs that were read.
+/// The epochs of consumed records that the client remembers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum EpochMemory {
-    /// The last one.
+    /// Only the last record's epoch.
     LastRecord,
-    /// All of them, until the process ends (7c).
+    /// All epochs, until the client restarts (docs/consumers.md 7c).
     UntilRestart,
-    /// All of them; the application keeps them (7d).
+    /// All epochs, which the application stores across restarts (docs/consumers.md 7d).
     Kept,
 }
 
-/// How an application goes back to a record that it knows.
+/// The API with which an application resumes from a stored offset and epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Lookup {
-    /// By a seek to offset and epoch.
+    /// One `seek` sets both the offset and the epoch.
     SeekWithEpoch,
-    /// It looks the offset up, and seeks to that (7e).
+    /// The application looks up the offset, and then seeks to it without an epoch (docs/consumers.md 7e).
     FindThenSeek,
-    /// By a seek to the nearest place, of which nobody is told (7g).
+    /// `seekToNearest` moves to the divergence without an exception (docs/consumers.md 7g).
     SeekToNearest,
 }
 
-/// What becomes of the epoch that `ListOffsets` answers.
+/// The use of the epoch in a `ListOffsets` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResetEpoch {
-    /// Nothing: no record was read.
+    /// The new position has no offset epoch, because the client has consumed nothing there.
     Dropped,
-    /// It is taken for that of a record (7h).
+    /// It becomes the position's offset epoch (docs/consumers.md 7h).
     Taken,
 }
 
-/// What tells a topic from an earlier one of its name (8).
+/// The way in which the client distinguishes a recreated topic from its predecessor (docs/consumers.md 8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum TopicIdentity {
-    /// Nothing does.
+    /// The client has only leader epochs, and cannot distinguish them.
     LeaderEpoch,
-    /// A partition epoch, which only rises (KIP-232).
+    /// Metadata has a partition epoch that keeps rising across recreations (KIP-232).
     PartitionEpoch,
-    /// Its id, in metadata and fetches.
+    /// Metadata and fetches have the topic id, but the position does not (KIP-516).
     IdOfMetadata,
-    /// Its id, which a position has too.
+    /// The position also has the topic id.
     Id,
 }
 
-/// Where to go on if one pair of offset and epoch does not tell (7).
+/// The offset at which to resume if the leader returns a lower epoch than requested, which leaves the divergence
+/// unknown (docs/consumers.md 7j).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UnknownDivergence {
-    /// At the answer's end if that is below; else by the policy.
+    /// The response's end offset if it is below the position. Otherwise `auto.offset.reset` decides.
     EndOffset,
-    /// Where the first larger epoch starts.
+    /// The start of the leader's next epoch, but not beyond the position.
     FirstLargerEpoch,
-    /// By the time of the last record.
+    /// The timestamp of the last consumed record.
     Timestamp,
-    /// At the start.
+    /// The log start offset.
     Earliest,
-    /// At the end.
+    /// The log end offset.
     Latest,
 }
 
-/// What an answer without an end says.
+/// The meaning of an `OffsetsForLeaderEpoch` response whose epoch or offset is -1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UndefinedAnswer {
-    /// All that was read is gone.
+    /// The log was truncated at an unknown offset.
     Truncated,
-    /// Nothing.
+    /// The response is inconclusive, and the client keeps its position.
     CannotTell,
 }
 
 /// `auto.offset.reset`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResetPolicy {
-    /// The start of the log.
+    /// Reset to the log start offset.
     Earliest,
-    /// The end.
+    /// Reset to the latest offset.
     Latest,
-    /// The application is told.
+    /// Throw an exception.
     None,
 }
 
-/// The rules of a client.
+/// The rules of one client variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// How a truncation is seen.
+    /// The way in which truncation is detected.
     pub detection: Detection,
-    /// When an answer confirms.
+    /// The condition for a successful validation.
     pub confirmation: Confirmation,
-    /// When records are taken.
+    /// The condition for using a fetch response.
     pub late_fetch: LateFetch,
-    /// What is remembered.
+    /// The consumed epochs that the client remembers.
     pub memory: EpochMemory,
-    /// How an application goes back.
+    /// The API for resuming from a stored offset and epoch.
     pub lookup: Lookup,
-    /// The epoch of a reset.
+    /// The use of the epoch in a `ListOffsets` response.
     pub reset_epoch: ResetEpoch,
-    /// What tells topics apart.
+    /// The detection of recreated topics.
     pub topic: TopicIdentity,
-    /// Where to go on in doubt.
+    /// The offset at which to resume if the divergence is unknown.
     pub unknown: UnknownDivergence,
-    /// What an undefined answer says.
+    /// The meaning of an undefined `OffsetsForLeaderEpoch` response.
     pub undefined: UndefinedAnswer,
-    /// One slip, if any.
+    /// The active mutant, if any.
     pub slip: Option<Slip>,
 }
 
 impl Rules {
-    /// The rules that are right: a position stands only if the epoch of its record does.
+    /// The fixed variant. It also compares the epoch of a validation response, the leader epoch of a fetch response,
+    /// and the position's topic id.
     pub const STRICT: Self = Self {
         detection: Detection::Validation,
         confirmation: Confirmation::EndOffsetAndEpoch,
@@ -152,7 +155,7 @@ impl Rules {
         slip: None,
     };
 
-    /// KIP-320, as the Java client has it.
+    /// KIP-320 as the Java client implements it.
     pub const KIP_320: Self = Self {
         confirmation: Confirmation::EndOffset,
         late_fetch: LateFetch::ByOffset,
@@ -160,40 +163,40 @@ impl Rules {
         ..Self::STRICT
     };
 
-    /// Before KIP-320.
+    /// Clients before KIP-320, which have no epochs.
     pub const NO_EPOCH: Self = Self { detection: Detection::None, ..Self::KIP_320 };
 
-    /// The same rules with this slip.
+    /// Returns these rules with one mutant active.
     #[must_use]
     pub const fn with(self, slip: Slip) -> Self {
         Self { slip: Some(slip), ..self }
     }
 
-    /// Whether the client makes this slip.
+    /// Returns true if this mutant is active.
     #[must_use]
     pub fn slips(&self, slip: Slip) -> bool {
         self.slip == Some(slip)
     }
 
-    /// Whether all epochs that were read are remembered.
+    /// Returns true if the client keeps a history of the consumed epochs.
     #[must_use]
     pub const fn remembers(&self) -> bool {
         !matches!(self.memory, EpochMemory::LastRecord)
     }
 
-    /// Whether the leader sees truncations.
+    /// Returns true if the leader, rather than the client, detects truncation.
     #[must_use]
     pub const fn leader_detects(&self) -> bool {
         matches!(self.detection, Detection::Leader | Detection::LeaderNotAfterSeek)
     }
 
-    /// Whether a topic is known by its id.
+    /// Returns true if fetch requests have a topic id.
     #[must_use]
     pub const fn has_topic_id(&self) -> bool {
         matches!(self.topic, TopicIdentity::IdOfMetadata | TopicIdentity::Id)
     }
 
-    /// Whether a position ends with its topic.
+    /// Returns true if recreating the topic invalidates the position.
     #[must_use]
     pub const fn position_has_topic(&self) -> bool {
         matches!(self.topic, TopicIdentity::PartitionEpoch | TopicIdentity::Id)

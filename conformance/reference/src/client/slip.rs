@@ -1,5 +1,5 @@
-//! Single slips of a client, and of the brokers as far as a client sees them: each the undoing of one guard or one fix
-//! (docs/consumers.md; docs/replication.md 8.4, 8.5). A slip is used at one place in the code.
+//! The mutants of the consumer and its brokers. Each disables one check or reverts one fix (docs/consumers.md 10;
+//! docs/replication-scenarios.md 8.5).
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -10,82 +10,83 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Slip {
-    // 1, 2: positions and metadata
-    /// Metadata with an older leader epoch than the last seen are taken.
+    // Positions and metadata (docs/consumers.md 1 and 2).
+    /// Metadata is accepted although its leader epoch is below the last seen one.
     OlderMetadataTaken,
-    /// The epoch of a committed offset or of a seek does not raise the last seen one.
+    /// The epoch of a committed offset, a seek or a `ListOffsets` response does not raise the last seen epoch.
     SeenEpochNotRaised,
-    /// KAFKA-9840: epochs of metadata that cannot be relied on are used.
+    /// The unreliable epochs in old brokers' metadata are used (KAFKA-9840).
     UnreliableEpochUsed,
-    /// A new epoch of the same leader is not validated.
+    /// The position is not validated when the same broker leads in a new epoch.
     SameLeaderNotValidated,
     /// A seek with an epoch is not validated.
     SeekNotValidated,
-    /// A committed pair is not validated.
+    /// A committed offset with an epoch is not validated.
     CommittedNotValidated,
-    /// KAFKA-10123: a partition without a position claims to have one, and a new leader makes the client fetch, from nowhere.
+    /// A pending reset counts as a position, so a leader change cancels the reset (KAFKA-10123).
     #[strum(serialize = "reset-has-position")]
     ResetKeepsPosition,
-    /// A new leader does not make the client forget its preferred replica.
+    /// The client keeps its preferred replica after a leader change.
     PreferredReplicaKept,
-    // 3: validation
-    /// KAFKA-8422: brokers are asked that do not understand.
+    // Validation (docs/consumers.md 3).
+    /// The client sends `OffsetsForLeaderEpoch` to brokers that lack the required version (KAFKA-8422).
     #[strum(serialize = "version-ignored")]
     OldBrokersAsked,
-    /// KAFKA-9724: a position waits for brokers that cannot be asked.
+    /// The position awaits validation forever if the brokers are too old for it (KAFKA-9724).
     OldBrokersAwait,
-    /// KAFKA-8429: an answer is used though the position is another one.
+    /// A validation response is applied although the position has changed (KAFKA-8429).
     #[strum(serialize = "reply-after-seek")]
     LateValidationUsed,
-    /// KAFKA-9840: an answer without an end is taken for a confirmation.
+    /// An undefined end offset counts as a successful validation (KAFKA-9840).
     #[strum(serialize = "undefined-ignored")]
     UndefinedConfirms,
-    /// KAFKA-10113: the exception has the divergent offset in the place of the position.
+    /// `LogTruncationException` reports the divergent offset as the position (KAFKA-10113).
     #[strum(serialize = "divergent-as-position")]
     DivergentOffsetAsPosition,
-    /// After the exception the client fetches on, as if it had been a warning.
+    /// The client resumes fetching after it throws `LogTruncationException`.
     TruncationToldOnce,
-    /// An epoch that ends exactly at the position does not confirm it.
+    /// An epoch that ends exactly at the position counts as a truncation.
     EndAtPositionDiverges,
-    /// A refused validation ends the wait for it.
+    /// An error response counts as a successful validation.
     RefusedValidationConfirms,
-    // 4: fetching
-    /// The client fetches while its position is not validated.
+    // Fetching and transactions (docs/consumers.md 4 and 9).
+    /// The client fetches while its position awaits validation.
     FetchesWhileValidating,
-    /// Records of another offset than the position are handed out.
+    /// Records that were fetched for an earlier position are returned.
     LateRecordsHandedOut,
-    /// An offset that was out of range for an earlier position makes the client reset this one.
+    /// `OFFSET_OUT_OF_RANGE` for an earlier position is applied to the current one.
     LateOutOfRangeUsed,
-    /// The epoch of a record that was read is not kept with the position.
+    /// The position does not store the epoch of the last consumed record.
     RecordEpochDropped,
-    /// Out of range at a follower is taken for out of range.
+    /// `OFFSET_OUT_OF_RANGE` from a follower is treated as if it came from the leader.
     OutOfRangeAtFollowerBelieved,
-    /// 9: records of an aborted transaction are handed out to a reader of what is committed.
+    /// A `read_committed` consumer receives aborted records.
     AbortedHandedOut,
-    /// 9: an abort marker does not end the transaction.
+    /// A producer's records after its ABORT marker are also skipped as aborted.
     MarkerDoesNotEnd,
-    // 5: commit, reset
-    /// KAFKA-19902: an offset is committed without its epoch.
+    // Commits and resets (docs/consumers.md 5).
+    /// An offset is committed without its epoch (KAFKA-19902).
     CommitsWithoutEpoch,
-    /// An offset that was asked for a reset is used though the application has sought since.
+    /// A `ListOffsets` response resets the position although the application has sought since the request.
     LateOffsetUsed,
-    // The brokers
-    /// Redpanda #5435: a broker that does not lead tells where an epoch ends.
+    // The brokers.
+    /// A follower responds to `OffsetsForLeaderEpoch` (Redpanda issue 5435).
     #[strum(serialize = "follower-answers")]
     FollowerTellsEpochEnd,
-    /// Redpanda #11864: an epoch that nobody had yet ends at the log's end.
+    /// An epoch above the leader's latest ends at the log end, instead of being undefined (Redpanda issue 11864).
     #[strum(serialize = "future-epoch-ends-at-log-end")]
     FutureEpochEnds,
-    /// Redpanda #12063: an answer has the current epoch.
+    /// An `OffsetsForLeaderEpoch` response has the current leader epoch instead of the one that ends (Redpanda issue
+    /// 12063).
     CurrentEpochAnswered,
-    /// Redpanda #26583: the start of the log has the current epoch.
+    /// `ListOffsets` returns the current leader epoch for the earliest offset (Redpanda issue 26583).
     #[strum(serialize = "lists-current-epoch")]
     StartHasCurrentEpoch,
-    /// The leader epoch of a client's request is not compared.
+    /// The broker does not check the leader epoch in a client's request.
     ClientNotFenced,
-    /// A client is handed records above the high watermark.
+    /// The broker serves records above the high watermark.
     ReadsAboveHighWatermark,
-    /// 9: a reader of what is committed is handed what is not decided yet.
+    /// The broker serves records of open transactions to a `read_committed` consumer.
     ReadsOpenTransaction,
 }
 

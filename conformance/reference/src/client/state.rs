@@ -1,29 +1,29 @@
-//! What a client does about its partition, and where it stands (docs/consumers.md 1; Kafka's `SubscriptionState`,
-//! `FetchPosition`, `FetchStates`).
+//! A partition's fetch state and position (docs/consumers.md 1; Kafka's `SubscriptionState`, `FetchPosition` and
+//! `FetchStates`).
 
 use super::names::{BrokerId, LeaderEpoch, Offset, TopicId};
 
-/// What a client does about its partition.
+/// The client's state for an assigned partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FetchState {
-    /// It has no position yet.
+    /// The client has no position yet.
     Initializing,
-    /// It fetches at its position.
+    /// The client fetches from its position.
     Fetching,
-    /// It waits for the offset of a reset.
+    /// The client has no position, and waits for a `ListOffsets` response.
     AwaitReset,
-    /// It waits for its position to be confirmed.
+    /// The client has a position, and waits for the leader to validate it.
     AwaitValidation,
 }
 
 impl FetchState {
-    /// Whether there is a position.
+    /// Returns true if the client has a position in this state.
     #[must_use]
     pub const fn has_position(self) -> bool {
         matches!(self, Self::Fetching | Self::AwaitValidation)
     }
 
-    /// The table of what may follow. What may not is silently not done.
+    /// Returns true if the transition to `next` is allowed. Kafka silently ignores other transitions.
     #[must_use]
     pub const fn may_become(self, next: Self) -> bool {
         match (self, next) {
@@ -36,36 +36,36 @@ impl FetchState {
     }
 }
 
-/// A leader as far as it is known.
+/// The partition's leader according to the client's metadata.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct LeaderAndEpoch {
-    /// Who leads.
+    /// The leader, if known.
     pub leader: Option<BrokerId>,
-    /// In which epoch.
+    /// The leader epoch, if known.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// Where a client stands.
+/// The client's position in the partition (Kafka's `FetchPosition`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Position {
-    /// The offset of the next record.
+    /// The offset of the next record to consume.
     pub offset: Offset,
-    /// The epoch of the record before it.
+    /// The epoch of the record before `offset`, if known.
     pub offset_epoch: Option<LeaderEpoch>,
-    /// The leader that it is of.
+    /// The leader that was last applied to this position.
     pub leader: LeaderAndEpoch,
-    /// The topic that it is of, where that matters and is known.
+    /// The id of the topic that the offset refers to, if known.
     pub topic: Option<TopicId>,
 }
 
 impl Position {
-    /// Whether there is something to ask with, and a leader epoch to ask under.
+    /// Returns true if the position has both an offset epoch and a leader epoch, which validation needs.
     #[must_use]
     pub const fn can_be_validated(&self) -> bool {
         self.offset_epoch.is_some() && self.leader.epoch.is_some()
     }
 
-    /// Whether an answer that was asked for at `sent` is of this position: all three parts.
+    /// Returns true if this position still has the offset, offset epoch and leader with which a request was `sent`.
     #[must_use]
     pub fn is_that_of(&self, sent: &Self) -> bool {
         (self.offset, self.offset_epoch, self.leader) == (sent.offset, sent.offset_epoch, sent.leader)

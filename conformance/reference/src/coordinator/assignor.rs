@@ -1,39 +1,38 @@
-//! Who shall have which partition (docs/fencing.md 2.10): a target that the caller scripts, or Kafka's `uniform` and
-//! `range`, made deterministic.
+//! Deterministic versions of Kafka's `uniform` and `range` assignors (docs/fencing.md 2.10).
 //!
-//! Kafka's own order of members in `uniform` is that of a hash map; here it is that of member ids. Nothing about the safety
-//! of a group depends on it.
+//! Kafka's `uniform` visits members in hash map order. This one sorts them by member id. No safety property depends on
+//! the order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::coordinator::names::{InstanceId, MemberId, TopicPartition};
 use crate::coordinator::records::Uuid;
 
-/// The target of each member.
+/// The target assignment: the partitions of each member.
 pub type Assignment = BTreeMap<MemberId, BTreeSet<TopicPartition>>;
 
-/// What an assignor knows of a member.
+/// An assignor's view of one member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Subscriber {
-    /// Its instance id, by which `range` orders.
+    /// The instance id of a static member. `range` sorts by it.
     pub instance_id: Option<InstanceId>,
-    /// The topics that it subscribes to and that exist.
+    /// The subscribed topics that exist.
     pub topics: BTreeSet<Uuid>,
-    /// Its target so far, on which `uniform` builds.
+    /// The member's current target assignment, which `uniform` tries to keep.
     pub previous: BTreeSet<TopicPartition>,
 }
 
-/// The assignors that a member may name.
+/// The server-side assignors that a member can request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Assignor {
-    /// As even as can be, and sticky; the default.
+    /// Spreads partitions evenly and moves few of them. This is the default.
     Uniform,
-    /// Contiguous ranges of each topic.
+    /// Gives each member a contiguous range of each topic's partitions.
     Range,
 }
 
 impl Assignor {
-    /// The assignor of that name.
+    /// Returns the assignor with this Kafka name, or `None` if the name is unknown.
     #[must_use]
     pub fn by_name(name: &str) -> Option<Self> {
         match name {
@@ -43,7 +42,7 @@ impl Assignor {
         }
     }
 
-    /// The assignor that most members name; of several the first in [`Assignor`]'s order, and `uniform` if none is named.
+    /// Returns the assignor that most members request. A tie, or no request at all, gives `uniform`.
     #[must_use]
     pub fn preferred<'a>(named: impl Iterator<Item = &'a str>) -> Self {
         let (mut uniform, mut range) = (0, 0);
@@ -57,7 +56,7 @@ impl Assignor {
         if range > uniform { Self::Range } else { Self::Uniform }
     }
 
-    /// The new target of every member.
+    /// Computes the new target assignment of every member.
     #[must_use]
     pub fn assign(
         self,
@@ -71,9 +70,10 @@ impl Assignor {
     }
 }
 
-/// `uniform`: members keep what they have up to their share, the rest goes to whoever has least, in order of partitions.
+/// Each member keeps its previous partitions up to an equal share. Each remaining partition, in order, goes to the
+/// subscriber with the fewest.
 ///
-/// With equal subscriptions the numbers differ by one at most.
+/// If all subscriptions are equal, the members' partition counts differ by at most one.
 fn uniform(members: &BTreeMap<MemberId, Subscriber>, partition_counts: &BTreeMap<Uuid, i32>) -> Assignment {
     let mut assignment: Assignment = members.keys().map(|id| (id.clone(), BTreeSet::new())).collect();
     let subscribed: BTreeSet<Uuid> = members.values().flat_map(|m| m.topics.iter().copied()).collect();
@@ -85,7 +85,7 @@ fn uniform(members: &BTreeMap<MemberId, Subscriber>, partition_counts: &BTreeMap
 
     let share = pool.len() / members.len();
     let mut extras = pool.len() % members.len();
-    // A share is the same for all only where subscriptions are; where they are not, the rest below levels it out.
+    // The equal share assumes equal subscriptions. If they differ, the second loop evens out the counts.
     for (id, member) in members {
         for &partition in &member.previous {
             let mine = assignment.entry(id.clone()).or_default();
@@ -110,8 +110,8 @@ fn uniform(members: &BTreeMap<MemberId, Subscriber>, partition_counts: &BTreeMap
     assignment
 }
 
-/// `range`: static members first, by instance id, then dynamic ones by member id; a contiguous range of each topic for each,
-/// the first ones one partition longer.
+/// Gives each subscriber a contiguous range of each topic. Static members come first, sorted by instance id, then
+/// dynamic members by member id. If the partitions do not divide evenly, the first members get one more.
 fn range(members: &BTreeMap<MemberId, Subscriber>, partition_counts: &BTreeMap<Uuid, i32>) -> Assignment {
     let mut assignment: Assignment = members.keys().map(|id| (id.clone(), BTreeSet::new())).collect();
     for &topic_id in partition_counts.keys() {
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn uniform_keeps_what_it_can_and_differs_by_one_at_most() {
+    fn uniform_is_sticky_and_counts_differ_by_at_most_one() {
         let members = BTreeMap::from([
             (MemberId::from("a"), member(None, &[0, 1, 2, 3, 4])),
             (MemberId::from("b"), member(None, &[])),

@@ -1,8 +1,8 @@
-//! Members that speak the classic protocol in a CONSUMER group (docs/fencing.md 2.11), as Kafka has them while a group moves
-//! from one protocol to the other.
+//! Members of a consumer group that use the classic protocol (docs/fencing.md 2.11). Kafka has such members while a
+//! group migrates between the two protocols.
 //!
-//! Their generation is their member epoch. Joining is a full heartbeat in other words; a member that has to act is told so by
-//! `REBALANCE_IN_PROGRESS`.
+//! A classic member's generation is its member epoch. `JoinGroup` acts as a full heartbeat, and `REBALANCE_IN_PROGRESS`
+//! makes the member rejoin.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ use crate::coordinator::request::{
 use crate::coordinator::static_member;
 use crate::coordinator::timers::TimerKind;
 
-/// `JoinGroup`: 2.4 and 2.5 with the owned partitions of the subscription.
+/// Handles `JoinGroup` like a full heartbeat. The owned partitions come from the member's subscription.
 pub(crate) fn join(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -71,7 +71,8 @@ pub(crate) fn join(
     Ok(JoinGroupResponse { member_id, generation: current.member_epoch, protocol: protocol.name.clone() })
 }
 
-/// `SyncGroup`: what the member has, unless there is a newer target that it does not know of.
+/// Handles `SyncGroup`. Returns the assigned partitions, unless the member must rejoin to reach a newer target
+/// assignment.
 pub(crate) fn sync(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -80,6 +81,7 @@ pub(crate) fn sync(
     let member = classic_member(context, draft, &request.member_id, request.instance_id.as_ref(), request.generation)?;
     let current = member.current_or_joining();
     let is_behind = draft.group().assignment_epoch() > current.member_epoch && current.state != MemberState::Unrevoked;
+    // Mutant: `ClassicMemberNotRebalanced` returns the outdated assignment.
     if is_behind && !context.rules.slips(Mutation::ClassicMemberNotRebalanced) {
         let delay_ms = i64::from(member.metadata_or_default().rebalance_timeout_ms);
         draft.timers.push(await_join(&request.member_id, delay_ms));
@@ -91,10 +93,10 @@ pub(crate) fn sync(
     Ok(current.assigned.into_keys().collect())
 }
 
-/// `Heartbeat`: keeps the session, and tells the member to join again when that would bring it further.
+/// Handles `Heartbeat`. Returns `REBALANCE_IN_PROGRESS` if rejoining would move the member towards its target
+/// assignment.
 ///
-/// The session is kept even where the answer is `REBALANCE_IN_PROGRESS`; the caller applies the timers of an error of that
-/// kind, and of no other.
+/// The session timer restarts even then. This is the only error for which the caller applies the draft's timer actions.
 pub(crate) fn heartbeat(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -130,12 +132,12 @@ fn restart_session(
     TimerAction::Arm { member_id: member_id.clone(), kind: TimerKind::Session, delay_ms, epoch: None }
 }
 
-/// Whoever is told to rebalance has that long to join, counted from the first time.
+/// Starts the join timer unless it is running, so that repeated heartbeats cannot extend the deadline.
 fn await_join(member_id: &MemberId, delay_ms: i64) -> TimerAction {
     TimerAction::ArmIfIdle { member_id: member_id.clone(), kind: TimerKind::Join, delay_ms }
 }
 
-/// `LeaveGroup`: those who may go do, with one bump of the group epoch; each of the others gets its error.
+/// Handles `LeaveGroup`. Removes all valid members with one group epoch bump, and returns an error code per member.
 pub(crate) fn leave_group(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -172,7 +174,7 @@ fn leaver(draft: &Draft<'_>, member_id: &MemberId, instance_id: Option<&Instance
     }
 }
 
-/// The classic member that a `SyncGroup` or `Heartbeat` comes from.
+/// Finds the sender of a `SyncGroup` or `Heartbeat` request, and checks its instance id and generation.
 fn classic_member<'a>(
     context: &Context<'_>,
     draft: &'a Draft<'_>,
@@ -191,6 +193,7 @@ fn classic_member<'a>(
         .member(member_id)
         .filter(|member| member.protocol() == Protocol::Classic)
         .ok_or(ErrorCode::UnknownMemberId)?;
+    // Mutant: `GenerationNotChecked` accepts any generation.
     if member.member_epoch() != generation && !context.rules.slips(Mutation::GenerationNotChecked) {
         return Err(ErrorCode::IllegalGeneration);
     }

@@ -1,10 +1,21 @@
-//! Whether a member of a CONSUMER group may commit (docs/fencing.md 3.3; Kafka `ConsumerGroup#validateOffsetCommit`): the
-//! check that KIP-1251 relaxed, with its older and its rejected forms.
+//! Decides if a member of a consumer group may commit offsets (docs/fencing.md 3.3; Kafka's
+//! `ConsumerGroup#validateOffsetCommit`). This covers the check of KIP-1251, the earlier check, and an alternative that
+//! the KIP rejected.
 //!
-//! It has two parts. [`commit_check`] looks at the request and refuses it or gives a [`CommitValidator`], which then looks at
-//! each partition. A partition that is refused refuses the request (docs/fencing.md 3.2, row 6).
+//! The check has two stages. [`commit_check`] rejects the request or returns a [`CommitValidator`], which then checks
+//! each partition. One rejected partition fails the whole request (docs/fencing.md 3.2, row 6).
 //!
-//! The rule in one line: accept p if `assignment_epoch(m, p) <= e <= member_epoch(m)`.
+//! A commit with epoch `e` is safe if the member has owned the partition ever since `e`:
+//! `assignment epoch <= e <= member epoch`. In this example the member epoch is 5:
+//!
+//! ```text
+//! commit's epoch      2      3      4      5      6
+//! t-0, granted at 2   ok     ok     ok     ok     stale
+//! t-1, granted at 4   stale  stale  ok     ok     stale
+//! t-2, not owned      stale  stale  stale  ok(*)  stale
+//! ```
+//!
+//! (*) Kafka does not check ownership when the epochs are equal. The fixed variant does, and rejects this commit.
 
 use std::collections::BTreeMap;
 
@@ -13,86 +24,95 @@ use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId, TopicPartition};
 use crate::coordinator::rules::{CommitCheck, Rules};
 
-/// Which protocol a member speaks.
+/// The group protocol that a member uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Protocol {
-    /// KIP-848's heartbeats.
+    /// The consumer protocol of KIP-848 (`ConsumerGroupHeartbeat`).
     Consumer,
-    /// `JoinGroup` and `SyncGroup`.
+    /// The classic protocol (`JoinGroup` and `SyncGroup`).
     Classic,
 }
 
-/// What the check needs to know of the member.
+/// The member state that the commit check reads.
 #[derive(Debug, Clone, Copy)]
 pub struct CommitMember<'a> {
-    /// Its epoch.
+    /// The member's current epoch.
     pub member_epoch: Epoch,
-    /// Its protocol, which decides how a stale epoch is told.
+    /// The member's protocol, which selects the error code for a stale epoch.
     pub protocol: Protocol,
-    /// What it may use, with assignment epochs.
+    /// The assigned partitions and their assignment epochs.
     pub assigned: &'a BTreeMap<TopicPartition, Epoch>,
-    /// What it was asked to give up, with assignment epochs.
+    /// The partitions pending revocation and their assignment epochs.
     pub pending_revocation: &'a BTreeMap<TopicPartition, Epoch>,
-    /// For [`CommitCheck::RevocationEpoch`] alone: the epoch at which it last gave something up; `None` when not known.
+    /// The member epoch at which the member last revoked a partition, or `None` if unknown. Only
+    /// [`CommitCheck::RevocationEpoch`] uses it.
     pub revocation_epoch: Option<Epoch>,
 }
 
-/// What the check needs to know of the request.
+/// The request fields that the commit check reads.
 #[derive(Debug, Clone, Copy)]
 pub struct CommitCall<'a> {
-    /// The member id, empty for none.
+    /// The member id, or the empty string if the request has none.
     pub member_id: &'a MemberId,
-    /// The instance id, which is compared with nothing.
+    /// The instance id. The check only tests if it is present.
     pub instance_id: Option<&'a InstanceId>,
-    /// The epoch that the commit was stamped with.
+    /// The member epoch in the request.
     pub epoch: Epoch,
-    /// Whether it is part of a transaction.
+    /// True for `TxnOffsetCommit`.
     pub transactional: bool,
-    /// The version of `OffsetCommit`; of no meaning for a transactional commit.
+    /// The version of `OffsetCommit`. It is ignored for a transactional commit.
     pub api_version: i16,
 }
 
-/// Accepts or refuses one partition after another of a request that passed [`commit_check`].
+/// Checks each partition of a request that passed [`commit_check`].
 #[derive(Debug, Clone, Copy)]
 pub enum CommitValidator<'a> {
-    /// All of them.
+    /// Accepts every partition.
     AcceptAll,
-    /// Those that the member has, from their assignment epoch on (row 7, and row 5 with ownership).
+    /// Accepts a partition if the member owns it and its assignment epoch is not above the commit's epoch.
     AssignmentEpoch {
-        /// The member.
+        /// The member that commits.
         member: CommitMember<'a>,
-        /// The epoch of the commit.
+        /// The member epoch in the request.
         epoch: Epoch,
-        /// The error for a partition that is refused.
+        /// The error for a rejected partition.
         stale: ErrorCode,
-        /// One slip, for tests.
+        /// The active mutant, if any.
         mutation: Option<Mutation>,
     },
 }
 
 impl CommitValidator<'_> {
-    /// Whether this partition may be committed.
+    /// Returns an error if the request may not commit this partition.
     pub fn check(&self, partition: TopicPartition) -> Result<(), ErrorCode> {
         match *self {
             Self::AcceptAll => Ok(()),
             Self::AssignmentEpoch { member, epoch, stale, mutation } => {
+                // A partition pending revocation still belongs to the member, which commits it before releasing it.
                 let pending = match mutation {
+                    // Mutant: treats such a partition as already released.
                     Some(Mutation::PendingRefused) => None,
                     _ => member.pending_revocation.get(&partition),
                 };
                 match member.assigned.get(&partition).or(pending) {
+                    // Mutant: accepts a partition that the member does not own.
                     None if mutation == Some(Mutation::OwnershipIgnored) => Ok(()),
+                    // Another member may own the partition by now, and this commit could overwrite its progress.
                     None => Err(stale),
+                    // Mutant: off by one, rejects a commit from the assignment epoch itself.
                     Some(&assigned_at) if epoch == assigned_at && mutation == Some(Mutation::FirstEpochRefused) => {
                         Err(stale)
                     }
+                    // The commit predates the current grant, so another member may have owned the partition in between.
                     Some(&assigned_at) if epoch < assigned_at => {
                         if mutation == Some(Mutation::AssignmentEpochIgnored) {
+                            // Mutant: accepts the commit anyway.
                             Ok(())
                         } else {
                             Err(stale)
                         }
                     }
+                    // The member has owned the partition ever since the commit's epoch.
                     Some(_) => Ok(()),
                 }
             }
@@ -100,10 +120,10 @@ impl CommitValidator<'_> {
     }
 }
 
-/// Whether the request passes, and what its partitions are held against.
+/// Checks the request as a whole, and returns the validator for its partitions.
 ///
-/// `group_is_empty`: it has no members, not even one that left for a while. `member`: the one that the request names, `None`
-/// if the group has no such member.
+/// `group_is_empty` is true if the group has no members. A static member that left temporarily still counts as one.
+/// `member` is the member that the request names, or `None` if the group has no such member.
 pub fn commit_check<'a>(
     rules: &Rules,
     group_is_empty: bool,
@@ -112,11 +132,13 @@ pub fn commit_check<'a>(
 ) -> Result<CommitValidator<'a>, ErrorCode> {
     let accept_all = Ok(CommitValidator::AcceptAll);
 
-    // Row 1: an administrator's commit to a group without members.
+    // An empty group has no owner to protect, so an admin client may commit without an epoch.
+    // Mutant: `AnonymousCommitAccepted` also allows this while the group has members.
     if call.epoch < Epoch::JOIN && (group_is_empty || rules.slips(Mutation::AnonymousCommitAccepted)) {
         return accept_all;
     }
-    // Row 2: a producer that does not know its consumer (KAFKA-18060).
+    // A producer that does not send its consumer's group metadata cannot be fenced, and must keep working.
+    // Mutant: `TransactionNeedsMember` rejects its commit (KAFKA-18060).
     let without_identity = call.member_id.is_empty() && call.instance_id.is_none();
     if call.transactional
         && call.epoch == Epoch::LEAVE
@@ -125,14 +147,16 @@ pub fn commit_check<'a>(
     {
         return accept_all;
     }
-    // Row 3.
+    // A member that was removed owns nothing, so its late commits must fail.
     let Some(member) = member else {
+        // Mutant: accepts them.
         if rules.slips(Mutation::UnknownMemberAccepted) {
             return accept_all;
         }
         return Err(ErrorCode::UnknownMemberId);
     };
-    // Row 4.
+    // Version 9 is the first `OffsetCommit` that supports the consumer protocol and `STALE_MEMBER_EPOCH`.
+    // Mutant: `CommitVersionNotChecked` accepts older versions.
     if !call.transactional
         && member.protocol == Protocol::Consumer
         && call.api_version < 9
@@ -145,41 +169,47 @@ pub fn commit_check<'a>(
     let by_assignment_epoch =
         Ok(CommitValidator::AssignmentEpoch { member, epoch: call.epoch, stale, mutation: rules.mutation });
     match (rules.commit_check, call.epoch.cmp(&member.member_epoch)) {
-        // Row 5, repaired: an equal epoch goes the way of an older one.
+        // The fixed variant checks ownership even for the current epoch, because a member can release a partition
+        // without changing its epoch (two revocations in a row, or a smaller subscription).
         (CommitCheck::AssignmentEpochOwned, std::cmp::Ordering::Equal) => {
             if rules.slips(Mutation::CommitFastPath) {
+                // Mutant: skips the ownership check, as Kafka does.
                 accept_all
             } else {
-                // The validator's mutants belong to row 7.
+                // The validator's mutants apply only to older epochs.
                 Ok(CommitValidator::AssignmentEpoch { member, epoch: call.epoch, stale, mutation: None })
             }
         }
-        // Row 5: the fast path; and no rows at all.
+        // Kafka accepts the current epoch for any partition. The `no-fencing` variant accepts every epoch.
         (_, std::cmp::Ordering::Equal) | (CommitCheck::None, _) => accept_all,
-        // Row 6.
+        // The member has not reached this epoch, so the coordinator cannot tell which partitions it covers.
         (_, std::cmp::Ordering::Greater) => {
             if rules.slips(Mutation::NewerEpochAccepted) {
+                // Mutant: accepts an epoch above the member epoch.
                 accept_all
             } else {
                 Err(stale)
             }
         }
-        // Row 7, before KIP-1251.
+        // Before KIP-1251, an older epoch always fails, even if a heartbeat merely overtook the commit.
         (CommitCheck::Strict, std::cmp::Ordering::Less) => Err(stale),
-        // Row 7, by the rejected alternative: not known is strict.
+        // The KIP's rejected alternative accepts an older epoch if the member has revoked nothing since then. After a
+        // load the revocation epoch is unknown, and the commit fails.
         (CommitCheck::RevocationEpoch, std::cmp::Ordering::Less) => match member.revocation_epoch {
             Some(revoked_at) if revoked_at < call.epoch => accept_all,
             _ => Err(stale),
         },
-        // Row 7.
+        // KIP-1251: a heartbeat may have raised the epoch while the commit was in flight, so check each partition.
         (CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned, std::cmp::Ordering::Less) => {
+            // Mutant: `CommitRefusesOlderEpoch` rejects every older epoch (KAFKA-20066).
             if rules.slips(Mutation::CommitRefusesOlderEpoch) { Err(stale) } else { by_assignment_epoch }
         }
     }
 }
 
-/// How a member is told that its epoch does not fit: a classic one cannot read `STALE_MEMBER_EPOCH` (PR 16145).
+/// Returns the error for a stale epoch. A classic client does not understand `STALE_MEMBER_EPOCH` (Kafka PR 16145).
 fn stale_error(rules: &Rules, protocol: Protocol) -> ErrorCode {
+    // Mutant: `ClassicCommitStale` sends it to classic members too.
     match protocol {
         Protocol::Classic if !rules.slips(Mutation::ClassicCommitStale) => ErrorCode::IllegalGeneration,
         Protocol::Classic | Protocol::Consumer => ErrorCode::StaleMemberEpoch,

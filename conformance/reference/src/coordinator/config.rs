@@ -4,24 +4,25 @@ use std::collections::BTreeMap;
 
 use crate::coordinator::names::{MemberId, TopicName};
 
-/// What an operator configures.
+/// The coordinator's settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Config {
-    /// How long a member may be silent (Kafka's default is 45 s).
+    /// A member is removed after this long without a heartbeat. Default: 45 s, as in Kafka.
     pub session_timeout_ms: i64,
-    /// How often members are told to heartbeat (5 s).
+    /// The heartbeat interval sent to members. Default: 5 s.
     pub heartbeat_interval_ms: i32,
-    /// How many members a group may have.
+    /// The maximum number of members per group. Default: no limit.
     pub max_group_size: usize,
-    /// How long the text of a commit may be, in UTF-16 units as Java counts (4096).
+    /// The maximum length of a commit's metadata string, in UTF-16 code units as in Java. Default: 4096.
     pub offset_metadata_max_size: usize,
-    /// How long offsets of a group without members are kept (7 days).
+    /// The time for which an offset is kept after its commit, if no member subscribes to its topic. Default: 7 days.
     pub offsets_retention_ms: i64,
     /// The least time between two targets of a group (KIP-1263). Default: `None`, no wait. Kafka defaults to 1 s since 4.3.
     pub assignment_interval_ms: Option<i64>,
-    /// The time at the start. Not 0, which stands for "no target yet" in a target's time.
+    /// The clock's initial value. It must not be 0, because a target assignment with timestamp 0 counts as never
+    /// computed.
     pub start_ms: i64,
-    /// Whether writes are replicated at once.
+    /// Controls when the high watermark advances.
     pub replication: Replication,
 }
 
@@ -40,21 +41,21 @@ impl Default for Config {
     }
 }
 
-/// When the high watermark passes what is written.
+/// Controls when written records become committed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Replication {
-    /// At once: each request is answered at once.
+    /// The high watermark follows every write, so no response waits.
     #[default]
     Immediate,
-    /// When [`Coordinator::replicate`](super::Coordinator::replicate) says so.
+    /// The high watermark advances only in [`Coordinator::replicate`](super::Coordinator::replicate).
     Held,
 }
 
-/// What the assignor will answer.
+/// A result that the caller supplies in place of the assignor's.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ScriptedTarget {
-    /// This; a member that is not named gets nothing, and a topic that does not exist is left out.
+    /// The partitions of each member. Members that are not listed get none, and unknown topics are skipped.
     Assign(BTreeMap<MemberId, Vec<(TopicName, i32)>>),
-    /// Nothing: it fails, and the heartbeat gets `UNKNOWN_SERVER_ERROR`.
+    /// The assignor fails, and the heartbeat gets `UNKNOWN_SERVER_ERROR`.
     Fail,
 }

@@ -1,4 +1,4 @@
-//! What can be seen of a group from outside: the state that a trace compares.
+//! Describes a group's state, so that traces can compare it.
 
 use std::collections::BTreeMap;
 
@@ -12,54 +12,55 @@ use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::RecordFormat;
 use crate::coordinator::request::NamedPartition;
 
-/// A group, complete.
+/// A snapshot of a group, including its offsets.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupDescription {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// Its epoch; the first one of the rules where it has no consumer state.
+    /// The group epoch. A group that only stores offsets reports
+    /// [`Rules::first_group_epoch`](super::Rules::first_group_epoch).
     pub group_epoch: Epoch,
-    /// The epoch of its target.
+    /// The group epoch for which the target assignment was computed.
     pub assignment_epoch: Epoch,
-    /// Its state.
+    /// The group's progress towards its target assignment.
     pub state: GroupState,
-    /// Its members.
+    /// The members, by member id.
     pub members: BTreeMap<MemberId, MemberDescription>,
-    /// What the target gives each member.
+    /// The target assignment of each member.
     pub target: BTreeMap<MemberId, Vec<TopicPartition>>,
-    /// Committed offsets.
+    /// The committed offset of each partition.
     pub offsets: BTreeMap<NamedPartition, OffsetDescription>,
-    /// Offsets that wait for the end of a transaction, by producer.
+    /// The offsets in open transactions, by producer.
     pub pending_transactional: BTreeMap<ProducerId, BTreeMap<NamedPartition, OffsetDescription>>,
 }
 
-/// A member.
+/// A snapshot of one member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MemberDescription {
-    /// The member epoch; -2 for a static member that left for a while.
+    /// The member epoch, or -2 for a static member that left temporarily.
     pub member_epoch: Epoch,
-    /// The member epoch before.
+    /// The member epoch before the last update.
     pub previous_member_epoch: Epoch,
-    /// The member's state.
+    /// The member's reconciliation state.
     pub state: MemberState,
-    /// What it may use, with assignment epochs; `None` under rules whose records have no assignment epochs.
+    /// The assigned partitions and their assignment epochs. The epochs are `None` if the record format lacks them.
     pub assigned: BTreeMap<TopicPartition, Option<Epoch>>,
-    /// What it was asked to give up, with assignment epochs as in `assigned`.
+    /// The partitions pending revocation, with assignment epochs as in `assigned`.
     pub pending_revocation: BTreeMap<TopicPartition, Option<Epoch>>,
-    /// Its instance id.
+    /// The instance id of a static member.
     pub instance_id: Option<InstanceId>,
-    /// Whether it speaks the classic protocol.
+    /// True if the member uses the classic protocol.
     pub classic: bool,
 }
 
-/// A committed or a pending offset.
+/// An offset that is committed, or pending in a transaction.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OffsetDescription {
-    /// The offset.
+    /// The offset of the next record to consume.
     pub offset: i64,
-    /// The leader epoch, -1 for none.
+    /// The leader epoch of the last consumed record, or -1 if unknown.
     pub leader_epoch: i32,
-    /// The client's text.
+    /// The metadata string that the client committed.
     pub metadata: String,
 }
 
@@ -74,7 +75,7 @@ impl From<&StoredOffset> for OffsetDescription {
 }
 
 impl Coordinator {
-    /// What can be seen of a group, replicated or not; `None` if there is no such group.
+    /// Describes a group's latest state, including unreplicated writes. Returns `None` if the group does not exist.
     #[must_use]
     pub fn describe(&self, group_id: &GroupId) -> Option<GroupDescription> {
         let group = self.state.groups.get(group_id);
@@ -120,6 +121,7 @@ impl Coordinator {
             state: current.state,
             assigned: show(&current.assigned),
             pending_revocation: if self.rules.slips(Mutation::PendingNotDescribed) {
+                // Mutant: hides the partitions pending revocation (KAFKA-20431).
                 BTreeMap::new()
             } else {
                 show(&current.pending_revocation)

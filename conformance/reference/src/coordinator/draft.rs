@@ -1,7 +1,7 @@
-//! A request at work on a group: records that are decided and not yet written, and the group as they will leave it.
+//! Collects the records that a request produces, and applies them to a copy of the group before they are written.
 //!
-//! A draft that is dropped changes nothing, so a request that is refused half-way leaves no trace (S8). All records of a
-//! draft are one atomic batch (docs/fencing.md 2.4).
+//! Dropping a draft changes nothing, so a request can fail at any point (`rejection-changes-nothing`). All records of a
+//! draft form one atomic batch (docs/fencing.md 2.4).
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -20,46 +20,46 @@ use crate::coordinator::rules::Rules;
 use crate::coordinator::timers::TimerKind;
 use crate::coordinator::topics::Topics;
 
-/// What a request may read beside its group.
+/// The read-only inputs of a request handler, apart from the group itself.
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {
     pub(crate) rules: &'a Rules,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
-    /// What the assignor answers, if it is scripted, and the how manieth script that is.
+    /// The group's scripted target assignment and its version, if one is set.
     pub(crate) script: Option<(&'a ScriptedTarget, u64)>,
-    /// Whether the group has to look whether its topics changed.
+    /// True if topics or scripted targets may have changed since the group last checked its metadata hash.
     pub(crate) refresh: bool,
-    /// The assignor's clock.
+    /// The current time for the assignment interval. It can run ahead of the timers' clock.
     pub(crate) assignor_now_ms: i64,
 }
 
-/// What happens to a timer when the draft is accepted.
+/// A timer change that takes effect when the draft is accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum TimerAction {
-    /// Arm it, or start it again.
+    /// Starts or restarts the timer.
     Arm { member_id: MemberId, kind: TimerKind, delay_ms: i64, epoch: Option<Epoch> },
-    /// Arm it unless it runs.
+    /// Starts the timer unless it is already running.
     ArmIfIdle { member_id: MemberId, kind: TimerKind, delay_ms: i64 },
-    /// Stop it.
+    /// Stops the timer.
     Cancel { member_id: MemberId, kind: TimerKind },
-    /// Stop all of a member's.
+    /// Stops all of the member's timers.
     CancelAll { member_id: MemberId },
 }
 
-/// Records and what follows from them.
+/// Unwritten records and timer changes, and the group with those records applied.
 pub(crate) struct Draft<'a> {
     rules: &'a Rules,
     group: Cow<'a, ConsumerGroup>,
     pub(crate) records: Vec<Record>,
     pub(crate) timers: Vec<TimerAction>,
-    /// Members whose revocation epoch became known, with it (rejected alternative 3).
+    /// New revocation epochs, which only `CommitCheck::RevocationEpoch` uses.
     pub(crate) revocation_epochs: Vec<(MemberId, Epoch)>,
 }
 
-/// What is left of a draft that was accepted.
+/// The changes from an accepted draft, ready to be written.
 pub(crate) struct Accepted {
-    /// The group as the records leave it; `None` if there are none.
+    /// The group after the records, or `None` if there are no records.
     pub(crate) group: Option<ConsumerGroup>,
     pub(crate) records: Vec<Record>,
     pub(crate) timers: Vec<TimerAction>,
@@ -67,12 +67,12 @@ pub(crate) struct Accepted {
 }
 
 impl<'a> Draft<'a> {
-    /// Work on a group that exists.
+    /// Starts a draft for an existing group.
     pub(crate) fn of(rules: &'a Rules, group: &'a ConsumerGroup) -> Self {
         Self::over(rules, Cow::Borrowed(group))
     }
 
-    /// Work on a group that does not exist yet.
+    /// Starts a draft that creates a group.
     pub(crate) fn new_group(rules: &'a Rules, group_id: GroupId) -> Self {
         Self::over(rules, Cow::Owned(ConsumerGroup::new(group_id, rules.first_group_epoch)))
     }
@@ -82,24 +82,23 @@ impl<'a> Draft<'a> {
         Self { rules, group, records, timers, revocation_epochs }
     }
 
-    /// The group as the records so far leave it.
+    /// Returns the group with the draft's records applied.
     pub(crate) fn group(&self) -> &ConsumerGroup {
         &self.group
     }
 
-    /// A member of it.
     pub(crate) fn member(&self, member_id: &MemberId) -> Option<&Member> {
         self.group.members.get(member_id)
     }
 
-    /// Ends the work.
     pub(crate) fn accept(self) -> Accepted {
         let group = (!self.records.is_empty()).then_some(self.group).map(Cow::into_owned);
         let Self { records, timers, revocation_epochs, .. } = self;
         Accepted { group, records, timers, revocation_epochs }
     }
 
-    /// Adds a record as this version writes it. One that does not fit is the coordinator's own fault.
+    /// Adds a record in this version's format. A record that cannot be replayed is a coordinator bug, and gives
+    /// `UNKNOWN_SERVER_ERROR`.
     fn push(&mut self, record: Record) -> Result<(), ErrorCode> {
         let record = record.known_to(self.rules.record_format);
         self.group.to_mut().replay(self.rules, &record).map_err(|_| ErrorCode::UnknownServerError)?;
@@ -164,7 +163,8 @@ impl<'a> Draft<'a> {
         self.push(Record::ConsumerGroupRegularExpression { key, value })
     }
 
-    /// The three tombstones of a member, in the order that replay wants: current, target, metadata.
+    /// Adds a member's three tombstones in the order that replay requires: current assignment, target assignment,
+    /// metadata.
     pub(crate) fn remove_member(&mut self, member_id: &MemberId) -> Result<(), ErrorCode> {
         let key = self.member_key(member_id);
         self.push(Record::ConsumerGroupCurrentMemberAssignment { key: key.clone(), value: None })?;
@@ -172,7 +172,7 @@ impl<'a> Draft<'a> {
         self.push(Record::ConsumerGroupMemberMetadata { key, value: None })
     }
 
-    /// The tombstones of a group without members.
+    /// Adds the tombstones that delete an empty group.
     pub(crate) fn remove_group(&mut self) -> Result<(), ErrorCode> {
         let group_id = group_key(&self.group.group_id);
         self.push(Record::ConsumerGroupTargetAssignmentMetadata { group_id: group_id.clone(), value: None })?;

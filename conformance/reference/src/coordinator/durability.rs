@@ -1,7 +1,8 @@
-//! What survives: writing, replication, fail-over and load (docs/fencing.md 3.8 and 4.3; Kafka `CoordinatorRuntime`).
+//! Writing, replicating and loading the coordinator's log, and failover (docs/fencing.md 3.8 and 4.3; Kafka's
+//! `CoordinatorRuntime`).
 //!
-//! A write is applied at once and answered when the high watermark passes it. An error is answered at once, so it can tell of
-//! something that is then lost.
+//! A write changes the state at once, but its response waits until the high watermark passes it. An error is returned
+//! immediately, so it can reflect state that a failover later loses.
 
 use crate::coordinator::config::{Config, Replication};
 use crate::coordinator::error::ErrorCode;
@@ -18,43 +19,45 @@ use crate::coordinator::rules::Rules;
 use crate::coordinator::state::State;
 use crate::coordinator::timers::{TimerKey, TimerKind, Timers};
 
-/// Why a log could not be loaded.
+/// An error from loading a log.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum LoadError {
-    /// The bytes of a record are broken.
+    /// A record's bytes are malformed.
     #[error("the log could not be read: {0}")]
     Record(#[from] RecordError),
-    /// A record does not fit the ones before it.
+    /// A record is inconsistent with the records before it.
     #[error("the log could not be replayed at offset {offset}: {error}")]
     Replay {
-        /// The offset of the record.
+        /// The record's log offset.
         offset: u64,
-        /// What is wrong with it.
+        /// The reason that replay failed.
         error: ReplayError,
     },
 }
 
 impl Coordinator {
-    /// A coordinator that reads a log, by bytes, and starts its timers. It knows no topics yet.
+    /// Creates a coordinator from a log and starts the members' timers. Every record is encoded and decoded on the way.
+    /// The new coordinator has no topics.
     pub fn load(rules: Rules, config: Config, log: &Log) -> Result<Self, LoadError> {
         let mut coordinator = Self::new(rules, config);
         coordinator.take_over(log)?;
         Ok(coordinator)
     }
 
-    /// Whether two coordinators keep the same durable state: all that a record can say, derived tables included. What is soft
-    /// (timers, answers that wait) is not compared.
+    /// Returns true if both coordinators have the same durable state, including tables derived from the records. Timers
+    /// and waiting responses are not compared.
     #[must_use]
     pub fn has_state_of(&self, other: &Self) -> bool {
         self.state == other.state
     }
 
-    /// Writes entries and answers: now, or when they are replicated. `group` is what they make of the group, if the caller
-    /// folded them already.
+    /// Appends entries, and holds the response back until the whole log is replicated. If the caller has already
+    /// applied the entries to a copy of the group, it passes that copy as `group`.
     pub(crate) fn write(&mut self, entries: Vec<Entry>, group: Option<ConsumerGroup>, response: Response) -> Output {
         let appended = self.append(entries, group);
         let waits = self.log.high_watermark() < self.log.end_offset();
+        // Mutant: acknowledges a commit that a failover can still lose.
         let early =
             self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
         let reply = if waits && !early {
@@ -68,7 +71,7 @@ impl Coordinator {
         Output { reply, appended }
     }
 
-    /// Writes entries that nobody waits for.
+    /// Appends entries that have no response. Returns their log offsets.
     pub(crate) fn append(&mut self, entries: Vec<Entry>, group: Option<ConsumerGroup>) -> std::ops::Range<u64> {
         let start = self.log.end_offset();
         if !entries.is_empty() && self.replicated.is_none() && self.config.replication == Replication::Held {
@@ -89,18 +92,20 @@ impl Coordinator {
         start..self.log.end_offset()
     }
 
-    /// Applies an entry of the coordinator's own making.
+    /// Applies an entry that this coordinator created. Panics if replay fails and no mutant is active.
     pub(crate) fn replay(&mut self, log_offset: u64, entry: &Entry) {
         let applied = self.state.replay(&self.rules, log_offset, entry);
         assert!(applied.is_ok() || self.rules.mutation.is_some(), "an entry of its own does not fit: {applied:?}");
     }
 
-    /// Replicates up to the end of what this request wrote, or everything, and gives the answers that this releases, in order.
-    /// A ticket that is not waiting any more replicates nothing.
+    /// Advances the high watermark past the write of `through`, or to the log end for `None`. Returns the responses
+    /// that this releases, in order. A ticket that is no longer waiting has no effect.
     ///
-    /// After [`Coordinator::lose_leadership`] nothing is replicated, and all that waits is answered `NOT_COORDINATOR`
-    /// (KAFKA-20634).
+    /// After [`Coordinator::lose_leadership`], the high watermark stays, and all waiting requests fail with
+    /// `NOT_COORDINATOR`.
     pub fn replicate(&mut self, through: Option<Ticket>) -> Vec<(Ticket, Answer)> {
+        // The new leader may have replaced our records, so its high watermark says nothing about them.
+        // Mutant: `HighWatermarkAfterLeadership` acknowledges them anyway (KAFKA-20634).
         if self.activity == Activity::Resigned && !self.rules.slips(Mutation::HighWatermarkAfterLeadership) {
             return self.fail_waiting();
         }
@@ -136,36 +141,39 @@ impl Coordinator {
         self.waiting.drain(..).map(|waiting| (waiting.ticket, Err(ErrorCode::NotCoordinator))).collect()
     }
 
-    /// Changes when writes are replicated from now on; turning to [`Replication::Immediate`] replicates nothing by itself.
+    /// Sets the replication mode for later writes. Switching to [`Replication::Immediate`] does not itself advance the
+    /// high watermark.
     pub fn set_replication(&mut self, replication: Replication) {
         self.config.replication = replication;
     }
 
-    /// Another broker leads the log from now on, and this coordinator is not unloaded yet. Requests are refused with
-    /// `NOT_COORDINATOR`, until [`Coordinator::fail_over`].
+    /// Records that another broker now leads the partition, while this coordinator is still loaded. Requests fail with
+    /// `NOT_COORDINATOR` until [`Coordinator::fail_over`].
     pub fn lose_leadership(&mut self) {
         self.activity = Activity::Resigned;
     }
 
-    /// Whether the coordinator serves.
+    /// Sets the lifecycle state. Only an active coordinator serves requests.
     pub fn set_activity(&mut self, activity: Activity) {
         self.activity = activity;
     }
 
-    /// Gives up waiting for a request: `COORDINATOR_NOT_AVAILABLE`, while what it wrote may still be replicated. `None` if it
-    /// does not wait.
+    /// Fails a waiting request with `COORDINATOR_NOT_AVAILABLE`. Its records may still be replicated later. Returns
+    /// `None` if the request is not waiting.
     pub fn time_out(&mut self, ticket: Ticket) -> Option<Answer> {
         let position = self.waiting.iter().position(|waiting| waiting.ticket == ticket)?;
         self.waiting.remove(position).map(|_| Err(ErrorCode::CoordinatorNotAvailable))
     }
 
-    /// Another coordinator takes over, with these rules: it reads what is left of the log by bytes, and starts its timers anew.
+    /// Replaces this coordinator with one that uses `rules`. The new one loads the surviving log and restarts all
+    /// timers.
     ///
-    /// Gives the requests that were waiting with their answer, `NOT_COORDINATOR`. On an error nothing changes.
+    /// Returns the requests that were waiting, each with `NOT_COORDINATOR`. If loading fails, nothing changes.
     pub fn fail_over(&mut self, rules: Rules, survives: Survives) -> Result<Vec<(Ticket, Answer)>, LoadError> {
         let mut log = self.log.clone();
         if survives == Survives::HighWatermark {
             if self.rules.slips(Mutation::HighWatermarkIgnored) {
+                // Mutant: loses the offset commits below the high watermark.
                 let is_commit =
                     |entry: &Entry| matches!(entry, Entry::Record { record: Record::OffsetCommit { .. }, .. });
                 log = Log::from_entries(self.log.entries().iter().filter(|(_, entry)| !is_commit(entry)).cloned());
@@ -185,12 +193,13 @@ impl Coordinator {
         Ok(failed)
     }
 
-    /// Reads a log: all of it is replicated for this coordinator.
+    /// Loads the state from a log, and treats the whole log as replicated.
     fn take_over(&mut self, log: &Log) -> Result<(), LoadError> {
         let mut log = log.through_bytes(RecordFormat::WithAssignmentEpochs)?;
         log.advance_high_watermark(log.end_offset());
         let mut reader = self.rules.clone();
         if self.rules.slips(Mutation::LoadIgnoresAssignmentEpochs) {
+            // Mutant: drops the stored assignment epochs.
             reader.record_format = RecordFormat::WithoutAssignmentEpochs;
         }
         let mut state = State::default();
@@ -200,13 +209,15 @@ impl Coordinator {
         self.state = state;
         self.log = log;
         self.replicated = None;
+        // Mutant: `TimersNotArmed` starts no timers, so a crashed member is never removed.
         if !self.rules.slips(Mutation::TimersNotArmed) {
             self.start_timers();
         }
         Ok(())
     }
 
-    /// 2.9: after a load each member has a full session, and each that revokes a full rebalance timeout.
+    /// Gives each member a full session timeout after a load, and each UNREVOKED member a full rebalance timeout
+    /// (docs/fencing.md 2.9).
     fn start_timers(&mut self) {
         let mut timers = Timers::default();
         for (group_id, group) in &self.state.groups {

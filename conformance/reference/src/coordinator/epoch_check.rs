@@ -1,7 +1,8 @@
-//! The epoch check of a heartbeat (docs/fencing.md 2.3; Kafka `GroupMetadataManager#throwIfConsumerGroupMemberEpochIsInvalid`).
+//! Checks a heartbeat's member epoch (docs/fencing.md 2.3; Kafka's
+//! `GroupMetadataManager#throwIfConsumerGroupMemberEpochIsInvalid`).
 //!
-//! It tolerates one lost answer, and no more: the previous epoch passes only with a report of what the member owns that
-//! shows it to have missed nothing it could have lost.
+//! The check tolerates one lost response. It accepts the previous epoch if every partition that the member reports is
+//! still assigned to it.
 
 use std::collections::BTreeSet;
 
@@ -11,10 +12,10 @@ use crate::coordinator::names::{Epoch, TopicPartition};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::rules::{EpochZero, Rules};
 
-/// Whether a heartbeat with epoch `received` may go on; [`ErrorCode::FencedMemberEpoch`] if not.
+/// Accepts a heartbeat with epoch `received`, or returns [`ErrorCode::FencedMemberEpoch`].
 ///
-/// `owned` is what the heartbeat reports, `None` if it reports nothing. Epochs below 0 are leaves and never come here; they
-/// would be refused as older epochs.
+/// `owned` is the set of partitions that the heartbeat reports, or `None` if the field is absent. A negative epoch
+/// means a leave, which the caller handles. Here it would count as an older epoch.
 pub fn epoch_check(
     rules: &Rules,
     received: Epoch,
@@ -22,24 +23,29 @@ pub fn epoch_check(
     owned: Option<&BTreeSet<TopicPartition>>,
 ) -> Result<(), ErrorCode> {
     let fenced = Err(ErrorCode::FencedMemberEpoch);
+    // Mutant: `RejoinFenced` treats epoch 0 like any older epoch (KAFKA-19233).
     let zero_rejoins = rules.epoch_zero == EpochZero::Rejoins && !rules.slips(Mutation::RejoinFenced);
     if received == Epoch::JOIN && zero_rejoins {
-        // Row 1.
+        // A client rejoins with epoch 0 after it has dropped its partitions, or if its join response was lost.
         Ok(())
     } else if received > member.member_epoch {
-        // Row 2.
+        // The member has not reached this epoch according to our log, so the client's assignment is unknown.
+        // Mutant: `NewerHeartbeatAccepted` accepts it.
         if rules.slips(Mutation::NewerHeartbeatAccepted) { Ok(()) } else { fenced }
     } else if received == member.member_epoch {
-        // Row 3.
+        // The client is up to date.
         Ok(())
     } else if received != member.previous_member_epoch && !rules.slips(Mutation::AnyOlderHeartbeat) {
-        // Row 4: an epoch that is not the previous one.
+        // One lost response cannot explain an epoch older than the previous one.
+        // Mutant: `AnyOlderHeartbeat` treats it like the previous epoch.
         fenced
     } else {
-        // Row 4: the previous epoch, if the report is there and names nothing but what is assigned.
+        // The response with the new epoch was lost. That is harmless if the client holds only assigned partitions.
         match owned {
             Some(owned) if owned.iter().all(|p| counts_as_assigned(rules, member, p)) => Ok(()),
+            // Mutant: accepts a client that holds partitions that are no longer assigned to it.
             Some(_) if rules.slips(Mutation::EpochCheckIgnoresOwned) => Ok(()),
+            // Mutant: accepts a client that does not report its partitions.
             None if rules.slips(Mutation::EpochCheckAcceptsAbsentOwned) => Ok(()),
             Some(_) | None => fenced,
         }
@@ -47,6 +53,7 @@ pub fn epoch_check(
 }
 
 fn counts_as_assigned(rules: &Rules, member: &CurrentAssignment, partition: &TopicPartition) -> bool {
+    // Mutant: `EpochCheckCountsPending` also counts partitions pending revocation.
     member.assigned.contains_key(partition)
         || (rules.slips(Mutation::EpochCheckCountsPending) && member.pending_revocation.contains_key(partition))
 }

@@ -1,63 +1,64 @@
-//! Kafka's error codes, as far as a group coordinator answers them.
+//! The Kafka error codes that a group coordinator returns.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
 use strum::{Display, IntoStaticStr, VariantArray};
 
-/// An error of Kafka's protocol. `Display` gives Kafka's name, `STALE_MEMBER_EPOCH`.
+/// A Kafka protocol error. `Display` prints Kafka's name, such as `STALE_MEMBER_EPOCH`.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr, VariantArray,
 )]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE", const_into_str)]
 #[non_exhaustive]
 pub enum ErrorCode {
-    /// The coordinator failed: its own fault, not the client's.
+    /// An internal error in the coordinator.
     UnknownServerError,
-    /// No error; stands in answers that have a code for each partition.
+    /// Success, in responses that have an error code per partition.
     None,
     /// The topic or the partition does not exist.
     UnknownTopicOrPartition,
-    /// The text of a commit is longer than the limit.
+    /// A commit's metadata string is longer than the limit.
     OffsetMetadataTooLarge,
-    /// The group's log is still being read.
+    /// The coordinator is still loading its log.
     CoordinatorLoadInProgress,
-    /// The coordinator does not run, or cannot write.
+    /// The coordinator is not running, or its write timed out.
     CoordinatorNotAvailable,
     /// Another broker coordinates the group.
     NotCoordinator,
-    /// A classic member's generation is not the group's.
+    /// A classic member's generation is not current. Older request versions also use it for a stale epoch or an unknown
+    /// group.
     IllegalGeneration,
-    /// A classic member's protocols do not fit the group.
+    /// A classic member's protocols are incompatible with the group.
     InconsistentGroupProtocol,
     /// The group id is null.
     InvalidGroupId,
-    /// No such member.
+    /// The group has no such member.
     UnknownMemberId,
-    /// A classic member has to join again.
+    /// A classic member must rejoin.
     RebalanceInProgress,
-    /// The request's version cannot carry what the group needs.
+    /// The request version is too old for this member's protocol.
     UnsupportedVersion,
-    /// The request contradicts itself.
+    /// The request's fields are missing or inconsistent.
     InvalidRequest,
-    /// A producer with this id and a newer epoch is known.
+    /// The log already has a newer epoch for this producer id.
     InvalidProducerEpoch,
-    /// No such group, for those who delete or describe.
+    /// The group does not exist.
     GroupIdNotFound,
-    /// The group has as many members as it may.
+    /// The group is full.
     GroupMaxSizeReached,
-    /// The instance id belongs to another member id by now.
+    /// The instance id now belongs to another member id.
     FencedInstanceId,
-    /// A transaction is open on the offset.
+    /// An open transaction has a pending offset for the partition.
     UnstableOffsetCommit,
     /// No topic has this id.
     UnknownTopicId,
-    /// The member epoch of a heartbeat does not fit: drop all partitions and join again.
+    /// The heartbeat's member epoch is invalid. The client must drop all partitions and rejoin.
     FencedMemberEpoch,
-    /// The instance id is in use by a member that did not leave.
+    /// The instance id belongs to a member that has not left.
     UnreleasedInstanceId,
-    /// No such assignor.
+    /// The requested assignor is unknown.
     UnsupportedAssignor,
-    /// The member epoch of a commit or a fetch does not fit: the next heartbeat's answer brings the right one.
+    /// The member epoch of an offset commit or fetch is not current. The next heartbeat response has the current one.
     StaleMemberEpoch,
 }
 
@@ -71,7 +72,7 @@ impl ErrorCode {
         self.into_str()
     }
 
-    /// The number on the wire.
+    /// Returns the numeric code of the wire protocol.
     #[must_use]
     pub const fn code(self) -> i16 {
         match self {

@@ -1,5 +1,5 @@
-//! What a coordinator does by itself: members whose timer fires (docs/fencing.md 2.9), offsets nobody needs any more, offsets
-//! of topics that are gone, expressions that were resolved, and the take-over of a classic group (2.11).
+//! Changes that no client request triggers: member timeouts (docs/fencing.md 2.9), offset expiry, removing a deleted
+//! topic's offsets, and resolving regex subscriptions.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -16,8 +16,7 @@ use crate::coordinator::target::metadata_hash;
 use crate::coordinator::timers::{Armed, Fired, TimerEffect, TimerKey, TimerKind};
 
 impl Coordinator {
-    /// Moves the clock, and fires the timers that are due by then, in the order in which they are due. A time before now is
-    /// ignored.
+    /// Advances the clock to `now_ms` and fires the due timers in deadline order. The clock never moves backwards.
     pub fn advance(&mut self, now_ms: i64) -> Vec<Fired> {
         let mut fired = Vec::new();
         while let Some((key, armed)) = self.timers.take_due(now_ms) {
@@ -28,22 +27,24 @@ impl Coordinator {
         fired
     }
 
-    /// Fires one timer, armed for whatever time; `None` if it is not armed.
+    /// Fires one timer now, regardless of its deadline. Returns `None` if the timer is not running.
     pub fn fire(&mut self, group_id: &GroupId, kind: TimerKind, member_id: &MemberId) -> Option<Fired> {
         let key = TimerKey { group_id: group_id.clone(), member_id: member_id.clone(), kind };
         let armed = self.timers.take(&key)?;
         Some(self.timer_fired(key, armed, self.now_ms))
     }
 
-    /// 2.9: removes the member, unless it is gone, or gave up since what it was asked for.
+    /// Removes the timer's member, unless it is already gone or has completed the revocation that started the timer.
     fn timer_fired(&mut self, key: TimerKey, armed: Armed, at_ms: i64) -> Fired {
         let end = self.log.end_offset();
         let member = self.state.groups.get(&key.group_id).and_then(|group| group.members.get(&key.member_id));
-        let went_on = key.kind == TimerKind::Rebalance
+        // A new member epoch shows that the revocation is complete.
+        // Mutant: `RebalanceTimerIgnoresEpoch` removes the member anyway.
+        let progressed = key.kind == TimerKind::Rebalance
             && member.is_some_and(|member| Some(member.member_epoch()) != armed.epoch)
             && !self.rules.slips(Mutation::RebalanceTimerIgnoresEpoch);
         let removed =
-            if member.is_none() || went_on { None } else { self.remove_member(&key.group_id, &key.member_id) };
+            if member.is_none() || progressed { None } else { self.remove_member(&key.group_id, &key.member_id) };
         Fired {
             at_ms,
             kind: key.kind,
@@ -62,16 +63,16 @@ impl Coordinator {
         Some(self.write_unasked(group_id, accepted))
     }
 
-    /// Removes offsets that are older than the retention and belong to a topic that no member subscribes to; then groups that
-    /// have neither members nor offsets. Gives the offsets of the records written.
+    /// Deletes offsets that are older than the retention time, if no member subscribes to their topic. Then deletes
+    /// groups without members or offsets. Returns the log offsets of the tombstones.
     ///
-    /// An offset on which a transaction is open stays, and so does its group (KAFKA-19163).
+    /// An offset is kept while a transaction has a pending offset for its partition, and so is its group (KAFKA-19163).
     pub fn expire_offsets(&mut self) -> Range<u64> {
         self.expire_offsets_by(self.now_ms)
     }
 
-    /// Lets the retention of offsets pass for all of them, and nothing else: members' timers stand still. Then as
-    /// [`Coordinator::expire_offsets`].
+    /// Runs [`Coordinator::expire_offsets`] as if the retention time had passed. The clock and the members' timers do
+    /// not move.
     pub fn offsets_retention_elapsed(&mut self) -> Range<u64> {
         self.expire_offsets_by(self.now_ms.saturating_add(self.config.offsets_retention_ms.max(0)))
     }
@@ -99,6 +100,7 @@ impl Coordinator {
         }
         self.append(entries, None);
 
+        // Mutant: deletes a group that has offsets in an open transaction (KAFKA-19163).
         let forgets = self.rules.slips(Mutation::ExpiryForgetsTransactions);
         let offsets = &self.state.offsets;
         let has_offsets =
@@ -121,7 +123,7 @@ impl Coordinator {
         start..self.log.end_offset()
     }
 
-    /// Tombstones for all offsets of a topic that is gone.
+    /// Writes tombstones for all committed and pending offsets of a deleted topic.
     pub(crate) fn delete_offsets_of_topic(&mut self, name: &str) -> Range<u64> {
         let offsets = &self.state.offsets;
         let mut found: BTreeSet<(GroupId, NamedPartition)> = BTreeSet::new();
@@ -134,10 +136,10 @@ impl Coordinator {
         self.append(entries, None)
     }
 
-    /// An expression that a member subscribes by was resolved to these topics (docs/fencing.md 2.4 row 2). Where that changes
-    /// something the group epoch rises. An expression that nobody uses is ignored.
+    /// Stores the topics that a subscribed regex matches, and bumps the group epoch if they changed. A regex that no
+    /// member uses is ignored. Returns the log offsets of the written records.
     ///
-    /// The caller resolves; there is no engine for expressions in here.
+    /// The caller does the matching, because this crate has no regex engine.
     pub fn resolve_regex(&mut self, group_id: &GroupId, regex: &str, topics: &BTreeSet<TopicName>) -> Range<u64> {
         let end = self.log.end_offset();
         let Some(group) = self.state.groups.get(group_id) else { return end..end };

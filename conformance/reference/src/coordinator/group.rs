@@ -1,6 +1,6 @@
-//! A CONSUMER group and its members as their records tell them (docs/fencing.md 1.1 and 1.2).
+//! The in-memory state of a consumer group and its members (docs/fencing.md 1.1 and 1.2).
 //!
-//! Everything here is the fold of records; `replay` is the only code that changes it.
+//! All of it is derived from the log. Only the `replay` module changes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,42 +13,41 @@ use crate::coordinator::records::{
 };
 use crate::coordinator::topics::Topics;
 
-/// The state of a group (docs/fencing.md 1.1).
+/// A group's progress towards its target assignment (docs/fencing.md 1.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum GroupState {
-    /// No members. A static member that left for a while still counts as one.
+    /// The group has no members. A static member that left temporarily still counts as one.
     Empty,
-    /// The target is older than the group epoch.
+    /// The target assignment is older than the group epoch.
     Assigning,
-    /// Some member is not stable at the target.
+    /// At least one member has not reached its target assignment.
     Reconciling,
-    /// All members are.
+    /// Every member is stable at the target assignment's epoch.
     Stable,
 }
 
-/// A member: what it said of itself and what it has.
+/// A member's metadata and current assignment.
 ///
-/// It exists as long as one of the two is there. In a log that was not compacted the first comes first and goes last.
+/// The member exists while it has either. In an uncompacted log, the metadata is written first and deleted last.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Member {
-    /// Its subscription and the rest; names of topics are sorted.
+    /// The subscription and client details. Topic names are sorted.
     pub(crate) metadata: Option<ConsumerGroupMemberMetadataValue>,
-    /// What it has; `None` before its first assignment and after the tombstone of the last.
+    /// `None` before the first assignment record and after its tombstone.
     pub(crate) current: Option<CurrentAssignment>,
 }
 
 impl Member {
-    /// What it has; a joining member's nothing if it was given nothing yet.
+    /// Returns the current assignment, or the empty one of a joining member.
     pub(crate) fn current_or_joining(&self) -> CurrentAssignment {
         self.current.clone().unwrap_or_else(CurrentAssignment::joining)
     }
 
-    /// Its epoch, -1 for none.
+    /// Returns the member epoch, or -1 if the member has no assignment record.
     pub(crate) fn member_epoch(&self) -> Epoch {
         self.current.as_ref().map_or(Epoch::LEAVE, |current| current.member_epoch)
     }
 
-    /// Its protocol.
     pub(crate) fn protocol(&self) -> Protocol {
         match &self.metadata {
             Some(metadata) if metadata.classic_member_metadata.is_some() => Protocol::Classic,
@@ -56,17 +55,15 @@ impl Member {
         }
     }
 
-    /// Its instance id.
     pub(crate) fn instance_id(&self) -> Option<InstanceId> {
         self.metadata.as_ref().and_then(|metadata| metadata.instance_id.as_deref()).map(InstanceId::from)
     }
 }
 
-/// A group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ConsumerGroup {
     pub(crate) group_id: GroupId,
-    /// The epochs of a group without records.
+    /// The group epoch and assignment epoch to report until records set them.
     first_epoch: Epoch,
     pub(crate) metadata: Option<ConsumerGroupMetadataValue>,
     pub(crate) target_metadata: Option<ConsumerGroupTargetAssignmentMetadataValue>,
@@ -74,12 +71,11 @@ pub(crate) struct ConsumerGroup {
     pub(crate) target: BTreeMap<MemberId, BTreeSet<TopicPartition>>,
     pub(crate) static_members: BTreeMap<InstanceId, MemberId>,
     pub(crate) partition_epochs: PartitionEpochs,
-    /// The topics of resolved expressions.
+    /// The topics that each resolved regex matches.
     pub(crate) regexes: BTreeMap<String, BTreeSet<TopicName>>,
 }
 
 impl ConsumerGroup {
-    /// A group without records.
     pub(crate) fn new(group_id: GroupId, first_epoch: Epoch) -> Self {
         Self {
             group_id,
@@ -94,7 +90,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Whether nothing is left of it, which is what "does not exist" means.
+    /// Returns true if no record of the group remains, which means that the group does not exist.
     pub(crate) fn is_vacant(&self) -> bool {
         self.metadata.is_none()
             && self.target_metadata.is_none()
@@ -111,7 +107,7 @@ impl ConsumerGroup {
         self.target_metadata.as_ref().map_or(self.first_epoch, |metadata| Epoch(metadata.assignment_epoch))
     }
 
-    /// When the target was computed; 0 for never, or not known.
+    /// Returns the time at which the target assignment was computed, or 0 if it is unknown.
     pub(crate) fn assignment_timestamp_ms(&self) -> i64 {
         self.target_metadata.as_ref().map_or(0, |metadata| metadata.assignment_timestamp_ms)
     }
@@ -120,7 +116,6 @@ impl ConsumerGroup {
         self.metadata.as_ref().map_or(0, |metadata| metadata.metadata_hash)
     }
 
-    /// The state of docs/fencing.md 1.1.
     pub(crate) fn state(&self) -> GroupState {
         let assignment_epoch = self.assignment_epoch();
         let reconciled =
@@ -136,12 +131,12 @@ impl ConsumerGroup {
         }
     }
 
-    /// What the target gives a member.
+    /// Returns the member's target assignment, which is empty if it has none.
     pub(crate) fn target_of(&self, member_id: &MemberId) -> BTreeSet<TopicPartition> {
         self.target.get(member_id).cloned().unwrap_or_default()
     }
 
-    /// The names of the topics that a member subscribes to, by name or by an expression that is resolved.
+    /// Returns the topics that a member subscribes to, by name or through a resolved regex.
     pub(crate) fn subscribed_names<'a>(&'a self, member: &'a Member) -> impl Iterator<Item = &'a str> {
         let metadata = member.metadata.as_ref();
         let by_name = metadata.into_iter().flat_map(|m| m.subscribed_topic_names.iter().map(String::as_str));
@@ -154,17 +149,17 @@ impl ConsumerGroup {
         by_name.chain(by_regex)
     }
 
-    /// The ids of the topics that a member subscribes to and that exist.
+    /// Returns the ids of the member's subscribed topics that exist.
     pub(crate) fn subscribed_ids(&self, member: &Member, topics: &Topics) -> BTreeSet<Uuid> {
         self.subscribed_names(member).filter_map(|name| topics.id(name)).collect()
     }
 
-    /// The names of the topics that some member subscribes to.
+    /// Returns the topics that at least one member subscribes to.
     pub(crate) fn all_subscribed_names(&self) -> BTreeSet<&str> {
         self.members.values().flat_map(|member| self.subscribed_names(member)).collect()
     }
 
-    /// Whether a member other than this one subscribes by this expression.
+    /// Returns true if a member other than `except` subscribes to this regex.
     pub(crate) fn regex_is_used_by_others(&self, regex: &str, except: &MemberId) -> bool {
         self.members.iter().any(|(id, member)| {
             id != except && member.metadata.as_ref().and_then(|m| m.subscribed_topic_regex.as_deref()) == Some(regex)

@@ -1,5 +1,5 @@
-//! A heartbeat from end to end (docs/fencing.md 2.4; Kafka `GroupMetadataManager#consumerGroupHeartbeat`), and the path that
-//! it shares with a classic join.
+//! Handles `ConsumerGroupHeartbeat` (docs/fencing.md 2.4; Kafka's `GroupMetadataManager#consumerGroupHeartbeat`). A
+//! classic member's `JoinGroup` shares most of this code.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,8 @@ use crate::coordinator::rules::PreferredAssignor;
 use crate::coordinator::target::{self, preferred_assignor};
 use crate::coordinator::timers::TimerKind;
 
-/// A heartbeat with an epoch of 0 or more. The request is valid and the group exists, or is being made by it.
+/// Handles a heartbeat with an epoch of 0 or more. The caller has validated the request, and has found or created the
+/// group.
 pub(crate) fn heartbeat(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -26,6 +27,7 @@ pub(crate) fn heartbeat(
     membership::admit(context, draft, request, member_id)?;
     let joins = request.member_epoch == Epoch::JOIN;
     if joins && context.rules.slips(Mutation::RejoinForgetsAssignment) && draft.member(member_id).is_some() {
+        // Mutant: a member that rejoins loses its epoch and partitions.
         draft.current_assignment(member_id, &CurrentAssignment::joining())?;
     }
 
@@ -37,16 +39,18 @@ pub(crate) fn heartbeat(
         && (request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some())
         && request.owned.is_some();
     let changed = before.is_none_or(|before| assignment_differs(context.rules.record_format, &before, &current));
-    let tells = joins || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
+    // After a join or a full heartbeat, the client may have missed a response, so the assignment is sent again.
+    // Mutant: `AssignmentNotSent` sends it only after a join.
+    let sends = joins || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
     Ok(HeartbeatResponse {
         member_id: member_id.clone(),
         member_epoch: current.member_epoch,
         heartbeat_interval_ms: context.config.heartbeat_interval_ms,
-        assignment: tells.then(|| current.assigned.keys().copied().collect()),
+        assignment: sends.then(|| current.assigned.keys().copied().collect()),
     })
 }
 
-/// What is assigned is compared with its epochs, where there are any.
+/// Compares the assigned partitions, and also their assignment epochs if the record format has them.
 fn assignment_differs(format: RecordFormat, before: &CurrentAssignment, after: &CurrentAssignment) -> bool {
     match format {
         RecordFormat::WithAssignmentEpochs => before.assigned != after.assigned,
@@ -54,7 +58,8 @@ fn assignment_differs(format: RecordFormat, before: &CurrentAssignment, after: &
     }
 }
 
-/// Row 1: the stored member, overwritten by what the request has. It speaks the consumer protocol from here on.
+/// Returns the stored member metadata, updated with the fields that the request sets. The member then uses the consumer
+/// protocol.
 fn overlay(draft: &Draft<'_>, request: &HeartbeatRequest, member_id: &MemberId) -> ConsumerGroupMemberMetadataValue {
     let mut metadata =
         draft.member(member_id).map_or_else(new_member, crate::coordinator::group::Member::metadata_or_default);
@@ -80,7 +85,7 @@ fn overlay(draft: &Draft<'_>, request: &HeartbeatRequest, member_id: &MemberId) 
     metadata
 }
 
-/// What a member starts from. Kafka writes an empty expression for a member that has none.
+/// Returns a new member's default metadata. Kafka stores an empty regex for a member that has none.
 fn new_member() -> ConsumerGroupMemberMetadataValue {
     ConsumerGroupMemberMetadataValue {
         rebalance_timeout_ms: -1,
@@ -89,9 +94,10 @@ fn new_member() -> ConsumerGroupMemberMetadataValue {
     }
 }
 
-/// Rows 2 to 6: writes what changed, bumps the group epoch, computes the target, reconciles the member, starts its timers.
+/// Applies an accepted heartbeat or classic join. Updates the member and the group epoch, computes a target assignment
+/// if one is due, reconciles the member, and restarts its timers.
 ///
-/// A member that is not in the group yet comes into it. Gives what it has afterwards.
+/// Adds the member to the group if it is new. Returns its resulting assignment.
 pub(crate) fn steady(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -101,14 +107,14 @@ pub(crate) fn steady(
 ) -> Result<CurrentAssignment, ErrorCode> {
     let subscription = update_member(context, draft, member_id, metadata)?;
 
-    // Row 4.
+    // A target assignment from an older group epoch is outdated, but the assignment interval can delay the next one.
     let group = draft.group();
     let is_due = group.assignment_epoch() < group.group_epoch();
     if is_due && !target::is_delayed(context, group) {
         target::compute(context, draft)?;
     }
 
-    // Row 5.
+    // Move the member one step towards its target, and write a record only if that changed it.
     let before = draft
         .member(member_id)
         .map_or_else(CurrentAssignment::joining, crate::coordinator::group::Member::current_or_joining);
@@ -121,7 +127,7 @@ pub(crate) fn steady(
     Ok(draft.member(member_id).map_or(after, crate::coordinator::group::Member::current_or_joining))
 }
 
-/// Rows 2 and 3: the member's record, and the group epoch.
+/// Writes the member's metadata if it changed. Bumps the group epoch if an input of the assignor changed.
 fn update_member(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -147,11 +153,12 @@ fn update_member(
         draft.regular_expression(unused, None)?;
     }
 
-    // A regex that is not resolved yet bumps when it is.
+    // An unresolved regex bumps the group epoch later, when it is resolved.
     let regex_resolved =
         regex_changed && new_regex.as_ref().is_none_or(|regex| draft.group().regexes.contains_key(regex));
     let assignor_changed = context.rules.preferred_assignor == PreferredAssignor::BumpsGroupEpoch
         && preferred != preferred_assignor(draft.group());
+    // Mutant: `SubscriptionChangeUnnoticed` does not bump the group epoch for a new subscription.
     let subscription_bumps =
         (names_changed || regex_resolved) && !context.rules.slips(Mutation::SubscriptionChangeUnnoticed);
     let mut bumps = subscription_bumps || assignor_changed;
@@ -168,12 +175,12 @@ fn update_member(
     Ok(if names_changed || regex_changed { Subscription::Changed } else { Subscription::Unchanged })
 }
 
-/// The expression that a member subscribes by; an empty one is none.
+/// Returns the member's subscribed regex. An empty string means none.
 fn subscribed_regex(metadata: Option<&ConsumerGroupMemberMetadataValue>) -> Option<String> {
     metadata.and_then(|metadata| metadata.subscribed_topic_regex.clone()).filter(|regex| !regex.is_empty())
 }
 
-/// Row 5: what the member has after one step towards its target.
+/// Returns the member's assignment after one reconciliation step.
 fn reconciled(
     context: &Context<'_>,
     group: &ConsumerGroup,
@@ -189,6 +196,7 @@ fn reconciled(
     let empty = BTreeSet::new();
     let subscribed =
         group.members.get(member_id).map(|member| group.subscribed_ids(member, context.topics)).unwrap_or_default();
+    // Mutant: `PendingIsFree` grants a partition before its owner has revoked it.
     let inputs = Inputs {
         target_epoch,
         target: group.target.get(member_id).unwrap_or(&empty),
@@ -203,14 +211,16 @@ fn reconciled(
     reconcile(context.rules, before, &inputs)
 }
 
-/// Whether a member was asked to give a partition up.
+/// Returns true if any member has this partition pending revocation.
 fn is_pending(group: &ConsumerGroup, partition: TopicPartition) -> bool {
     let mut assignments = group.members.values().filter_map(|member| member.current.as_ref());
     assignments.any(|current| current.pending_revocation.contains_key(&partition))
 }
 
-/// Rejected alternative 3: whoever leaves UNREVOKED for a new epoch revoked something at the old one; whoever joins never had
-/// anything before it.
+/// Tracks the member's revocation epoch for `CommitCheck::RevocationEpoch`.
+///
+/// A member that leaves UNREVOKED for a new epoch revoked a partition at its old epoch. A joining member gets the epoch
+/// before its first one, because it owned nothing then.
 fn note_revocation_epoch(
     draft: &mut Draft<'_>,
     member_id: &MemberId,
@@ -226,7 +236,8 @@ fn note_revocation_epoch(
     }
 }
 
-/// The timers of rows 5 and 6.
+/// Restarts the session timer. If the assignment changed, also restarts the rebalance timer of an UNREVOKED member, or
+/// cancels it for any other.
 fn restart_timers(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -242,6 +253,7 @@ fn restart_timers(
     if metadata.classic_member_metadata.is_some() {
         // The join and sync timers bound a classic member's rebalance (`GroupMetadataManager#maybeReconcile`).
     } else if after.state == MemberState::Unrevoked {
+        // Mutant: `RebalanceTimerRestarted` lets every heartbeat extend the deadline (KAFKA-16249).
         if after != before || rules.slips(Mutation::RebalanceTimerRestarted) {
             timers.push(TimerAction::Arm {
                 member_id: member_id.clone(),
@@ -251,8 +263,10 @@ fn restart_timers(
             });
         }
     } else if after != before && !rules.slips(Mutation::RebalanceTimerNotCancelled) {
+        // Mutant: `RebalanceTimerNotCancelled` leaves the timer running after the revocation.
         timers.push(TimerAction::Cancel { member_id: member_id.clone(), kind: TimerKind::Rebalance });
     }
+    // Mutant: `SessionNotRestarted` starts the session timer only when the member joins.
     if is_new || !rules.slips(Mutation::SessionNotRestarted) {
         timers.push(TimerAction::Arm {
             member_id: member_id.clone(),
@@ -264,7 +278,7 @@ fn restart_timers(
     draft.timers.extend(timers);
 }
 
-/// A classic member has a session timeout of its own.
+/// Returns a classic member's own session timeout, or `default_ms` for a member of the consumer protocol.
 pub(crate) fn session_timeout_ms(default_ms: i64, metadata: &ConsumerGroupMemberMetadataValue) -> i64 {
     metadata.classic_member_metadata.as_ref().map_or(default_ms, |classic| i64::from(classic.session_timeout_ms))
 }

@@ -1,4 +1,4 @@
-//! Members that go: by themselves, for a while, or removed (docs/fencing.md 2.6 and 2.8).
+//! Leaving a group, permanently or temporarily, and removing members (docs/fencing.md 2.6 and 2.8).
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,8 @@ use crate::coordinator::request::{HeartbeatRequest, HeartbeatResponse};
 use crate::coordinator::rules::EmptyGroup;
 use crate::coordinator::target;
 
-/// A heartbeat with epoch -1 or -2. There is no epoch check: a late leave removes a member that joined again (H6).
+/// Handles a heartbeat with epoch -1 or -2. There is no epoch check, so a delayed leave removes a member that has since
+/// rejoined (H6 in docs/fencing.md 7).
 pub(crate) fn leave(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -23,7 +24,7 @@ pub(crate) fn leave(
         Some(instance_id) => static_leaver(context, draft, instance_id, &request.member_id)?,
     };
     if request.member_epoch == Epoch::LEAVE_TEMPORARILY {
-        leave_for_a_while(context, draft, &member_id)?;
+        leave_temporarily(context, draft, &member_id)?;
     } else {
         remove(context, draft, std::slice::from_ref(&member_id))?;
     }
@@ -35,7 +36,7 @@ pub(crate) fn leave(
     })
 }
 
-/// The member behind an instance id, if it is the one that asks.
+/// Returns the member that holds the instance id, if it is the request's sender.
 fn static_leaver(
     context: &Context<'_>,
     draft: &Draft<'_>,
@@ -44,6 +45,7 @@ fn static_leaver(
 ) -> Result<MemberId, ErrorCode> {
     match draft.group().static_members.get(instance_id) {
         None => Err(ErrorCode::UnknownMemberId),
+        // Mutant: `LeaveIgnoresMemberId` lets a replaced member remove its successor.
         Some(known) if known != member_id && !context.rules.slips(Mutation::LeaveIgnoresMemberId) => {
             Err(ErrorCode::FencedInstanceId)
         }
@@ -51,21 +53,23 @@ fn static_leaver(
     }
 }
 
-/// A static member that means to come back keeps what is assigned, at assignment epoch 0; what it was asked to give up is free
-/// at once. No bump, and the session timer runs on.
-fn leave_for_a_while(context: &Context<'_>, draft: &mut Draft<'_>, member_id: &MemberId) -> Result<(), ErrorCode> {
+/// Marks a static member as temporarily away. It keeps its assigned partitions with assignment epoch 0, and its
+/// partitions pending revocation become free. The group epoch stays the same, and the session timer keeps running.
+fn leave_temporarily(context: &Context<'_>, draft: &mut Draft<'_>, member_id: &MemberId) -> Result<(), ErrorCode> {
     let Some(member) = draft.member(member_id) else { return Err(ErrorCode::UnknownMemberId) };
     let current = member.current_or_joining();
+    // Mutant: keeps the assignment epochs.
     let keeps_epochs = context.rules.slips(Mutation::StaticLeaveKeepsAssignmentEpochs);
     let assigned = current.assigned.iter().map(|(&p, &a)| (p, if keeps_epochs { a } else { Epoch(0) })).collect();
+    // Mutant: keeps the partitions pending revocation, so no other member can get them.
     let keeps_pending = context.rules.slips(Mutation::LeaveKeepsPending);
     let pending_revocation = if keeps_pending { current.pending_revocation } else { BTreeMap::new() };
     let left = CurrentAssignment { member_epoch: Epoch::LEAVE_TEMPORARILY, assigned, pending_revocation, ..current };
     draft.current_assignment(member_id, &left)
 }
 
-/// Removes members: their tombstones, one bump of the group epoch, and with the last of them the assignment epoch catches up
-/// (KAFKA-20442).
+/// Writes the members' tombstones and bumps the group epoch once. If the group becomes empty, its assignment epoch
+/// catches up with the group epoch (KAFKA-20442).
 pub(crate) fn remove(context: &Context<'_>, draft: &mut Draft<'_>, member_ids: &[MemberId]) -> Result<(), ErrorCode> {
     for member_id in member_ids {
         let regex = draft.member(member_id).and_then(|member| member.metadata_or_default().subscribed_topic_regex);
@@ -79,9 +83,11 @@ pub(crate) fn remove(context: &Context<'_>, draft: &mut Draft<'_>, member_ids: &
         draft.timers.push(TimerAction::CancelAll { member_id: member_id.clone() });
     }
     let (epoch, hash) = (draft.group().group_epoch().next(), target::hash_after_removal(context, draft.group()));
+    // Mutant: `RemovalWithoutBump` keeps the group epoch, so the freed partitions are not reassigned.
     if !context.rules.slips(Mutation::RemovalWithoutBump) {
         draft.group_metadata(epoch, hash)?;
     }
+    // Mutant: `EmptyGroupLags` leaves the assignment epoch behind.
     let catches_up =
         context.rules.empty_group == EmptyGroup::CatchesUp && !context.rules.slips(Mutation::EmptyGroupLags);
     if draft.group().members.is_empty() && catches_up {

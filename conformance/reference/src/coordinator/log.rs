@@ -1,7 +1,7 @@
-//! The log of one partition of `__consumer_offsets`: records, transaction markers, a high watermark
-//! (docs/fencing.md 4.3).
+//! The log of one `__consumer_offsets` partition: records, transaction markers and a high watermark (docs/fencing.md
+//! 4.3).
 //!
-//! A coordinator's state is the fold of this log. What is above the high watermark may be lost with the coordinator.
+//! Replaying this log gives the coordinator's state. A failover can lose the entries above the high watermark.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -10,39 +10,39 @@ use crate::coordinator::names::{ProducerEpoch, ProducerId};
 use crate::coordinator::records::{Record, RecordError, RecordFormat};
 use crate::coordinator::request::TxnOutcome;
 
-/// Who wrote a transactional record.
+/// The producer of a transactional record or marker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Producer {
-    /// Its id.
+    /// The producer id.
     pub id: ProducerId,
-    /// Its epoch.
+    /// The producer epoch.
     pub epoch: ProducerEpoch,
 }
 
-/// What stands at one offset.
+/// The content of one log offset.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly all entries are records, and markers need no box for their sake")]
 pub enum Entry {
-    /// A record, with its producer if it is part of a transaction.
+    /// A group or offset record.
     Record {
-        /// The record.
+        /// The decoded key and value.
         record: Record,
-        /// The producer; `None` for the coordinator's own records and plain commits.
+        /// The transactional producer, or `None` for group records and non-transactional commits.
         producer: Option<Producer>,
     },
-    /// The end of a producer's transaction.
+    /// A transaction marker.
     Marker {
-        /// The producer.
+        /// The producer whose transaction ends.
         producer: Producer,
         /// COMMIT or ABORT.
         outcome: TxnOutcome,
     },
 }
 
-/// A log with a high watermark.
+/// The entries of one partition, with its log end offset and high watermark.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Log {
-    /// Entries by offset; compaction leaves gaps.
+    /// Sorted by offset. Compaction leaves gaps.
     entries: Vec<(u64, Entry)>,
     end_offset: u64,
     high_watermark: u64,
@@ -50,9 +50,9 @@ pub struct Log {
 }
 
 impl Log {
-    /// A log of these entries, each with its offset, which have to rise; all of it is replicated.
+    /// Creates a fully replicated log from entries with increasing offsets.
     ///
-    /// An entry whose offset does not rise is dropped.
+    /// An entry is dropped if its offset is not above the previous entry's.
     #[must_use]
     pub fn from_entries(entries: impl IntoIterator<Item = (u64, Entry)>) -> Self {
         let mut log = Self::default();
@@ -66,13 +66,13 @@ impl Log {
         log
     }
 
-    /// All entries with their offsets, in order.
+    /// Returns all entries with their offsets, in order.
     #[must_use]
     pub fn entries(&self) -> &[(u64, Entry)] {
         &self.entries
     }
 
-    /// The entries in a range of offsets, such as [`Output::appended`](crate::coordinator::Output::appended).
+    /// Returns the entries in a range of offsets, such as [`Output::appended`](crate::coordinator::Output::appended).
     #[must_use]
     pub fn range(&self, offsets: &Range<u64>) -> &[(u64, Entry)] {
         let from = self.entries.partition_point(|(offset, _)| *offset < offsets.start);
@@ -80,25 +80,25 @@ impl Log {
         self.entries.get(from..to).unwrap_or_default()
     }
 
-    /// The offset that the next entry gets.
+    /// Returns the log end offset, which the next entry will get.
     #[must_use]
     pub fn end_offset(&self) -> u64 {
         self.end_offset
     }
 
-    /// The offset below which everything is replicated.
+    /// Returns the offset below which all entries are replicated.
     #[must_use]
     pub fn high_watermark(&self) -> u64 {
         self.high_watermark
     }
 
-    /// The newest epoch of a producer that wrote here.
+    /// Returns the producer's highest epoch in this log, or `None` if it has no entries.
     #[must_use]
     pub fn producer_epoch(&self, producer_id: ProducerId) -> Option<ProducerEpoch> {
         self.producers.get(&producer_id).copied()
     }
 
-    /// The log as it is read back from its bytes: every record is encoded and decoded.
+    /// Returns a copy in which every record has been encoded in `format` and decoded again.
     pub fn through_bytes(&self, format: RecordFormat) -> Result<Self, RecordError> {
         let mut read = self.clone();
         for (_, entry) in &mut read.entries {
@@ -110,7 +110,7 @@ impl Log {
         Ok(read)
     }
 
-    /// Adds an entry and gives its offset.
+    /// Appends an entry and returns its offset.
     pub(crate) fn append(&mut self, entry: Entry) -> u64 {
         let producer = match &entry {
             Entry::Record { producer, .. } => *producer,
@@ -126,12 +126,12 @@ impl Log {
         offset
     }
 
-    /// Moves the high watermark up, to the end at most.
+    /// Raises the high watermark to `to`, but not beyond the log end offset.
     pub(crate) fn advance_high_watermark(&mut self, to: u64) {
         self.high_watermark = self.high_watermark.max(to.min(self.end_offset));
     }
 
-    /// Drops what is at this offset and above; all that is left is replicated.
+    /// Removes the entries at or above `end_offset`, and marks the rest as replicated.
     pub(crate) fn truncate_to(&mut self, end_offset: u64) {
         *self = Self::from_entries(
             std::mem::take(&mut self.entries).into_iter().filter(|(offset, _)| *offset < end_offset),

@@ -1,5 +1,5 @@
-//! The shell: requests in, answers and records out. Decisions are elsewhere; here they meet the log, the timers and the
-//! answers that wait for replication.
+//! [`Coordinator`] dispatches requests to the modules that decide them. It then applies their results to the log, the
+//! timers and the queue of responses that wait for replication.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
@@ -26,38 +26,38 @@ use crate::coordinator::timers::{TimerKey, Timers};
 use crate::coordinator::topics::Topics;
 use crate::coordinator::validation::validate;
 
-/// A request whose answer waits for replication.
+/// Identifies a request whose response waits for replication.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Ticket(pub u64);
 
-/// What came of a request.
+/// The result of handling a request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Output {
-    /// The answer, or a ticket for it.
+    /// The response, or a ticket for it.
     pub reply: Reply,
-    /// The offsets of the entries that were written; see [`Log::range`].
+    /// The log offsets of the written entries. Pass them to [`Log::range`] to read the entries.
     pub appended: Range<u64>,
 }
 
-/// Answered now, or later.
+/// An immediate or deferred response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reply {
-    /// The answer. An error always comes like this: it waits for nothing.
+    /// The response is ready. Errors never wait for replication.
     Answered(Answer),
-    /// The answer comes from [`Coordinator::replicate`] or [`Coordinator::fail_over`].
+    /// [`Coordinator::replicate`] or [`Coordinator::fail_over`] returns the response later.
     Waits(Ticket),
 }
 
-/// Whether the coordinator serves.
+/// The coordinator's lifecycle state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Activity {
-    /// It does.
+    /// The coordinator serves requests.
     Active,
-    /// It reads its log: `COORDINATOR_LOAD_IN_PROGRESS`.
+    /// The coordinator is loading its log. Requests fail with `COORDINATOR_LOAD_IN_PROGRESS`.
     Loading,
-    /// Another broker leads the log by now: `NOT_COORDINATOR`.
+    /// Another broker now leads the partition. Requests fail with `NOT_COORDINATOR`.
     Resigned,
-    /// It does not run: `COORDINATOR_NOT_AVAILABLE`.
+    /// The coordinator is not running. Requests fail with `COORDINATOR_NOT_AVAILABLE`.
     Inactive,
 }
 
@@ -72,47 +72,48 @@ impl Activity {
     }
 }
 
-/// How much of the log a fail-over leaves.
+/// The part of the log that survives a failover.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Survives {
-    /// What is below the high watermark: all that is promised.
+    /// Only the entries below the high watermark, which is the minimum that Kafka guarantees.
     HighWatermark,
-    /// All of it: the next leader had it.
+    /// Every entry, because the new leader had already fetched them.
     All,
 }
 
-/// There is no topic of that name.
+/// The error for a topic that does not exist.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("there is no topic {0}")]
 pub struct UnknownTopic(
-    /// The name.
+    /// The topic name.
     pub String,
 );
 
-/// The coordinator of the groups of one partition of `__consumer_offsets`.
+/// The group coordinator for one partition of `__consumer_offsets`.
 ///
-/// What is durable is `state`, the fold of `log`. All else is lost with the coordinator, or is the world around it.
+/// Its durable state is the result of replaying its log. A failover loses its timers and waiting responses. Topics,
+/// scripted targets and the clock belong to the cluster, and survive.
 #[derive(Debug, Clone)]
 pub struct Coordinator {
     pub(crate) rules: Rules,
     pub(crate) config: Config,
     pub(crate) log: Log,
-    /// The fold of the log.
+    /// The result of replaying the whole log.
     pub(crate) state: State,
-    /// The fold of the log below the high watermark, where that is not all of it.
+    /// The state as of the high watermark, or `None` if the whole log is replicated.
     pub(crate) replicated: Option<State>,
 
-    // Lost with the coordinator.
+    // State that a failover loses.
     pub(crate) activity: Activity,
     pub(crate) timers: Timers,
     pub(crate) waiting: VecDeque<Waiting>,
     pub(crate) revocation_epochs: BTreeMap<(GroupId, MemberId), Epoch>,
-    /// Which version of the world a group has looked at for its target.
+    /// The `world_version` at which each group last checked its metadata hash.
     pub(crate) refreshed: BTreeMap<GroupId, u64>,
-    /// The slip of KAFKA-17507: markers that are answered and not applied.
+    /// Markers that the `MarkerAppliedLate` mutant has acknowledged but not yet applied (KAFKA-17507).
     pub(crate) late_markers: Vec<Entry>,
 
-    // The world around it.
+    // The environment, which survives a failover. `world_version` rises with each change of a topic or scripted target.
     pub(crate) topics: Topics,
     pub(crate) scripts: BTreeMap<GroupId, (ScriptedTarget, u64)>,
     pub(crate) world_version: u64,
@@ -121,7 +122,7 @@ pub struct Coordinator {
     pub(crate) next_ticket: u64,
 }
 
-/// An accepted request, until the high watermark passes what it wrote and what was written before it.
+/// A response that is held back until the high watermark reaches `position`.
 #[derive(Debug, Clone)]
 pub(crate) struct Waiting {
     pub(crate) ticket: Ticket,
@@ -130,7 +131,7 @@ pub(crate) struct Waiting {
 }
 
 impl Coordinator {
-    /// A coordinator with an empty log and no topics.
+    /// Creates a coordinator with an empty log and no topics.
     #[must_use]
     pub fn new(rules: Rules, config: Config) -> Self {
         let now_ms = config.start_ms;
@@ -155,7 +156,7 @@ impl Coordinator {
         }
     }
 
-    /// Handles one request. A request that is refused changes nothing.
+    /// Handles one request. A rejected request changes nothing.
     pub fn handle(&mut self, request: &Request) -> Output {
         if let Err(error) = self.activity.refusal() {
             return self.refuse(error);
@@ -200,7 +201,8 @@ impl Coordinator {
         Output { reply: Reply::Answered(Err(error)), appended: end..end }
     }
 
-    /// 2.1 and 2.2: what kind of heartbeat it is, and whether there is a group for it.
+    /// Validates a heartbeat, finds or creates its group, and handles it as a leave or a regular heartbeat
+    /// (docs/fencing.md 2.1 and 2.2).
     fn heartbeat(&mut self, request: &HeartbeatRequest) -> Result<Output, ErrorCode> {
         validate(&self.rules, request)?;
         let group_id = &request.group_id;
@@ -223,6 +225,7 @@ impl Coordinator {
             &request.member_id
         };
         let response = match heartbeat::heartbeat(&context, &mut draft, request, member_id) {
+            // Mutant: a rejected heartbeat bumps the group epoch.
             Err(error) if self.rules.slips(Mutation::RefusalBumps) => {
                 self.bump(group_id)?;
                 return Err(error);
@@ -234,7 +237,7 @@ impl Coordinator {
         Ok(self.write_draft(group_id, accepted, Response::Heartbeat(response)))
     }
 
-    /// The slip of a refusal that changes something.
+    /// Bumps the group epoch for the `RefusalBumps` mutant.
     fn bump(&mut self, group_id: &GroupId) -> Result<(), ErrorCode> {
         let Some(group) = self.state.groups.get(group_id) else { return Ok(()) };
         let mut draft = Draft::of(&self.rules, group);
@@ -244,7 +247,8 @@ impl Coordinator {
         Ok(())
     }
 
-    /// A request of a classic member; `missing` is what it gets if there is no CONSUMER group.
+    /// Handles a classic protocol request with `decide`. Returns the error `missing` if the consumer group does not
+    /// exist.
     fn classic(
         &mut self,
         group_id: &GroupId,
@@ -263,7 +267,8 @@ impl Coordinator {
                 Ok(self.write_draft(group_id, accepted, response))
             }
             Err(error) => {
-                // The one error that is not a refusal: it keeps the session and waits for the join.
+                // Unlike other errors, this one has effects: it can restart the session timer, and starts the join
+                // timer.
                 if error == ErrorCode::RebalanceInProgress {
                     self.apply_timers(group_id, accepted.timers);
                 }
@@ -299,7 +304,8 @@ impl Coordinator {
         Ok(output)
     }
 
-    /// Writes a commit that was accepted, or, with the slip of 3.2 row 6, what comes before the partition that failed.
+    /// Writes an accepted commit. Only the `PartialCommit` mutant sets `refused`: it writes the partitions before the
+    /// rejected one, and returns the error.
     fn write_commit(
         &mut self,
         entries: Vec<Entry>,
@@ -334,12 +340,13 @@ impl Coordinator {
         offset_commit::commit(&context, commit)
     }
 
-    /// The marker of a transaction. It is not fenced again; what it commits was fenced when it was added.
+    /// Writes a transaction marker. The member epoch was checked when the offsets were added, and is not checked again.
     fn end_txn(&mut self, request: &EndTxnRequest) -> Result<Output, ErrorCode> {
         let producer = Producer { id: request.producer_id, epoch: request.producer_epoch };
         self.check_producer(producer)?;
         let marker = Entry::Marker { producer, outcome: request.outcome };
         if self.rules.slips(Mutation::MarkerAppliedLate) {
+            // Mutant: acknowledges the marker, but applies it only after the next transactional commit (KAFKA-17507).
             self.late_markers.push(marker);
             return Ok(self.write(Vec::new(), None, Response::EndTxn));
         }
@@ -348,18 +355,21 @@ impl Coordinator {
 
     fn check_producer(&self, producer: Producer) -> Result<(), ErrorCode> {
         let fenced = self.log.producer_epoch(producer.id).is_some_and(|newest| producer.epoch < newest);
+        // Mutant: `ProducerEpochNotChecked` accepts a fenced producer.
         if fenced && !self.rules.slips(Mutation::ProducerEpochNotChecked) {
             return Err(ErrorCode::InvalidProducerEpoch);
         }
         Ok(())
     }
 
-    /// A stable fetch is a write without records: it reads the latest state and waits for what was written before.
+    /// A fetch with `require_stable` acts as a write without records: it reads the latest state, and its response waits
+    /// until that state is replicated. Other fetches read the state as of the high watermark.
     fn offset_fetch(&mut self, request: &OffsetFetchRequest) -> Result<Output, ErrorCode> {
         if request.require_stable {
             let response = offset_fetch::fetch(&self.rules, &self.topics, &self.state, request)?;
             return Ok(self.write(Vec::new(), None, Response::Fetch(response)));
         }
+        // Mutant: returns offsets that a failover can still lose.
         let latest = self.rules.slips(Mutation::FetchReadsUnreplicated);
         let state = if latest { &self.state } else { self.replicated.as_ref().unwrap_or(&self.state) };
         let response = offset_fetch::fetch(&self.rules, &self.topics, state, request)?;
@@ -367,7 +377,7 @@ impl Coordinator {
         Ok(Output { reply: Reply::Answered(Ok(Response::Fetch(response))), appended: end..end })
     }
 
-    /// What a request on this group may read beside it.
+    /// Collects the read-only inputs for a request to this group.
     pub(crate) fn context(&self, group_id: &GroupId) -> Context<'_> {
         Context {
             rules: &self.rules,
@@ -379,7 +389,7 @@ impl Coordinator {
         }
     }
 
-    /// Writes an accepted draft and starts its timers.
+    /// Writes an accepted draft's records and applies its timer changes.
     pub(crate) fn write_draft(&mut self, group_id: &GroupId, accepted: Accepted, response: Response) -> Output {
         for (member_id, epoch) in accepted.revocation_epochs {
             self.revocation_epochs.insert((group_id.clone(), member_id), epoch);
@@ -389,7 +399,7 @@ impl Coordinator {
         self.write(entries, accepted.group, response)
     }
 
-    /// Writes an accepted draft that nobody waits for.
+    /// Like `write_draft`, for a change that has no request and so no response.
     pub(crate) fn write_unasked(&mut self, group_id: &GroupId, accepted: Accepted) -> Range<u64> {
         self.apply_timers(group_id, accepted.timers);
         let entries = accepted.records.into_iter().map(|record| Entry::Record { record, producer: None }).collect();
@@ -419,63 +429,65 @@ impl Coordinator {
         }
     }
 
-    /// Makes a topic, or gives one more partitions. Groups that subscribe to it get another target with the next heartbeat.
+    /// Creates a topic, or replaces its id and partition count. Subscribed groups get a new target assignment at their
+    /// next heartbeat.
     pub fn create_topic(&mut self, name: &str, id: Uuid, partitions: i32) {
         self.topics.insert(name.into(), id, partitions);
         self.world_version += 1;
     }
 
-    /// Deletes a topic, and with it the offsets committed for it. Gives the offsets of the records written.
+    /// Deletes a topic and the offsets committed for it. Returns the log offsets of the tombstones.
     pub fn delete_topic(&mut self, name: &str) -> Result<Range<u64>, UnknownTopic> {
         self.topics.remove(name).ok_or_else(|| UnknownTopic(name.to_owned()))?;
         self.world_version += 1;
         Ok(self.delete_offsets_of_topic(name))
     }
 
-    /// The topics there are.
+    /// Returns the cluster's topics.
     #[must_use]
     pub fn topics(&self) -> &Topics {
         &self.topics
     }
 
-    /// Sets what the assignor answers for a group from now on. The group epoch rises by one with the next heartbeat of any
-    /// member that is accepted, which computes the target; if that heartbeat raises the epoch anyway, that is the one. Until this is
-    /// called for a group, it uses the assignors that its members prefer.
+    /// Replaces a group's assignor with a scripted result. Without a script, a group uses the assignor that its members
+    /// prefer.
     ///
-    /// The script belongs to the world, as topics do: a coordinator that takes over has it, and if the rise of the group epoch was
-    /// lost with the old one, the next heartbeat raises it again.
+    /// The next accepted heartbeat of any member bumps the group epoch and computes the target assignment. If that
+    /// heartbeat bumps the epoch for another reason too, the epoch still rises only by one.
+    ///
+    /// Like topics, the script survives a failover. If the failover loses the epoch bump, the next heartbeat repeats
+    /// it.
     pub fn set_target(&mut self, group_id: &GroupId, target: ScriptedTarget) {
         self.world_version += 1;
         let version = self.world_version;
         self.scripts.insert(group_id.clone(), (target, version));
     }
 
-    /// Lets the assignment interval pass for all groups, and nothing else: for the assignor as if the clock had moved by it, while
-    /// the members' timers stand still.
+    /// Advances the assignor's clock by one assignment interval, for all groups. The members' timers do not move.
     pub fn assignment_interval_elapsed(&mut self) {
         let interval_ms = self.config.assignment_interval_ms.unwrap_or(0).max(0);
         self.assignor_ahead_ms = self.assignor_ahead_ms.saturating_add(interval_ms);
     }
 
-    /// The clock.
+    /// Returns the current time.
     #[must_use]
     pub fn now_ms(&self) -> i64 {
         self.now_ms
     }
 
-    /// The log.
+    /// Returns the log, including unreplicated entries.
     #[must_use]
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// The rules.
+    /// Returns the variant's rules.
     #[must_use]
     pub fn rules(&self) -> &Rules {
         &self.rules
     }
 
-    /// The configuration.
+    /// Returns the current settings.
     #[must_use]
     pub fn config(&self) -> &Config {
         &self.config

@@ -1,4 +1,4 @@
-//! Who a heartbeat comes from, and whether it may (docs/fencing.md 2.2).
+//! Finds the member that sent a heartbeat, and decides if it may join or stay in the group (docs/fencing.md 2.2).
 
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
@@ -10,8 +10,8 @@ use crate::coordinator::request::HeartbeatRequest;
 use crate::coordinator::rules::FullGroup;
 use crate::coordinator::static_member;
 
-/// The preconditions of docs/fencing.md 2.2 for an epoch of 0 or more, in its order. A static member that is replaced is
-/// replaced here.
+/// Checks the group size, member id, instance id and epoch of a heartbeat whose epoch is 0 or more. If a static member
+/// joins under a known instance id, this also replaces the previous holder.
 pub(crate) fn admit(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -34,6 +34,7 @@ pub(crate) fn admit(
         Some(known) if request.member_epoch == Epoch::JOIN && !rejoins(context, draft, &known, member_id) => {
             static_member::replace(context, draft, &known, member_id, Protocol::Consumer)
         }
+        // Mutant: `InstanceIdNotFenced` does not notice that another member id now holds the instance id.
         Some(known) if known != *member_id && !context.rules.slips(Mutation::InstanceIdNotFenced) => {
             Err(ErrorCode::FencedInstanceId)
         }
@@ -53,7 +54,8 @@ fn rejoins(context: &Context<'_>, draft: &Draft<'_>, holder: &MemberId, member_i
         })
 }
 
-/// A group that is full takes nobody new, except under an instance id that it knows (since Kafka 4.4).
+/// Rejects a new member if the group is full. Since Kafka 4.3.2, a static member with a known instance id is exempt,
+/// because it replaces its predecessor.
 pub(crate) fn check_size(
     context: &Context<'_>,
     draft: &Draft<'_>,
@@ -64,6 +66,7 @@ pub(crate) fn check_size(
     let takes_successors = context.rules.full_group == FullGroup::TakesSuccessors;
     let known = takes_successors && instance_id.is_some_and(|id| group.static_members.contains_key(id));
     let full = group.members.len() >= context.config.max_group_size;
+    // Mutant: `GroupSizeUnlimited` ignores the limit.
     if full && !known && !group.members.contains_key(member_id) && !context.rules.slips(Mutation::GroupSizeUnlimited) {
         return Err(ErrorCode::GroupMaxSizeReached);
     }

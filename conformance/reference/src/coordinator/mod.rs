@@ -1,35 +1,35 @@
-//! A group coordinator for CONSUMER groups, written from the protocol's specification (docs/fencing.md) to be read
-//! beside it: what Kafka 4.4.0 decides, what older releases decided, and what a repair would decide.
+//! A group coordinator for consumer groups (KIP-848), as specified in docs/fencing.md. It implements the rules of Kafka
+//! 4.4.0, those of earlier releases, and proposed fixes.
 //!
 //! ```text
-//!              Request ──▶ Coordinator ──▶ Output: an answer or an error, and the records that were written
+//!              Request ──▶ Coordinator ──▶ Output: a response or an error, and the written records
 //!                              │  ▲
-//!            decisions: pure   │  │ replay: the state is the fold of the log and nothing else
-//!                              ▼  │
-//!                             Log (records in Kafka's bytes, a high watermark)
+//!       pure decisions create  │  │ replaying the records is the only way to change the state
+//!                     records  ▼  │
+//!                             Log (records in Kafka's format, and a high watermark)
 //! ```
 //!
-//! The decisions stand alone, each in the file that has the name of its subject, with the section it comes from:
+//! Each section of docs/fencing.md has its own modules:
 //!
-//! | Section | File |
+//! | Section | Module |
 //! | --- | --- |
-//! | 1, 4.2 state and replay | `member`, `group`, `partition_epochs`, `state`, `replay` |
+//! | 1, 4.2 state and replay | `group`, `partition_epochs`, `state`, `replay` |
 //! | 2.1 validation | `validation` |
 //! | 2.2, 2.4 heartbeat | `heartbeat`, `membership`, `target` |
 //! | 2.3 epoch check | [`epoch_check`] |
-//! | 2.5 NEXT and STRIP | [`reconciliation`] |
+//! | 2.5 reconciliation | [`reconciliation`] |
 //! | 2.6, 2.8 leave and removal | `leave` |
 //! | 2.7 static members | `static_member` |
-//! | 2.9 timers | [`timers`] |
+//! | 2.9 timers | [`timers`], `expiry` |
 //! | 2.10 assignors | [`assignor`] |
 //! | 2.11 classic members | `classic`, `upgrade` |
 //! | 3.2, 3.4, 3.6 offsets | `offset_commit`, `offset_fetch`, `offsets` |
 //! | 3.3 commit check | [`commit_check`] |
 //! | 4.1 records | [`records`] |
-//! | 4.3 durability and fail-over | [`log`], `durability` |
+//! | 4.3 durability and failover | [`log`], `durability` |
 //!
-//! There is no clock, no randomness and no thread in here: ids and the time come with the calls. What differs between
-//! releases is a value in [`Rules`]; what a fix undoes is a [`Mutation`].
+//! The coordinator has no clock, randomness or threads. The caller supplies ids and the current time. [`Rules`] holds
+//! the differences between releases, and a [`Mutation`] plants a bug.
 
 pub mod assignor;
 mod classic;

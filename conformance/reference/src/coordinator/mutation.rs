@@ -1,7 +1,7 @@
-//! Single slips, each the undoing of one guard or one fix: what a test suite for a coordinator has to catch.
+//! The coordinator's mutants. Each disables one check or reverts one fix, and a good test suite must detect it.
 //!
-//! A mutation is used at exactly one place in the code. Where a fix is also a rule of some release (KAFKA-19431, 19233,
-//! 20442, 20747), the older release's value of that rule is the same slip, and both exist.
+//! Some fixes (KAFKA-19431, 19233, 20442 and 20747) also distinguish two releases, so they exist both as a mutant and
+//! as a value in `Rules`.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -12,186 +12,188 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Mutation {
-    // 2.1 and 2.2
-    /// 2.1: a request that contradicts itself is not refused.
+    // Request validation and membership (docs/fencing.md 2.1 and 2.2).
+    /// Heartbeats with missing or inconsistent fields are accepted.
     RequestsNotValidated,
-    /// 2.2: the size limit of the group is ignored.
+    /// The group's size limit is ignored.
     GroupSizeUnlimited,
-    /// 2.2: a static member that did not leave is replaced.
+    /// A joining static member replaces the holder of its instance id, although the holder has not left.
     InstanceIdNeverUnreleased,
-    /// 2.2: a replaced static member is not told so by its instance id.
+    /// A replaced static member's heartbeat does not get `FENCED_INSTANCE_ID`.
     InstanceIdNotFenced,
-    // 2.3
-    /// KAFKA-19233, 2.3 row 1: epoch 0 is an ordinary older epoch.
+    // The heartbeat's epoch check (docs/fencing.md 2.3).
+    /// A rejoin with epoch 0 is treated like any older epoch (KAFKA-19233).
     RejoinFenced,
-    /// 2.3 row 2: a heartbeat from the future passes.
+    /// A heartbeat with an epoch above the member epoch is accepted.
     NewerHeartbeatAccepted,
-    /// 2.3 row 4: any older epoch passes, not the previous one alone.
+    /// A heartbeat with any older epoch is treated as if it had the previous epoch.
     AnyOlderHeartbeat,
-    /// 2.3 row 4: what the member owns is not compared with what it was assigned.
+    /// A heartbeat with the previous epoch is accepted although it reports partitions that are not assigned.
     EpochCheckIgnoresOwned,
-    /// 2.3 row 4: an absent owned set passes.
+    /// A heartbeat with the previous epoch is accepted although it omits the owned partitions.
     EpochCheckAcceptsAbsentOwned,
-    /// 2.3 row 4: partitions pending revocation count as assigned.
+    /// A heartbeat with the previous epoch is accepted although it reports partitions pending revocation.
     EpochCheckCountsPending,
-    // 2.4
-    /// 2.4: a member that joins again starts with nothing.
+    // Handling an accepted heartbeat (docs/fencing.md 2.4).
+    /// A member that rejoins with epoch 0 loses its partitions.
     RejoinForgetsAssignment,
-    /// 2.4 row 3: a change of the subscription does not bump the group epoch.
+    /// A subscription change does not bump the group epoch.
     SubscriptionChangeUnnoticed,
-    /// 2.4 row 4: the target is not computed while an older one is there.
+    /// The first target assignment is never replaced.
     TargetNeverRecomputed,
-    /// 2.4 row 4: the assignment interval is not waited for.
+    /// A new target assignment is computed before the assignment interval has passed.
     AssignmentIntervalIgnored,
-    /// 2.4 row 7: the answer carries the assignment only when the member joins.
+    /// Only the response to a join includes the assignment.
     AssignmentNotSent,
-    // 2.5
-    /// KAFKA-16249: a newer target breaks into a revocation that was not acknowledged, and the owned set is not read.
+    // Reconciliation (docs/fencing.md 2.5).
+    /// A newer target assignment restarts a revocation, and the member's acknowledgement is ignored (KAFKA-16249).
     AcknowledgementMissed,
-    /// KAFKA-19449: a member's own pending partition is not free for it.
+    /// A member cannot regain a partition directly from its own pending revocations (KAFKA-19449).
     OwnPendingTaken,
-    /// KAFKA-19431: partitions of topics that the member left stay with it.
+    /// A member keeps the partitions of topics that it has unsubscribed from (KAFKA-19431).
     UnsubscribedKept,
-    /// KAFKA-19974: the exit from UNREVOKED bumps the epoch even if the member stays in it.
+    /// The member epoch rises when one revocation directly follows another (KAFKA-19974).
     UnrevokedExitBumpsEpoch,
-    /// PR 21325: STRIP leaves the previous epoch behind.
+    /// Revoking an unsubscribed topic's partitions does not update the previous member epoch (Kafka PR 21325).
     StripKeepsPreviousEpoch,
-    /// crabka #521: the target is handed out whether its partitions are free or not.
+    /// A member gets its target partitions while other members still own them (crabka issue 521).
     GrantedAtOnce,
-    /// 2.5: what another member was asked to give up is free for the next.
+    /// A partition that is pending revocation can be granted to another member.
     PendingIsFree,
-    /// S13: an absent owned set counts as "owns nothing".
+    /// A heartbeat that omits the owned partitions counts as releasing them all.
     AbsentOwnedIsEmpty,
-    /// 2.5: partitions are taken away without being asked back.
+    /// Partitions are taken from a member without waiting for it to revoke them.
     RevokedAtOnce,
-    /// 2.5: kept partitions get a new assignment epoch with each member epoch.
+    /// Partitions that a member keeps get a new assignment epoch with each member epoch.
     KeptPartitionRenewed,
-    /// 2.5: what is asked back gets the target's epoch as its assignment epoch.
+    /// Partitions that become pending revocation get the target's epoch as their assignment epoch.
     PendingPartitionRenewed,
-    /// 2.5: a member that is asked to give something up is at the target's epoch at once.
+    /// A member moves to the target's epoch before it has revoked its partitions.
     MemberEpochBeforeRevocation,
-    /// S7: a partition that comes back from pending revocation keeps its old assignment epoch.
+    /// A partition that is released and granted again in one step keeps its old assignment epoch.
     RegrantKeepsEpoch,
-    /// 2.5: a set epoch leaves the previous epoch as it was.
+    /// Setting the member epoch does not update the previous member epoch.
     PreviousEpochNotKept,
-    // 2.6 to 2.9
-    /// 2.6: a static member that leaves for a while keeps its partitions pending revocation.
+    // Leaving, static members, removal and timers (docs/fencing.md 2.6 to 2.9).
+    /// A static member that leaves temporarily keeps its partitions pending revocation.
     LeaveKeepsPending,
-    /// 2.6: a static member that leaves for a while keeps its assignment epochs.
+    /// A static member that leaves temporarily keeps its assignment epochs.
     StaticLeaveKeepsAssignmentEpochs,
-    /// 2.6: the instance id of a leave is not compared with the member id.
+    /// A leave request with an instance id is accepted from any member id.
     LeaveIgnoresMemberId,
-    /// 2.7: the member that was replaced stays.
+    /// A replaced static member stays in the group.
     ReplacedMemberStays,
-    /// 2.7: the member that was replaced is gone, and its commits are accepted.
+    /// A replaced static member is removed, but its commits are still accepted.
     ReplacedMemberAccepted,
-    /// 2.7: the successor of a static member starts without its partitions.
+    /// A static member's successor does not inherit its partitions.
     ReplacementForgetsAssignment,
-    /// 2.8: removal does not bump the group epoch.
+    /// Removing a member does not bump the group epoch.
     RemovalWithoutBump,
-    /// KAFKA-20442: an empty group stays with an assignment epoch behind its group epoch.
+    /// An empty group's assignment epoch stays behind its group epoch (KAFKA-20442).
     EmptyGroupLags,
-    /// KAFKA-20747: the old mapping of a changed instance id stays.
+    /// A member's old instance id still maps to it after the id has changed (KAFKA-20747).
     StaleInstanceMappingKept,
-    /// 2.9: a heartbeat does not restart the session timer.
+    /// A heartbeat does not restart the session timer.
     SessionNotRestarted,
-    /// 2.9: the rebalance timer removes the member whatever its epoch.
+    /// The rebalance timer removes a member even if its epoch has changed.
     RebalanceTimerIgnoresEpoch,
-    /// KAFKA-16249: the rebalance timer starts again with each heartbeat.
+    /// Every heartbeat restarts the rebalance timer (KAFKA-16249).
     RebalanceTimerRestarted,
-    /// 2.9: an acknowledged revocation does not stop the rebalance timer.
+    /// Completing a revocation does not cancel the rebalance timer.
     RebalanceTimerNotCancelled,
-    /// 2.9: no timers after a load.
+    /// No timers are started after the log is loaded.
     TimersNotArmed,
-    /// KAFKA-20431: what is pending revocation is not described.
+    /// A group's description omits the partitions pending revocation (KAFKA-20431).
     PendingNotDescribed,
-    // 2.11
-    /// 2.11: the generation of a classic member is not checked.
+    // Classic members (docs/fencing.md 2.11).
+    /// A classic member's generation is not checked.
     GenerationNotChecked,
-    /// 2.11: a classic member behind the target is not told to rebalance.
+    /// `SyncGroup` succeeds for a classic member that is behind the target assignment.
     ClassicMemberNotRebalanced,
-    // 3.2
-    /// 3.2 row 3: a commit with an epoch makes the group that it lacks.
+    // `OffsetCommit` (docs/fencing.md 3.2).
+    /// A commit with a member epoch creates its group if the group does not exist.
     CommitCreatesGroup,
-    /// 3.2 row 5: text beyond the limit is stored.
+    /// A commit is stored although its metadata string exceeds the limit.
     MetadataLimitIgnored,
-    /// KAFKA-16371, 3.2 row 5: a partition refused for its text is pending for ever.
+    /// A partition that is rejected for oversized metadata stays pending forever (KAFKA-16371).
     OversizedMetadataLeavesPending,
-    /// 3.2 row 6: fencing refuses the partition, not the request.
+    /// A stale epoch fails only the affected partition instead of the whole request.
     CommitFencedByPartition,
-    /// 3.2 row 6: the partitions before the one that fails are stored, though the request is refused.
+    /// A rejected commit still stores the partitions before the one that failed.
     PartialCommit,
-    /// The leader epoch of a commit is not stored (Redpanda #17260).
+    /// A commit's leader epoch is not stored (Redpanda issue 17260).
     LeaderEpochLost,
-    // 3.3
-    /// 3.3 row 1: a commit without an identity is accepted though the group has members.
+    // The commit check (docs/fencing.md 3.3).
+    /// A commit without a member epoch is accepted although the group has members.
     AnonymousCommitAccepted,
-    /// KAFKA-18060, 3.3 row 2: a transactional commit without a member id is refused.
+    /// A transactional commit without a member id is rejected (KAFKA-18060).
     TransactionNeedsMember,
-    /// 3.3 row 3: a commit of an unknown member is accepted.
+    /// A commit from an unknown member is accepted.
     UnknownMemberAccepted,
-    /// 3.3 row 4: the version of the request is not checked.
+    /// A member of the consumer protocol can commit with a request version below 9.
     CommitVersionNotChecked,
-    /// 3.3 row 5: an equal epoch need not own the partition: the oracle without its repair.
+    /// A commit with the current epoch skips the ownership check. This reverts the fixed variant to Kafka's rule.
     CommitFastPath,
-    /// 3.3 row 6: an epoch from the future is accepted.
+    /// A commit with an epoch above the member epoch is accepted.
     NewerEpochAccepted,
-    /// KAFKA-20066, 3.3 row 7: any older epoch is refused.
+    /// Every commit with an older epoch is rejected, as before KIP-1251 (KAFKA-20066).
     CommitRefusesOlderEpoch,
-    /// 3.3 row 7: a partition that the member does not have is accepted.
+    /// A commit with an older epoch is accepted for a partition that the member does not own.
     OwnershipIgnored,
-    /// 3.3 row 7: the epoch is not compared with the assignment epoch.
+    /// A commit with an epoch below the partition's assignment epoch is accepted.
     AssignmentEpochIgnored,
-    /// 3.3 row 7: a commit from the assignment epoch itself is too old.
+    /// A commit with an older epoch is rejected if that epoch equals the partition's assignment epoch.
     FirstEpochRefused,
-    /// 3.3 row 7: partitions pending revocation count as given up.
+    /// A commit with an older epoch is rejected for a partition pending revocation.
     PendingRefused,
-    /// PR 16145, 3.3: classic members get an error that they cannot read.
+    /// A classic member's commit gets `STALE_MEMBER_EPOCH`, which classic clients do not understand (Kafka PR 16145).
     ClassicCommitStale,
-    // 3.4
-    /// KAFKA-5247, KAFKA-14505: a marker overwrites a plain commit that is later in the log.
+    // Transactions (docs/fencing.md 3.4).
+    /// A transaction's offset overwrites a non-transactional commit that is later in the log (KAFKA-5247, KAFKA-14505).
     MarkerWins,
-    /// 3.4: an aborted transaction's offsets become the committed ones.
+    /// An aborted transaction's offsets are committed.
     AbortCommits,
-    /// 3.4: a transaction's offsets count as committed before its marker.
+    /// A transaction's offsets count as committed before its marker arrives.
     TxnOffsetsCommittedAtOnce,
-    /// KAFKA-17507: a marker is answered first and applied with the producer's next transaction.
+    /// A marker is acknowledged at once, but applied only after the next transactional commit (KAFKA-17507).
     MarkerAppliedLate,
-    /// 3.4: a producer with an older epoch is not refused.
+    /// A producer with an older epoch is accepted.
     ProducerEpochNotChecked,
-    /// KAFKA-19163: a group is deleted though a transaction is open on it.
+    /// A group expires although it has offsets in an open transaction (KAFKA-19163).
     ExpiryForgetsTransactions,
-    // 3.6
-    /// 3.6: the member epoch of a fetch is not checked.
+    // `OffsetFetch` (docs/fencing.md 3.6).
+    /// An offset fetch is accepted with any member epoch.
     FetchNotFenced,
-    /// 3.6: a fetch with an older epoch passes.
+    /// An offset fetch is accepted with an older member epoch.
     FetchUnchecked,
-    /// 3.6: an unknown member may fetch.
+    /// An offset fetch from an unknown member is accepted.
     FetchAcceptsUnknownMember,
-    /// 3.6: a stable fetch does not see open transactions.
+    /// A fetch that requires stable offsets ignores open transactions.
     UnstableOffsetAnswered,
-    /// 3.6: an ordinary fetch reads what is not replicated yet.
+    /// A fetch that does not require stable offsets returns unreplicated commits.
     FetchReadsUnreplicated,
-    // 3.7, 3.8 and 4
-    /// 3.7: a record without assignment epochs is loaded with epoch 0.
+    // Loading and durability (docs/fencing.md 3.7, 3.8 and 4).
+    /// A record without assignment epochs is loaded with epoch 0 instead of the member epoch.
     MissingEpochsAreZero,
-    /// S10: assignment epochs are not loaded.
+    /// Stored assignment epochs are ignored when the log is loaded.
     LoadIgnoresAssignmentEpochs,
-    /// KAFKA-16147: partitions that move from pending to assigned of the same member are freed.
+    /// A partition counts as free after it moves from pending revocation back to the same member's assignment
+    /// (KAFKA-16147).
     RegrantForgetsOwner,
-    /// KAFKA-19862: replay refuses a partition that has a holder, and a release by one who does not hold it.
+    /// Replay fails if a partition is granted while it has an owner, or released by a member that is not its owner
+    /// (KAFKA-19862).
     ReplayRefusesTakeover,
-    /// KAFKA-17306: replay refuses tombstones for what is not there.
+    /// Replay fails on a tombstone for something that does not exist (KAFKA-17306).
     ReplayRefusesAbsent,
-    /// 4.2: the tombstone of an offset leaves the pending one.
+    /// An offset's tombstone does not remove the partition's pending transactional offsets.
     OffsetTombstoneKeepsPending,
-    /// 4.3: a commit is answered before it is replicated.
+    /// A commit is acknowledged before it is replicated.
     AnsweredAboveTheHighWatermark,
-    /// 4.3: the new coordinator loses the committed offsets below the high watermark.
+    /// A failover loses the committed offsets below the high watermark.
     HighWatermarkIgnored,
-    /// S8: a heartbeat that is refused bumps the group epoch.
+    /// A rejected heartbeat bumps the group epoch.
     RefusalBumps,
-    /// KAFKA-20634: a high watermark of the next leader's log confirms this one's writes.
+    /// A former leader acknowledges its writes when the new leader's high watermark passes them (KAFKA-20634).
     HighWatermarkAfterLeadership,
 }
 

@@ -1,4 +1,4 @@
-//! The names and numbers that the protocol tells apart: ids, epochs, partitions.
+//! Distinct types for the protocol's ids, epochs and partitions.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -13,13 +13,13 @@ macro_rules! id {
         pub struct $name(Arc<str>);
 
         impl $name {
-            /// The id as text.
+            /// Returns the id as a string slice.
             #[must_use]
             pub fn as_str(&self) -> &str {
                 &self.0
             }
 
-            /// Whether it is the empty string, which requests use for "none yet".
+            /// Returns true for the empty string, which requests use when there is no id yet.
             #[must_use]
             pub fn is_empty(&self) -> bool {
                 self.0.is_empty()
@@ -53,37 +53,37 @@ macro_rules! id {
 }
 
 id!(
-    /// A group's id.
+    /// A group id (`group.id`).
     GroupId
 );
 id!(
-    /// A member's id: one consumer, one life. The caller makes it.
+    /// A member id, which identifies one run of one consumer. The caller generates it.
     MemberId
 );
 id!(
-    /// A static member's instance id, which survives a restart.
+    /// A static member's instance id (`group.instance.id`), which survives a restart.
     InstanceId
 );
 id!(
-    /// A topic's name.
+    /// A topic name.
     TopicName
 );
 
-/// A group, assignment or member epoch: one numbering, in which they are compared with each other.
+/// A group, assignment or member epoch. All three share one numbering and can be compared with each other.
 ///
-/// A member epoch may also be 0 (joining), -1 (left, or none) or -2 (a static member that left for a while).
+/// A member epoch can also be 0 (joining), -1 (left, or none) or -2 (a static member that left temporarily).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub struct Epoch(pub i32);
 
 impl Epoch {
-    /// Sent to join; inside the coordinator only while a member is being made.
+    /// A client sends this epoch to join. The coordinator uses it only while it creates a member.
     pub const JOIN: Self = Self(0);
-    /// Sent to leave, and by whoever has no epoch.
+    /// A client sends this epoch to leave, or when it has no epoch.
     pub const LEAVE: Self = Self(-1);
-    /// Sent by a static member that leaves and means to come back.
+    /// A static member sends this epoch to leave temporarily.
     pub const LEAVE_TEMPORARILY: Self = Self(-2);
 
-    /// The epoch after this one. Stops at the largest, which no group reaches and a damaged record may hold.
+    /// Returns the next epoch. It saturates at `i32::MAX`, which only a corrupt record can contain.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
@@ -96,19 +96,19 @@ impl fmt::Display for Epoch {
     }
 }
 
-/// A partition of a topic, by the topic's id: a topic that was deleted and made again is another one.
+/// A partition, identified by topic id. A recreated topic has a new id, so its partitions are different ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct TopicPartition {
-    /// The topic.
+    /// The topic id.
     pub topic_id: Uuid,
-    /// The partition.
+    /// The partition index.
     pub partition: i32,
 }
 
-/// A producer's id.
+/// A transactional producer's id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct ProducerId(pub i64);
 
-/// A producer's epoch.
+/// A producer epoch. A newer one fences earlier producers with the same id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct ProducerEpoch(pub i16);

@@ -1,4 +1,4 @@
-//! Offset commits, plain and transactional: the order of checks of docs/fencing.md 3.1, 3.2 and 3.4 (Kafka
+//! Decides `OffsetCommit` and `TxnOffsetCommit` requests (docs/fencing.md 3.1, 3.2 and 3.4; Kafka's
 //! `OffsetMetadataManager#commitOffset` and `#commitTransactionalOffset`).
 
 use crate::coordinator::commit_check::{CommitCall, CommitMember, CommitValidator, commit_check};
@@ -14,7 +14,7 @@ use crate::coordinator::rules::{Rules, TxnErrors};
 use crate::coordinator::state::State;
 use crate::coordinator::topics::Topics;
 
-/// A commit of either kind.
+/// The fields that `OffsetCommit` and `TxnOffsetCommit` have in common.
 pub(crate) struct Commit<'a> {
     group_id: Option<&'a GroupId>,
     member_id: &'a MemberId,
@@ -53,28 +53,28 @@ impl<'a> From<&'a TxnOffsetCommitRequest> for Commit<'a> {
     }
 }
 
-/// What a commit is decided with.
+/// The coordinator state that a commit reads.
 pub(crate) struct CommitContext<'a> {
     pub(crate) rules: &'a Rules,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
     pub(crate) state: &'a State,
     pub(crate) now_ms: i64,
-    /// The revocation epoch of a member (rejected alternative 3).
+    /// The member's revocation epoch, which only `CommitCheck::RevocationEpoch` uses.
     pub(crate) revocation_epoch: Option<Epoch>,
-    /// The slip of 2.7: whether the member was replaced and commits all the same.
+    /// True if the `ReplacedMemberAccepted` mutant is active and the sender is a replaced static member.
     pub(crate) replaced: bool,
 }
 
-/// An accepted commit.
+/// The records and results of an accepted commit.
 #[derive(Default)]
 pub(crate) struct CommitDecision {
     pub(crate) records: Vec<Record>,
-    /// One a partition of the request.
+    /// One result per partition of the request.
     pub(crate) partitions: Vec<(TopicRef, i32, ErrorCode)>,
-    /// The slip of KAFKA-16371: partitions that were refused and stay pending.
+    /// Rejected partitions that the `OversizedMetadataLeavesPending` mutant leaves pending (KAFKA-16371).
     pub(crate) phantoms: Vec<NamedPartition>,
-    /// The slip of row 6: the error of a request that is stored in part.
+    /// The error of a request that the `PartialCommit` mutant stores in part.
     pub(crate) refused: Option<ErrorCode>,
 }
 
@@ -84,29 +84,30 @@ impl CommitDecision {
     }
 }
 
-/// A partition that exists.
+/// A requested partition whose topic name and id are both known.
 struct Resolved<'a> {
     name: TopicName,
     partition: TopicPartition,
     request: &'a CommitPartition,
 }
 
-/// Decides a commit: an error for the whole request, or an answer for each partition and the records.
+/// Returns the records and a result per partition, or an error for the whole request.
 pub(crate) fn commit(context: &CommitContext<'_>, commit: &Commit<'_>) -> Result<CommitDecision, ErrorCode> {
     let resolved: Vec<Result<Resolved<'_>, ErrorCode>> =
-        commit.partitions.iter().map(|partition| front_end(context.topics, partition)).collect();
+        commit.partitions.iter().map(|partition| resolve(context.topics, partition)).collect();
     let mut decision = CommitDecision::default();
 
-    // 3.1: a request with nothing left for the coordinator is answered without any check.
+    // If every partition is unknown, the broker responds without involving the coordinator, so no epoch is checked.
     let validator = if resolved.iter().any(Result::is_ok) { Some(admit(context, commit)?) } else { None };
-    // 3.2 row 1 was checked by `admit`.
+    // `admit` has rejected a missing group id, if any partition needs one.
     let group_id = commit.group_id.cloned().unwrap_or_default();
     for (request, resolved) in commit.partitions.iter().zip(resolved) {
         let error = match (resolved, &validator) {
             (Err(error), _) => error,
             (Ok(resolved), Some(validator)) => {
-                match one(context, &group_id, &resolved, *validator, commit, &mut decision) {
+                match commit_partition(context, &group_id, &resolved, *validator, commit, &mut decision) {
                     Ok(error) => error,
+                    // Mutant: keeps the records of the earlier partitions.
                     Err(error) if context.rules.slips(Mutation::PartialCommit) => {
                         decision.refused = Some(error);
                         return Ok(decision);
@@ -121,8 +122,8 @@ pub(crate) fn commit(context: &CommitContext<'_>, commit: &Commit<'_>) -> Result
     Ok(decision)
 }
 
-/// 3.1: partitions that the broker knows.
-fn front_end<'a>(topics: &Topics, request: &'a CommitPartition) -> Result<Resolved<'a>, ErrorCode> {
+/// Looks up the partition, as the broker does before it passes the request to the coordinator.
+fn resolve<'a>(topics: &Topics, request: &'a CommitPartition) -> Result<Resolved<'a>, ErrorCode> {
     let (name, topic_id) = match &request.topic {
         TopicRef::Name(name) => (name.clone(), topics.id(name.as_str()).ok_or(ErrorCode::UnknownTopicOrPartition)?),
         TopicRef::Id(id) => (topics.name(*id).ok_or(ErrorCode::UnknownTopicId)?.clone(), *id),
@@ -134,28 +135,30 @@ fn front_end<'a>(topics: &Topics, request: &'a CommitPartition) -> Result<Resolv
     Ok(Resolved { name, partition: TopicPartition { topic_id, partition: request.partition }, request })
 }
 
-/// 3.2 rows 1 to 4: the request as a whole.
+/// Checks the request as a whole, and returns the validator for its partitions.
 fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitValidator<'a>, ErrorCode> {
     let rules = context.rules;
-    // Row 1.
     let group_id = commit.group_id.ok_or(ErrorCode::InvalidGroupId)?;
     let Some(group) = context.state.groups.get(group_id) else {
         let simple = context.state.offsets.has_any(group_id);
         let outcome = match (simple, commit.epoch < Epoch::JOIN) {
-            // Row 2, and 3.5 for a group that has nothing but offsets.
+            // A consumer with manual assignment, or an admin client, has no epoch. Its commit creates or updates a
+            // simple group, which only stores offsets.
             (_, true) => Ok(()),
-            // Row 3.
+            // Mutant: creates the group for a commit that has an epoch.
             (false, false) if rules.slips(Mutation::CommitCreatesGroup) => Ok(()),
+            // An epoch implies membership, but the group does not exist. Clients before version 9 expect the older
+            // error.
             (false, false) if commit.transactional || commit.api_version >= 9 => Err(ErrorCode::GroupIdNotFound),
             (false, false) => Err(ErrorCode::IllegalGeneration),
-            // 3.5: nobody is a member of such a group.
+            // A simple group has no members.
             (true, false) => Err(ErrorCode::UnknownMemberId),
         };
-        return outcome.map(|()| CommitValidator::AcceptAll).map_err(|error| told(rules, commit, error));
+        return outcome.map(|()| CommitValidator::AcceptAll).map_err(|error| client_error(rules, commit, error));
     };
-    // Row 4.
     let member = group.members.get(commit.member_id);
     if member.is_none() && context.replaced && commit.epoch >= Epoch::JOIN {
+        // Mutant: accepts the commit of a replaced static member.
         return Ok(CommitValidator::AcceptAll);
     }
     let current = member.and_then(|member| member.current.as_ref());
@@ -173,13 +176,13 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
         transactional: commit.transactional,
         api_version: commit.api_version,
     };
-    commit_check(rules, group.members.is_empty(), member, &call).map_err(|error| told(rules, commit, error))
+    commit_check(rules, group.members.is_empty(), member, &call).map_err(|error| client_error(rules, commit, error))
 }
 
 static NOTHING: std::collections::BTreeMap<TopicPartition, Epoch> = std::collections::BTreeMap::new();
 
-/// 3.2 rows 5 to 7: one partition. An error that it gives is the request's.
-fn one(
+/// Checks one partition and adds its record. `Ok` holds the partition's error code, and `Err` fails the whole request.
+fn commit_partition(
     context: &CommitContext<'_>,
     group_id: &GroupId,
     resolved: &Resolved<'_>,
@@ -189,21 +192,24 @@ fn one(
 ) -> Result<ErrorCode, ErrorCode> {
     let rules = context.rules;
     let request = resolved.request;
-    // Row 5.
+    // Oversized metadata fails only this partition, and skips its epoch check.
+    // Mutant: `MetadataLimitIgnored` stores it anyway.
     let metadata = request.metadata.clone().unwrap_or_default();
     let too_large = metadata.encode_utf16().count() > context.config.offset_metadata_max_size;
     if too_large && !rules.slips(Mutation::MetadataLimitIgnored) {
         if rules.slips(Mutation::OversizedMetadataLeavesPending) {
+            // Mutant: the rejected partition stays pending forever (KAFKA-16371).
             decision.phantoms.push(NamedPartition { topic: resolved.name.clone(), partition: request.partition });
         }
         return Ok(ErrorCode::OffsetMetadataTooLarge);
     }
-    // Row 6.
+    // A stale epoch for any partition fails the whole request, and nothing is written.
     if let Err(error) = validator.check(resolved.partition) {
-        let error = told(rules, commit, error);
+        let error = client_error(rules, commit, error);
+        // Mutant: `CommitFencedByPartition` fails only this partition.
         return if rules.slips(Mutation::CommitFencedByPartition) { Ok(error) } else { Err(error) };
     }
-    // Row 7.
+    // Mutant: `LeaderEpochLost` stores the offset without its leader epoch.
     decision.records.push(Record::OffsetCommit {
         key: OffsetCommitKey {
             group_id: group_id.as_str().to_owned(),
@@ -223,8 +229,9 @@ fn one(
     Ok(ErrorCode::None)
 }
 
-/// 3.4: what a producer is told. Before KIP-1319, and before version 6, it has one error for both.
-fn told(rules: &Rules, commit: &Commit<'_>, error: ErrorCode) -> ErrorCode {
+/// Maps an error to one that the client understands. Before `TxnOffsetCommit` version 6 (KIP-1319), a producer gets
+/// `ILLEGAL_GENERATION` for both a stale epoch and an unknown group.
+fn client_error(rules: &Rules, commit: &Commit<'_>, error: ErrorCode) -> ErrorCode {
     let newer = rules.txn_errors == TxnErrors::StaleMemberEpoch && commit.api_version >= 6;
     match error {
         ErrorCode::StaleMemberEpoch | ErrorCode::GroupIdNotFound if commit.transactional && !newer => {

@@ -1,6 +1,6 @@
-//! Reading committed offsets (docs/fencing.md 3.6; Kafka `OffsetMetadataManager#fetchOffsets`).
+//! Handles `OffsetFetch` (docs/fencing.md 3.6; Kafka's `OffsetMetadataManager#fetchOffsets`).
 //!
-//! The epoch of a fetch has to be the member epoch; KIP-1251 did not relax that.
+//! A member's fetch must have exactly its member epoch. KIP-1251 relaxed only the check for commits.
 
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::error::ErrorCode;
@@ -13,14 +13,16 @@ use crate::coordinator::rules::Rules;
 use crate::coordinator::state::State;
 use crate::coordinator::topics::Topics;
 
-/// Answers a fetch from this state: the latest one for a stable fetch, what is replicated for another.
+/// Reads offsets from `state`. The caller passes the latest state if the request requires stable offsets, and otherwise
+/// the state as of the high watermark.
 pub(crate) fn fetch(
     rules: &Rules,
     topics: &Topics,
     state: &State,
     request: &OffsetFetchRequest,
 ) -> Result<FetchResponse, ErrorCode> {
-    // A group that does not exist has no offsets, and one without members checks nobody; neither is an error.
+    // An unknown group is not an error; it just has no offsets. A group that only stores offsets has no member to
+    // check.
     if let Some(group) = state.groups.get(&request.group_id) {
         check(rules, group, request)?;
     }
@@ -32,7 +34,7 @@ pub(crate) fn fetch(
         &all
     };
     Ok(FetchResponse {
-        partitions: partitions.iter().map(|partition| one(rules, topics, state, request, partition)).collect(),
+        partitions: partitions.iter().map(|partition| fetch_one(rules, topics, state, request, partition)).collect(),
     })
 }
 
@@ -42,9 +44,11 @@ fn check(rules: &Rules, group: &ConsumerGroup, request: &OffsetFetchRequest) -> 
         return Ok(());
     }
     let Some(member) = request.member_id.as_ref().and_then(|id| group.members.get(id)) else {
+        // Mutant: accepts an unknown member.
         let passes = rules.slips(Mutation::FetchAcceptsUnknownMember);
         return if passes { Ok(()) } else { Err(ErrorCode::UnknownMemberId) };
     };
+    // Mutant: `FetchUnchecked` accepts an older epoch, and `FetchNotFenced` accepts any epoch.
     let older_passes = rules.slips(Mutation::FetchUnchecked) && epoch < member.member_epoch();
     if epoch == member.member_epoch() || older_passes || rules.slips(Mutation::FetchNotFenced) {
         return Ok(());
@@ -55,7 +59,7 @@ fn check(rules: &Rules, group: &ConsumerGroup, request: &OffsetFetchRequest) -> 
     })
 }
 
-fn one(
+fn fetch_one(
     rules: &Rules,
     topics: &Topics,
     state: &State,
@@ -70,6 +74,7 @@ fn one(
         error: ErrorCode::None,
     };
     let unstable = request.require_stable && state.offsets.is_pending(&request.group_id, partition);
+    // Mutant: `UnstableOffsetAnswered` returns an offset that the open transaction may replace.
     if unstable && !rules.slips(Mutation::UnstableOffsetAnswered) {
         return FetchedOffset { error: ErrorCode::UnstableOffsetCommit, ..none };
     }

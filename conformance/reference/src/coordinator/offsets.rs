@@ -1,8 +1,8 @@
-//! Committed offsets, and those that wait for the end of a transaction (docs/fencing.md 3.4 and 4.2; Kafka
+//! Stores committed offsets and the pending offsets of open transactions (docs/fencing.md 3.4 and 4.2; Kafka's
 //! `OffsetMetadataManager`).
 //!
-//! Log order is the order of truth: of two commits of a partition the later record wins, a plain one against a transactional
-//! one too, whatever the order of the markers. Offsets themselves may go back.
+//! Of two commits for a partition, the one whose record is later in the log wins, even if it has a lower offset. For a
+//! transactional commit, the position of its record counts, not that of its marker.
 
 use std::collections::BTreeMap;
 
@@ -13,17 +13,16 @@ use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue};
 use crate::coordinator::request::{NamedPartition, TxnOutcome};
 use crate::coordinator::rules::Rules;
 
-/// A commit and where in the log it stands.
+/// A committed value and the log offset of its record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct StoredOffset {
     pub(crate) value: OffsetCommitValue,
     pub(crate) log_offset: u64,
 }
 
-/// The offsets of one group.
 pub(crate) type GroupOffsets = BTreeMap<NamedPartition, StoredOffset>;
 
-/// The offsets of all groups.
+/// The committed and pending offsets of all groups.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Offsets {
     committed: BTreeMap<GroupId, GroupOffsets>,
@@ -31,42 +30,40 @@ pub(crate) struct Offsets {
 }
 
 impl Offsets {
-    /// The committed offsets of a group.
     pub(crate) fn committed(&self, group_id: &GroupId) -> impl Iterator<Item = (&NamedPartition, &StoredOffset)> {
         self.committed.get(group_id).into_iter().flatten()
     }
 
-    /// The committed offset of one partition.
     pub(crate) fn committed_at(&self, group_id: &GroupId, partition: &NamedPartition) -> Option<&StoredOffset> {
         self.committed.get(group_id)?.get(partition)
     }
 
-    /// What waits for the end of a transaction, by producer.
+    /// Returns the group's offsets in open transactions, by producer.
     pub(crate) fn pending(&self, group_id: &GroupId) -> impl Iterator<Item = (ProducerId, &GroupOffsets)> {
         self.pending.iter().filter_map(move |(&producer, groups)| Some((producer, groups.get(group_id)?)))
     }
 
-    /// Whether a transaction is open on a partition.
+    /// Returns true if an open transaction has an offset for this partition.
     pub(crate) fn is_pending(&self, group_id: &GroupId, partition: &NamedPartition) -> bool {
         self.pending(group_id).any(|(_, offsets)| offsets.contains_key(partition))
     }
 
-    /// Whether the group has any offset, committed or pending: that is what a simple group is.
+    /// Returns true if the group has a committed or pending offset. This alone makes a simple group exist.
     pub(crate) fn has_any(&self, group_id: &GroupId) -> bool {
         self.committed.contains_key(group_id) || self.pending(group_id).next().is_some()
     }
 
-    /// The groups with committed offsets.
+    /// Returns the groups that have committed offsets.
     pub(crate) fn groups(&self) -> impl Iterator<Item = &GroupId> {
         self.committed.keys()
     }
 
-    /// The groups with any offsets, committed or pending.
+    /// Returns the groups that have committed or pending offsets.
     pub(crate) fn all_groups(&self) -> std::collections::BTreeSet<&GroupId> {
         self.committed.keys().chain(self.pending.values().flat_map(BTreeMap::keys)).collect()
     }
 
-    /// Applies a commit, or the tombstone of one, which takes the pending ones along.
+    /// Applies an offset record. A tombstone also removes the partition's pending offsets.
     pub(crate) fn replay(
         &mut self,
         rules: &Rules,
@@ -78,6 +75,7 @@ impl Offsets {
         let group_id = GroupId::from(key.group_id.as_str());
         let partition = NamedPartition::new(&key.topic, key.partition);
         match (value, producer) {
+            // Mutant: `TxnOffsetsCommittedAtOnce` does not wait for the marker.
             (Some(value), Some(producer)) if !rules.slips(Mutation::TxnOffsetsCommittedAtOnce) => {
                 let stored = StoredOffset { value: value.clone(), log_offset };
                 let groups = self.pending.entry(producer.id).or_default();
@@ -91,6 +89,7 @@ impl Offsets {
                 if let Some(offsets) = self.committed.get_mut(&group_id) {
                     offsets.remove(&partition);
                 }
+                // Mutant: `OffsetTombstoneKeepsPending` lets a later marker restore the deleted offset.
                 if !rules.slips(Mutation::OffsetTombstoneKeepsPending) {
                     for groups in self.pending.values_mut() {
                         if let Some(offsets) = groups.get_mut(&group_id) {
@@ -103,9 +102,11 @@ impl Offsets {
         }
     }
 
-    /// Applies a marker: what the producer has pending becomes committed where it is the newer record, or is dropped.
+    /// Applies a transaction marker. COMMIT applies each of the producer's pending offsets whose record is later than
+    /// the committed one. ABORT discards them.
     pub(crate) fn replay_marker(&mut self, rules: &Rules, producer_id: ProducerId, outcome: TxnOutcome) {
         let Some(groups) = self.pending.remove(&producer_id) else { return };
+        // Mutant: `AbortCommits` applies them after an ABORT marker too.
         if outcome == TxnOutcome::Abort && !rules.slips(Mutation::AbortCommits) {
             return;
         }
@@ -113,6 +114,7 @@ impl Offsets {
             let committed = self.committed.entry(group_id).or_default();
             for (partition, stored) in offsets {
                 let newer = committed.get(&partition).is_none_or(|there| there.log_offset < stored.log_offset);
+                // Mutant: `MarkerWins` overwrites a later commit (KAFKA-5247, KAFKA-14505).
                 if newer || rules.slips(Mutation::MarkerWins) {
                     committed.insert(partition, stored);
                 }
@@ -120,7 +122,8 @@ impl Offsets {
         }
     }
 
-    /// The slip of KAFKA-16371 alone: a partition that stays pending though no record says so.
+    /// Adds a pending offset that has no record. Only the `OversizedMetadataLeavesPending` mutant calls this
+    /// (KAFKA-16371).
     pub(crate) fn leave_phantom(&mut self, group_id: &GroupId, partition: NamedPartition) {
         let stored = StoredOffset { value: OffsetCommitValue::default(), log_offset: 0 };
         let groups = self.pending.entry(ProducerId(-1)).or_default();

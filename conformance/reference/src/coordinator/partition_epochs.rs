@@ -1,8 +1,8 @@
-//! Who has which partition: the derived table of docs/fencing.md 1.1 (`current_partition_epoch`; Kafka
-//! `ConsumerGroup#addPartitionEpochs` and `#removePartitionEpochs`).
+//! Tracks the owner of each partition (docs/fencing.md 1.1; Kafka's `ConsumerGroup#addPartitionEpochs` and
+//! `#removePartitionEpochs`).
 //!
-//! It is rebuilt at replay from the members' current assignments. Kafka keeps the holder's epoch alone; here the holder
-//! stands beside it, so that an entry is only ever removed by the member that it belongs to, whatever compaction dropped.
+//! Replay derives this table from the members' current assignments. Kafka stores only the owner's epoch. This table
+//! also stores its member id, so that only the owner can remove an entry, even if compaction has removed records.
 
 use std::collections::BTreeMap;
 
@@ -12,24 +12,24 @@ use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::{ReplayChecks, Rules};
 
-/// The member that has a partition, assigned or pending, and its member epoch.
+/// The member that has a partition assigned or pending revocation, and its member epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Holder {
     member_id: MemberId,
     epoch: Epoch,
 }
 
-/// The holders of a group's partitions.
+/// The owners of a group's partitions.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct PartitionEpochs(BTreeMap<TopicPartition, Holder>);
 
 impl PartitionEpochs {
-    /// Whether nobody has it.
+    /// Returns true if no member owns the partition.
     pub(crate) fn is_free(&self, partition: TopicPartition) -> bool {
         !self.0.contains_key(&partition)
     }
 
-    /// Follows a member from what it had to what it has: first the old entries go, then the new ones come.
+    /// Removes the entries of a member's old assignment, then adds those of its new one.
     pub(crate) fn update(
         &mut self,
         rules: &Rules,
@@ -48,6 +48,8 @@ impl PartitionEpochs {
             }
         }
         if rules.slips(Mutation::RegrantForgetsOwner) {
+            // Mutant: frees every partition that is no longer pending, even if the member has regained it
+            // (KAFKA-16147).
             let still_pending = |p: &TopicPartition| new.is_some_and(|new| new.pending_revocation.contains_key(p));
             for partition in old.iter().flat_map(|old| old.pending_revocation.keys()).filter(|p| !still_pending(p)) {
                 self.0.remove(partition);
@@ -56,7 +58,8 @@ impl PartitionEpochs {
         Ok(())
     }
 
-    /// An entry that the member does not have, or has at another epoch, is left alone (KAFKA-19862).
+    /// Removes the entry only if it has this member and epoch. In a compacted log, another member may already have
+    /// taken the partition over (KAFKA-19862).
     fn remove(
         &mut self,
         rules: &Rules,
@@ -69,12 +72,14 @@ impl PartitionEpochs {
                 self.0.remove(&partition);
                 Ok(())
             }
+            // Mutant: fails the replay instead.
             _ if rules.slips(Mutation::ReplayRefusesTakeover) => Err(ReplayError::NotHeld { partition }),
             _ => Ok(()),
         }
     }
 
-    /// A member with a newer epoch takes over from a holder whose release was compacted away (KAFKA-19862).
+    /// Records the new owner. It can replace an owner with an older epoch, because compaction may have removed that
+    /// owner's release (KAFKA-19862).
     fn add(
         &mut self,
         rules: &Rules,
@@ -87,6 +92,7 @@ impl PartitionEpochs {
                 ReplayChecks::IllegalState => holder.epoch >= epoch,
                 ReplayChecks::LaterWins => false,
             };
+            // Mutant: `ReplayRefusesTakeover` fails whenever the partition has an owner.
             if refuses || rules.slips(Mutation::ReplayRefusesTakeover) {
                 return Err(ReplayError::AlreadyHeld {
                     partition,

@@ -1,10 +1,21 @@
-//! From what a member has to what it shall have, one safe step at a time (docs/fencing.md 2.5; Kafka
+//! Moves a member towards its target assignment, one step per heartbeat (docs/fencing.md 2.5; Kafka's
 //! `CurrentAssignmentBuilder`).
 //!
-//! A partition is taken away in two steps, asked back and seen given up, and given in one, once nobody else has it. Each
-//! partition carries the target epoch at which it was given, its assignment epoch, which is what a commit is held against.
+//! A partition must never have two owners. The coordinator therefore asks the old owner to revoke it, waits until a
+//! heartbeat no longer reports it, and only then grants it to the new owner. The target's epoch at that time becomes
+//! the partition's assignment epoch, which the commit check uses.
 //!
-//! [`reconcile`] is the table of 2.5; [`next`] and [`strip`] are its two actions.
+//! In this example, the target of epoch 3 moves t-1 from a to b. `t-1@2` has assignment epoch 2.
+//!
+//! ```text
+//! heartbeat          state afterwards  epoch  assigned  pending revocation
+//! a owns t-0, t-1    a: UNREVOKED      2      t-0@2     t-1@2
+//! b owns nothing     b: UNRELEASED     3
+//! a owns t-0         a: STABLE         3      t-0@2
+//! b owns nothing     b: STABLE         3      t-1@3
+//! ```
+//!
+//! [`reconcile`] chooses the step. [`next`] and [`strip`] implement the actions that the page calls NEXT and STRIP.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,21 +25,21 @@ use crate::coordinator::names::{Epoch, TopicPartition};
 use crate::coordinator::records::Uuid;
 use crate::coordinator::rules::{OwnPending, Rules, StripPreviousEpoch, UnrevokedExit, UnsubscribedTopics};
 
-/// Where a member is on its way to the target.
+/// A member's progress towards its target assignment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum MemberState {
-    /// It has what it should at its epoch.
+    /// The member has exactly its target partitions as of its member epoch.
     Stable,
-    /// It was asked to give partitions up and did not yet.
+    /// The member must revoke partitions before it can advance.
     Unrevoked,
-    /// It waits for partitions that others have.
+    /// The member waits for partitions that other members still own.
     Unreleased,
-    /// A byte that this version does not know was loaded.
+    /// The loaded record had a state that this version does not recognise.
     Unknown,
 }
 
 impl MemberState {
-    /// The byte in the record.
+    /// Returns the state's value in a record.
     #[must_use]
     pub const fn to_byte(self) -> i8 {
         match self {
@@ -39,7 +50,7 @@ impl MemberState {
         }
     }
 
-    /// The state for a byte in a record; any other byte is [`MemberState::Unknown`].
+    /// Decodes a record's state. An unrecognised value gives [`MemberState::Unknown`].
     #[must_use]
     pub const fn from_byte(byte: i8) -> Self {
         match byte {
@@ -51,23 +62,23 @@ impl MemberState {
     }
 }
 
-/// What a member has (docs/fencing.md 1.2).
+/// A member's epochs, state and partitions (docs/fencing.md 1.2).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CurrentAssignment {
-    /// The member epoch.
+    /// The member's current epoch.
     pub member_epoch: Epoch,
-    /// The one before; equal to the member epoch after an epoch was set to what it was.
+    /// The member epoch before the last update. The two are equal if that update kept the epoch.
     pub previous_member_epoch: Epoch,
-    /// The state.
+    /// The member's reconciliation state.
     pub state: MemberState,
-    /// What it may use, each with its assignment epoch.
+    /// The partitions that the member may consume, with their assignment epochs.
     pub assigned: BTreeMap<TopicPartition, Epoch>,
-    /// What it was asked to give up and has for everybody else, each with its assignment epoch.
+    /// The partitions that the member must revoke, with their assignment epochs. It owns them until it does.
     pub pending_revocation: BTreeMap<TopicPartition, Epoch>,
 }
 
 impl CurrentAssignment {
-    /// A member that joins.
+    /// Returns the state of a joining member: epoch 0 and no partitions.
     #[must_use]
     pub const fn joining() -> Self {
         Self {
@@ -79,68 +90,73 @@ impl CurrentAssignment {
         }
     }
 
-    /// Whether the member has all that it should at this assignment epoch.
+    /// Returns true if the member is stable at the given target epoch.
     #[must_use]
     pub fn is_reconciled_to(&self, assignment_epoch: Epoch) -> bool {
         self.state == MemberState::Stable && self.member_epoch == assignment_epoch
     }
 
-    /// `set_epoch`: the previous epoch follows even if the epoch stays.
+    /// Sets the member epoch. The old value becomes the previous epoch, even if the two are equal.
     fn with_epoch(self, rules: &Rules, epoch: Epoch) -> Self {
+        // Mutant: `PreviousEpochNotKept` does not update the previous epoch.
         let previous_member_epoch =
             if rules.slips(Mutation::PreviousEpochNotKept) { self.previous_member_epoch } else { self.member_epoch };
         Self { member_epoch: epoch, previous_member_epoch, ..self }
     }
 }
 
-/// Whether this heartbeat changed the member's subscription.
+/// Tells reconciliation if the current heartbeat changed the member's subscription.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Subscription {
-    /// No.
+    /// The subscription is the same as before.
     Unchanged,
-    /// Yes.
+    /// The topic names or the regex changed.
     Changed,
 }
 
-/// What a member is reconciled with.
+/// The inputs of one reconciliation step, apart from the member's current assignment.
 #[derive(Clone, Copy)]
 pub struct Inputs<'a> {
-    /// T: the epoch of the target.
+    /// The epoch of the target assignment.
     pub target_epoch: Epoch,
-    /// The member's target, as the assignor gave it.
+    /// The member's target partitions, as the assignor computed them.
     pub target: &'a BTreeSet<TopicPartition>,
-    /// What the heartbeat reports as owned; `None` for "not reported".
+    /// The partitions that the heartbeat reports as owned, or `None` if the field is absent.
     pub owned: Option<&'a BTreeSet<TopicPartition>>,
-    /// Whether a partition is in nobody's assigned or pending set.
+    /// Returns true if no member has the partition assigned or pending revocation.
     pub is_free: &'a dyn Fn(TopicPartition) -> bool,
-    /// Whether the member subscribes to a topic; an expression that is not resolved stands for no topic.
+    /// Returns true if the member subscribes to the topic. An unresolved regex matches no topic.
     pub is_subscribed: &'a dyn Fn(Uuid) -> bool,
-    /// Whether this heartbeat changed the subscription.
+    /// Indicates if this heartbeat changed the subscription.
     pub subscription: Subscription,
 }
 
 impl Inputs<'_> {
-    /// `reports(X)`: whether the member may still hold one of these. A report that is absent counts as "everything".
+    /// Returns true if the member may still hold any of these partitions.
     fn reports(&self, rules: &Rules, partitions: &BTreeMap<TopicPartition, Epoch>) -> bool {
         match self.owned {
+            // Clients omit the field when it is unchanged, so its absence does not prove a release.
+            // Mutant: `AbsentOwnedIsEmpty` takes it as one.
             None => !rules.slips(Mutation::AbsentOwnedIsEmpty),
             Some(owned) => partitions.keys().any(|p| owned.contains(p)),
         }
     }
 
-    /// G: the target without topics that the member does not subscribe to.
+    /// Returns true if the partition is in the target and the member still subscribes to its topic. The target can be
+    /// older than the subscription.
     fn wants(&self, rules: &Rules, partition: &TopicPartition) -> bool {
         self.target.contains(partition) && (keeps_unsubscribed(rules) || (self.is_subscribed)(partition.topic_id))
     }
 }
 
 fn keeps_unsubscribed(rules: &Rules) -> bool {
+    // Mutant: `UnsubscribedKept` behaves like Kafka before 4.2 (KAFKA-19431).
     rules.unsubscribed_topics == UnsubscribedTopics::Kept || rules.slips(Mutation::UnsubscribedKept)
 }
 
-/// The table of docs/fencing.md 2.5: what the member has after this heartbeat, equal to `member` if nothing changes.
+/// Returns the member's assignment after this heartbeat. It equals `member` if nothing changes.
 ///
-/// The error is [`ErrorCode::FencedMemberEpoch`], for a member in an unknown state that still owns something.
+/// Fails with [`ErrorCode::FencedMemberEpoch`] if the member is in an unknown state and may still own partitions.
 pub fn reconcile(
     rules: &Rules,
     member: &CurrentAssignment,
@@ -148,29 +164,39 @@ pub fn reconcile(
 ) -> Result<CurrentAssignment, ErrorCode> {
     let epoch = member.member_epoch;
     Ok(match (member.state, inputs.subscription) {
+        // There is a new target to move towards.
         (MemberState::Stable, _) if epoch != inputs.target_epoch => next(rules, member, epoch, inputs),
+        // The next target may be delayed, but partitions of unsubscribed topics must be revoked now.
         (MemberState::Stable, Subscription::Changed) => strip(rules, member, inputs),
         (MemberState::Stable, Subscription::Unchanged) => member.clone(),
 
+        // Mutant: a newer target restarts the revocation, and the acknowledgement is missed (KAFKA-16249).
         (MemberState::Unrevoked, _)
             if rules.slips(Mutation::AcknowledgementMissed) && inputs.target_epoch > epoch.next() =>
         {
             start_over(rules, member, inputs)
         }
+        // The client may still be consuming the pending partitions, so even a newer target has to wait.
         (MemberState::Unrevoked, subscription) if inputs.reports(rules, &member.pending_revocation) => {
             match subscription {
                 Subscription::Changed => strip(rules, member, inputs),
                 Subscription::Unchanged => member.clone(),
             }
         }
+        // The client has released the pending partitions. If it must revoke more, releases before 4.2 raise its epoch
+        // by one, and later ones keep it.
         (MemberState::Unrevoked, _) => {
+            // Mutant: `UnrevokedExitBumpsEpoch` restores the old rule (KAFKA-19974).
             let bumps =
                 rules.unrevoked_exit == UnrevokedExit::EpochBumped || rules.slips(Mutation::UnrevokedExitBumpsEpoch);
             next(rules, member, if bumps { epoch.next() } else { epoch }, inputs)
         }
 
+        // Other members may have released the missing partitions, or the target may have changed.
         (MemberState::Unreleased, _) => next(rules, member, epoch, inputs),
 
+        // A newer coordinator wrote a state that we cannot interpret. Only a member that owns nothing can safely
+        // continue, and fencing makes the client drop its partitions and rejoin.
         (MemberState::Unknown, _) => match inputs.owned {
             Some(owned) if owned.is_empty() => next(rules, member, inputs.target_epoch, inputs),
             _ => return Err(ErrorCode::FencedMemberEpoch),
@@ -178,21 +204,29 @@ pub fn reconcile(
     })
 }
 
-/// NEXT(e): towards the target. Asks back what has to go, with epoch `e`; or, if nothing has, gives what is free and moves to
-/// the target epoch.
+/// Moves the member one step towards its target (NEXT in docs/fencing.md 2.5).
 ///
-/// What was pending before is released here, unless the target gives it back, at a new assignment epoch.
+/// If the member still holds partitions outside the target, they become pending revocation and its epoch becomes `e`.
+/// Otherwise it gets the free target partitions and moves to the target's epoch.
+///
+/// Partitions that were already pending are released. If the target includes one, it is granted again with a new
+/// assignment epoch.
 #[must_use]
 pub fn next(rules: &Rules, member: &CurrentAssignment, e: Epoch, inputs: &Inputs<'_>) -> CurrentAssignment {
     let (mut keep, mut revoke): (BTreeMap<_, _>, BTreeMap<_, _>) =
         member.assigned.iter().map(|(&p, &a)| (p, a)).partition(|(p, _)| inputs.wants(rules, p));
 
+    // Revocation comes first: the member gets nothing new and stays below the target's epoch until it has released
+    // these partitions. If it reports none of them, there is nothing to wait for.
+    // Mutant: `RevokedAtOnce` never waits.
     if !revoke.is_empty() && inputs.reports(rules, &revoke) && !rules.slips(Mutation::RevokedAtOnce) {
         if rules.slips(Mutation::PendingPartitionRenewed) {
+            // Mutant: raises the assignment epochs, so the member's last commits for these partitions can fail.
             for assigned_at in revoke.values_mut() {
                 *assigned_at = inputs.target_epoch;
             }
         }
+        // Mutant: `MemberEpochBeforeRevocation` moves to the target's epoch too early.
         let e = if rules.slips(Mutation::MemberEpochBeforeRevocation) { inputs.target_epoch } else { e };
         return CurrentAssignment {
             state: MemberState::Unrevoked,
@@ -202,7 +236,9 @@ pub fn next(rules: &Rules, member: &CurrentAssignment, e: Epoch, inputs: &Inputs
         };
     }
 
+    // Kept partitions keep their assignment epochs, so that commits in flight stay valid.
     if rules.slips(Mutation::KeptPartitionRenewed) {
+        // Mutant: renews them.
         for assigned_at in keep.values_mut() {
             *assigned_at = inputs.target_epoch;
         }
@@ -214,11 +250,14 @@ pub fn next(rules: &Rules, member: &CurrentAssignment, e: Epoch, inputs: &Inputs
         }
         if is_free(rules, member, partition, inputs) {
             let assigned_at = match member.pending_revocation.get(&partition) {
+                // Mutant: a regained partition keeps its old epoch, so commits from before its release are accepted.
                 Some(&before) if rules.slips(Mutation::RegrantKeepsEpoch) => before,
+                // The new assignment epoch fences commits from before this grant.
                 _ => inputs.target_epoch,
             };
             keep.insert(partition, assigned_at);
         } else {
+            // Another member still owns the partition. A later heartbeat tries again.
             blocked = true;
         }
     }
@@ -230,15 +269,18 @@ pub fn next(rules: &Rules, member: &CurrentAssignment, e: Epoch, inputs: &Inputs
     }
 }
 
-/// `free(p)`: nobody has it, or the member itself has it pending (KAFKA-19449).
+/// Returns true if the partition has no owner, or is one that this member has just released (KAFKA-19449).
 fn is_free(rules: &Rules, member: &CurrentAssignment, partition: TopicPartition, inputs: &Inputs<'_>) -> bool {
+    // Mutant: `OwnPendingTaken` makes the member wait for its own release.
     let own_pending = rules.own_pending == OwnPending::Free && !rules.slips(Mutation::OwnPendingTaken);
+    // Mutant: `GrantedAtOnce` treats every partition as free.
     (inputs.is_free)(partition)
         || (own_pending && member.pending_revocation.contains_key(&partition))
         || rules.slips(Mutation::GrantedAtOnce)
 }
 
-/// STRIP: asks back what the member does not subscribe to any more, without waiting for a target (since Kafka 4.2).
+/// Revokes the partitions of unsubscribed topics without waiting for a new target (STRIP in docs/fencing.md 2.5; since
+/// Kafka 4.2). The member epoch stays the same.
 #[must_use]
 pub fn strip(rules: &Rules, member: &CurrentAssignment, inputs: &Inputs<'_>) -> CurrentAssignment {
     let (assigned, stripped): (BTreeMap<_, _>, BTreeMap<_, _>) = member
@@ -254,10 +296,13 @@ pub fn strip(rules: &Rules, member: &CurrentAssignment, inputs: &Inputs<'_>) -> 
 
     let previous = member.previous_member_epoch;
     let mut stepped = member.clone().with_epoch(rules, member.member_epoch);
+    // Kafka 4.2 leaves the previous epoch alone here. Later releases set it to the member epoch.
+    // Mutant: `StripKeepsPreviousEpoch` restores the rule of 4.2.
     if rules.strip_previous_epoch == StripPreviousEpoch::Kept || rules.slips(Mutation::StripKeepsPreviousEpoch) {
         stepped.previous_member_epoch = previous;
     }
     stepped.assigned = assigned;
+    // Wait for a revocation only if the client may still hold one of the partitions. Otherwise just drop them.
     if inputs.reports(rules, &pending_revocation) {
         stepped.state = MemberState::Unrevoked;
         stepped.pending_revocation = pending_revocation;
@@ -265,8 +310,8 @@ pub fn strip(rules: &Rules, member: &CurrentAssignment, inputs: &Inputs<'_>) -> 
     stepped
 }
 
-/// The slip of KAFKA-16249: a target that is newer than the revocation has everything computed anew, from all that the member
-/// still has, whatever it reports.
+/// Implements the `AcknowledgementMissed` mutant (KAFKA-16249). It recomputes the revocation from all assigned and
+/// pending partitions, and ignores the heartbeat's owned set.
 fn start_over(rules: &Rules, member: &CurrentAssignment, inputs: &Inputs<'_>) -> CurrentAssignment {
     let mut whole = member.clone();
     whole.assigned.append(&mut whole.pending_revocation);

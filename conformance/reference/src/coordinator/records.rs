@@ -1,9 +1,10 @@
-//! The records that a group coordinator keeps in `__consumer_offsets`, in Kafka's own bytes (docs/fencing.md 4.1).
+//! Encodes and decodes the records of `__consumer_offsets` in Kafka's format (docs/fencing.md 4.1).
 //!
-//! A [`Record`] is a key and a value, or a key and nothing: a tombstone. Its bytes are a two-byte number and a body, in
-//! the key and in the value alike: in the key the number names the kind of record, in the value the version of its
-//! schema. [`Record::encode`] writes what Kafka's `GroupCoordinatorRecordSerde` writes, byte for byte.
-//! [`Record::decode`] reads all that it wrote, and is stricter with what no Kafka wrote: see [`Fault`].
+//! A [`Record`] has a key and a value. A tombstone has no value. The key starts with a two-byte record type, here
+//! called its *kind*, and the value with a two-byte schema version.
+//!
+//! [`Record::encode`] writes the same bytes as Kafka's `GroupCoordinatorRecordSerde`. [`Record::decode`] reads
+//! everything that Kafka writes, but is stricter about malformed input: see [`Fault`].
 //!
 //! ```text
 //! offset_commit               kinds 0 and 1, the only value with several versions
@@ -14,11 +15,11 @@
 //! current_member_assignment   kind 8, whose tagged AssignmentEpochs are what KIP-1251 added
 //! regular_expression          kind 16
 //! wire                        Kafka's primitive types: strings, arrays, unsigned varints, tagged fields
-//! uuid                        ids of topics
-//! error                       what can be wrong with bytes, and where
+//! uuid                        topic ids
+//! error                       encoding and decoding errors
 //! ```
 //!
-//! What a record *means* is the coordinator's (docs/fencing.md 4.2); nothing here decides or defaults beyond the schema.
+//! This module applies only the schemas' own defaults. The coordinator interprets the records (docs/fencing.md 4.2).
 
 mod classic_group;
 mod consumer_group;
@@ -47,21 +48,21 @@ pub use uuid::Uuid;
 pub(crate) use classic_group::{ClassicGroupRecord, ClassicGroupState};
 use wire::{Reader, Writer};
 
-/// Which coordinator's bytes are written: the schemas before or after the tagged fields of Kafka 4.3.
+/// Selects the record schemas from before or after Kafka 4.3, which added tagged fields.
 ///
-/// Both write the same versions; a reader of either reads both. It is what upgrade and rollback are made of
+/// Both formats use the same schema versions, and each can read the other. This allows upgrades and rollbacks
 /// (docs/fencing.md 3.8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum RecordFormat {
-    /// Kafka 4.3 and later: `AssignmentEpochs` in each entry of a current assignment (KIP-1251), and
-    /// `AssignmentTimestamp` in the target assignment's metadata (KIP-1263).
+    /// Kafka 4.3 and later. A current assignment has `AssignmentEpochs` (KIP-1251), and a target assignment has
+    /// `AssignmentTimestamp` (KIP-1263).
     #[default]
     WithAssignmentEpochs,
-    /// Kafka 4.1 and 4.2: neither of them.
+    /// Kafka 4.1 and 4.2, which have neither field.
     WithoutAssignmentEpochs,
 }
 
-/// The key of a record of one member: group id, member id.
+/// The key of a record that belongs to one member.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct MemberKey {
     /// The group id.
@@ -70,77 +71,77 @@ pub struct MemberKey {
     pub member_id: String,
 }
 
-/// One record of `__consumer_offsets`; a `value` of `None` is a tombstone.
+/// One record of `__consumer_offsets`. A `value` of `None` is a tombstone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Record {
-    /// Kind 1, and kind 0 when it was read (see [`OffsetCommitKey::legacy`]): an offset that a group committed.
+    /// Kind 1, or the legacy kind 0 (see [`OffsetCommitKey::legacy`]): a committed offset.
     OffsetCommit {
-        /// Group, topic, partition.
+        /// The group, topic and partition.
         key: OffsetCommitKey,
-        /// The offset, `None` when the commit is deleted.
+        /// The offset, or `None` to delete it.
         value: Option<OffsetCommitValue>,
     },
     /// Kind 3: the group and its epoch.
     ConsumerGroupMetadata {
         /// The group id.
         group_id: String,
-        /// The epoch, `None` when the group is deleted.
+        /// The group epoch, or `None` to delete the group.
         value: Option<ConsumerGroupMetadataValue>,
     },
-    /// Kind 4: the partitions of the subscribed topics. Not written any more since Kafka 4.1, only deleted.
+    /// Kind 4: the partitions of the subscribed topics. Since 4.1, Kafka writes only tombstones of this kind.
     ConsumerGroupPartitionMetadata {
         /// The group id.
         group_id: String,
-        /// The topics, `None` when deleted.
+        /// The topics, or `None` to delete the record.
         value: Option<ConsumerGroupPartitionMetadataValue>,
     },
-    /// Kind 5: what a member said of itself.
+    /// Kind 5: a member's subscription and client details.
     ConsumerGroupMemberMetadata {
-        /// Group and member.
+        /// The group id and member id.
         key: MemberKey,
-        /// Its subscription and the rest, `None` when the member is removed.
+        /// The metadata, or `None` when the member is removed.
         value: Option<ConsumerGroupMemberMetadataValue>,
     },
     /// Kind 6: the epoch of the target assignment.
     ConsumerGroupTargetAssignmentMetadata {
         /// The group id.
         group_id: String,
-        /// The assignment epoch, `None` when the group is deleted.
+        /// The assignment epoch, or `None` when the group is deleted.
         value: Option<ConsumerGroupTargetAssignmentMetadataValue>,
     },
-    /// Kind 7: what the target assignment gives one member.
+    /// Kind 7: one member's target assignment.
     ConsumerGroupTargetAssignmentMember {
-        /// Group and member.
+        /// The group id and member id.
         key: MemberKey,
-        /// The partitions, `None` when the member is removed.
+        /// The partitions, or `None` when the member is removed.
         value: Option<ConsumerGroupTargetAssignmentMemberValue>,
     },
-    /// Kind 8: what a member has, and at which epochs.
+    /// Kind 8: one member's current assignment.
     ConsumerGroupCurrentMemberAssignment {
-        /// Group and member.
+        /// The group id and member id.
         key: MemberKey,
-        /// Epochs, state and partitions, `None` when the member is removed.
+        /// The epochs, state and partitions, or `None` when the member is removed.
         value: Option<ConsumerGroupCurrentMemberAssignmentValue>,
     },
-    /// Kind 16: the topics that a regular expression was resolved to.
+    /// Kind 16: the topics that a subscribed regex matches.
     ConsumerGroupRegularExpression {
-        /// Group and expression.
+        /// The group id and the regex.
         key: RegularExpressionKey,
-        /// The topics, `None` when no member subscribes to the expression any more.
+        /// The topics, or `None` when the last subscriber of the regex is gone.
         value: Option<ConsumerGroupRegularExpressionValue>,
     },
 }
 
-/// The bytes of a record, as they stand in the key and the value of a record of the log.
+/// A record's key and value as they are stored in the log.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct EncodedRecord {
     /// Two bytes for the kind of record, then the key's fields.
     pub key: Vec<u8>,
-    /// Two bytes for the version, then the value's fields; `None` for a tombstone.
+    /// Two bytes for the schema version, then the value's fields. `None` for a tombstone.
     pub value: Option<Vec<u8>>,
 }
 
-/// The numbers that keys start with.
+/// The record types. Every key starts with one.
 mod kind {
     pub(super) const LEGACY_OFFSET_COMMIT: i16 = 0;
     pub(super) const OFFSET_COMMIT: i16 = 1;
@@ -156,11 +157,11 @@ mod kind {
 
 type Result<T> = std::result::Result<T, RecordError>;
 
-/// The schema of a value: versions 0 to the highest.
+/// A record value with schema versions from 0 to `HIGHEST_VERSION`.
 trait Value: Sized {
     const HIGHEST_VERSION: i16 = 0;
 
-    /// The version that Kafka writes this value with.
+    /// Returns the version in which Kafka writes this value.
     fn version(&self) -> i16 {
         Self::HIGHEST_VERSION
     }
@@ -171,9 +172,9 @@ trait Value: Sized {
 }
 
 impl Record {
-    /// The record in the bytes that a coordinator of `format` writes.
+    /// Encodes the record in the given format.
     ///
-    /// Fails only where Kafka does too: a string of more than 32767 bytes, or anything longer than Kafka can count.
+    /// Like Kafka, this fails only if a string exceeds 32767 bytes or a length does not fit an `i32`.
     pub fn encode(&self, format: RecordFormat) -> Result<EncodedRecord> {
         let value = match format {
             RecordFormat::WithAssignmentEpochs => self.value_bytes()?,
@@ -182,7 +183,7 @@ impl Record {
         Ok(EncodedRecord { key: self.key_bytes()?, value })
     }
 
-    /// The bytes of the key alone: records with equal ones replace each other when the log is compacted.
+    /// Encodes only the key. Compaction keeps the last record for each encoded key.
     pub fn key_bytes(&self) -> Result<Vec<u8>> {
         let mut writer = Writer::starting_with(self.kind());
         match self {
@@ -198,11 +199,10 @@ impl Record {
         Ok(writer.into_bytes())
     }
 
-    /// Reads a record; tagged fields that are not in the schema of Kafka 4.4.0 are skipped and lost, as in Kafka.
+    /// Decodes a record. Tagged fields that are not in Kafka 4.4.0's schemas are skipped and lost, as in Kafka.
     ///
-    /// Anything else that does not fit is an error: bytes missing or left over, lengths that go beyond the bytes there
-    /// are, strings that are not UTF-8, kinds of records and versions that are not known here. Never panics, and takes no
-    /// more memory than a small multiple of the input.
+    /// Fails on missing or extra bytes, impossible lengths, invalid UTF-8, and unknown kinds or versions. It never
+    /// panics, and allocates at most a small multiple of the input size.
     pub fn decode(key: &[u8], value: Option<&[u8]>) -> Result<Self> {
         let mut reader = Reader::new(Part::Key, key);
         let kind = reader.int16("kind")?;
@@ -247,9 +247,10 @@ impl Record {
         })
     }
 
-    /// What a coordinator of `format` knows of this record: without the tagged fields that are newer than it.
+    /// Returns the record without the tagged fields that `format` lacks.
     ///
-    /// An older coordinator reads a newer one's record like this, and writes it back like this (docs/fencing.md 3.8).
+    /// An older coordinator sees a newer one's records this way, and loses those fields when it rewrites them
+    /// (docs/fencing.md 3.8).
     #[must_use]
     pub fn known_to(mut self, format: RecordFormat) -> Self {
         match (format, &mut self) {
@@ -266,7 +267,7 @@ impl Record {
         self
     }
 
-    /// Whether the record deletes what its key stands for.
+    /// Returns true if the record has no value, and so deletes its key.
     #[must_use]
     pub fn is_tombstone(&self) -> bool {
         match self {
@@ -281,7 +282,7 @@ impl Record {
         }
     }
 
-    /// The number that the key starts with (docs/fencing.md 4.1).
+    /// Returns the record type with which the encoded key starts (docs/fencing.md 4.1).
     #[must_use]
     pub fn kind(&self) -> i16 {
         match self {

@@ -1,8 +1,7 @@
-//! The fold: what each record does to the state (docs/fencing.md 4.2).
+//! Applies records to a group's in-memory state (docs/fencing.md 4.2).
 //!
-//! Compaction and loading while the cleaner runs leave logs in which tombstones stand for things that were never there and
-//! in which what came first may be gone. So any record creates what it belongs to, a tombstone for what is not there does
-//! nothing, and what is left without a record does not exist.
+//! Compaction can remove earlier records, even while the log is being loaded. Therefore any record creates its group or
+//! member, and a tombstone for something absent is ignored. A group or member exists only while it has a record.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +17,7 @@ use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::{ReplayChecks, Rules};
 
 impl ConsumerGroup {
-    /// The group that a record belongs to; `None` for an offset, which belongs to no consumer group in particular.
+    /// Returns the record's group id, or `None` for an offset commit, which is stored apart from consumer groups.
     pub(crate) fn group_of(record: &Record) -> Option<&str> {
         match record {
             Record::OffsetCommit { .. } => None,
@@ -32,7 +31,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Applies a record of this group.
+    /// Applies one of this group's records.
     pub(crate) fn replay(&mut self, rules: &Rules, record: &Record) -> Result<(), ReplayError> {
         match record {
             Record::OffsetCommit { .. } | Record::ConsumerGroupPartitionMetadata { .. } => {}
@@ -129,7 +128,7 @@ impl ConsumerGroup {
         Ok(())
     }
 
-    /// The instance id leads to this member no more; if it leads to another by now, it stays.
+    /// Removes the instance id's mapping, unless it now maps to another member.
     fn forget_instance(&mut self, instance_id: Option<&InstanceId>, member_id: &MemberId) {
         if let Some(instance_id) = instance_id
             && self.static_members.get(instance_id) == Some(member_id)
@@ -139,9 +138,11 @@ impl ConsumerGroup {
     }
 }
 
-/// Whether a tombstone may be applied: it may if the later record wins, and in Kafka's order.
+/// Checks that a tombstone may be applied. Kafka requires the dependent records to be deleted first (`parts_left` is
+/// false). The fixed variant accepts any order.
 fn tombstone(rules: &Rules, of: &str, is_present: bool, parts_left: bool) -> Result<(), ReplayError> {
     if !is_present && rules.slips(Mutation::ReplayRefusesAbsent) {
+        // Mutant: fails although compaction can remove the record before its tombstone (KAFKA-17306).
         return Err(ReplayError::Absent(of.to_owned()));
     }
     match rules.replay_checks {
@@ -160,7 +161,7 @@ fn target_partitions(value: &ConsumerGroupTargetAssignmentMemberValue) -> BTreeS
         .collect()
 }
 
-/// The value of the record that gives a member this target.
+/// Converts a member's target partitions to a record value.
 pub(crate) fn target_value(partitions: &BTreeSet<TopicPartition>) -> ConsumerGroupTargetAssignmentMemberValue {
     let mut value = ConsumerGroupTargetAssignmentMemberValue::default();
     for partition in partitions {
@@ -175,9 +176,13 @@ pub(crate) fn target_value(partitions: &BTreeSet<TopicPartition>) -> ConsumerGro
 }
 
 impl CurrentAssignment {
-    /// Reads the record's value. Where assignment epochs are missing, or not as many as partitions, the member epoch stands for
-    /// them, 0 at least (docs/fencing.md 3.7): never less than the truth, so that a load can only refuse more.
+    /// Converts a record value to an assignment.
+    ///
+    /// If the assignment epochs are missing or their count is wrong, the member epoch (at least 0) replaces them
+    /// (docs/fencing.md 3.7). It is never below the true assignment epoch, so the fallback can only reject more
+    /// commits.
     pub(crate) fn from_value(rules: &Rules, value: &ConsumerGroupCurrentMemberAssignmentValue) -> Self {
+        // Mutant: `MissingEpochsAreZero` falls back to 0, which accepts commits from before the grant.
         let missing =
             if rules.slips(Mutation::MissingEpochsAreZero) { Epoch(0) } else { Epoch(value.member_epoch.max(0)) };
         let read = |topics: &[CurrentTopicPartitions]| {
@@ -202,7 +207,7 @@ impl CurrentAssignment {
         }
     }
 
-    /// The value of the record, with assignment epochs.
+    /// Converts the assignment to a record value, including the assignment epochs.
     pub(crate) fn to_value(&self) -> ConsumerGroupCurrentMemberAssignmentValue {
         let write = |partitions: &std::collections::BTreeMap<TopicPartition, Epoch>| {
             let mut topics: Vec<CurrentTopicPartitions> = Vec::new();
@@ -232,13 +237,13 @@ impl CurrentAssignment {
 }
 
 impl Member {
-    /// The metadata of a member, or that of one who said nothing.
+    /// Returns the member's metadata, or the defaults if it has no metadata record.
     pub(crate) fn metadata_or_default(&self) -> ConsumerGroupMemberMetadataValue {
         self.metadata.clone().unwrap_or_default()
     }
 }
 
-/// The group's id as records have it.
+/// Converts a group id for use in a record key.
 pub(crate) fn group_key(group_id: &GroupId) -> String {
     group_id.as_str().to_owned()
 }

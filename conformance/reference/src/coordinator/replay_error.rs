@@ -2,36 +2,38 @@
 
 use crate::coordinator::names::{Epoch, MemberId, TopicPartition};
 
-/// A record that does not fit the state before it.
+/// A record is inconsistent with the state that the earlier records produced.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ReplayError {
-    /// A partition is given to a member while another has it at an epoch that is not older.
+    /// A partition is assigned to a member while another member owns it at the same or a newer epoch.
     #[error("partition {} of topic {:?} is given away while {holder} has it at epoch {epoch}", partition.partition, partition.topic_id)]
     AlreadyHeld {
-        /// The partition.
+        /// The partition that would have two owners.
         partition: TopicPartition,
-        /// Who has it.
+        /// The current owner.
         holder: MemberId,
-        /// The member epoch at which it has it.
+        /// The current owner's member epoch.
         epoch: Epoch,
     },
-    /// A partition is released by a member that does not have it. A slip: see [`super::Mutation::ReplayRefusesTakeover`].
+    /// A member releases a partition that it does not own. Only the mutant [`super::Mutation::ReplayRefusesTakeover`]
+    /// reports this.
     #[error("partition {} of topic {:?} is released by a member that does not have it", partition.partition, partition.topic_id)]
     NotHeld {
-        /// The partition.
+        /// The released partition.
         partition: TopicPartition,
     },
-    /// A tombstone came before those that have to precede it.
+    /// A group, target assignment or member is deleted before the records that depend on it.
     #[error("the tombstone of {0} came while parts of it are there")]
     OutOfOrder(
-        /// What was to be deleted.
+        /// The group id or member id in the tombstone.
         String,
     ),
-    /// A tombstone for something that is not there. A slip: see [`super::Mutation::ReplayRefusesAbsent`].
+    /// A tombstone deletes something that does not exist. Only the mutant [`super::Mutation::ReplayRefusesAbsent`]
+    /// reports this.
     #[error("the tombstone of {0} came without anything to delete")]
     Absent(
-        /// What was to be deleted.
+        /// The group id or member id in the tombstone.
         String,
     ),
     /// A consumer group's record follows a classic group's record with no tombstone in between (KAFKA-21117).

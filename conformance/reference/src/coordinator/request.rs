@@ -1,4 +1,4 @@
-//! What a client can ask and what it is answered, with the fields of Kafka's requests that decide something.
+//! The coordinator's requests and responses. They have only those Kafka fields that affect a decision.
 
 use std::collections::BTreeSet;
 
@@ -8,85 +8,85 @@ use crate::coordinator::names::{
 };
 use crate::coordinator::records::{ClassicProtocol, Uuid};
 
-/// One request.
+/// A request to the coordinator.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Request {
-    /// `ConsumerGroupHeartbeat`: join, heartbeat and leave (docs/fencing.md 2).
+    /// `ConsumerGroupHeartbeat`, which joins, stays in or leaves a group (docs/fencing.md 2).
     Heartbeat(HeartbeatRequest),
-    /// `OffsetCommit` (3.2).
+    /// `OffsetCommit` (docs/fencing.md 3.2).
     OffsetCommit(OffsetCommitRequest),
-    /// `TxnOffsetCommit` (3.4).
+    /// `TxnOffsetCommit` (docs/fencing.md 3.4).
     TxnOffsetCommit(TxnOffsetCommitRequest),
-    /// `WriteTxnMarkers`, as it reaches the group's partition (3.4).
+    /// `WriteTxnMarkers` for the group's partition (docs/fencing.md 3.4).
     EndTxn(EndTxnRequest),
-    /// `OffsetFetch` (3.6).
+    /// `OffsetFetch` (docs/fencing.md 3.6).
     OffsetFetch(OffsetFetchRequest),
-    /// `JoinGroup` of a classic member in a CONSUMER group (2.11).
+    /// `JoinGroup` from a classic member of a consumer group (docs/fencing.md 2.11).
     JoinGroup(JoinGroupRequest),
-    /// `SyncGroup` of a classic member (2.11).
+    /// `SyncGroup` from a classic member.
     SyncGroup(SyncGroupRequest),
-    /// `Heartbeat` of a classic member (2.11).
+    /// `Heartbeat` from a classic member.
     ClassicHeartbeat(ClassicHeartbeatRequest),
-    /// `LeaveGroup` of classic members, or by an administrator (2.8, 2.11).
+    /// `LeaveGroup` from a classic member or an admin client (docs/fencing.md 2.8 and 2.11).
     LeaveGroup(LeaveGroupRequest),
 }
 
-/// An answer, or the error that the whole request gets.
+/// A response, or an error for the whole request.
 pub type Answer = Result<Response, ErrorCode>;
 
-/// The answer to an accepted request.
+/// The response to an accepted request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Response {
-    /// To a heartbeat.
+    /// The response to `ConsumerGroupHeartbeat`.
     Heartbeat(HeartbeatResponse),
-    /// To a commit of either kind.
+    /// The response to `OffsetCommit` or `TxnOffsetCommit`.
     Commit(CommitResponse),
-    /// To a marker.
+    /// The transaction marker was written.
     EndTxn,
-    /// To an offset fetch.
+    /// The response to `OffsetFetch`.
     Fetch(FetchResponse),
-    /// To a classic join.
+    /// The response to `JoinGroup`.
     JoinGroup(JoinGroupResponse),
-    /// To a classic sync: what the member has.
+    /// The response to `SyncGroup`: the member's assigned partitions.
     SyncGroup(BTreeSet<TopicPartition>),
-    /// To a classic heartbeat.
+    /// The classic heartbeat succeeded, and no rebalance is needed.
     ClassicHeartbeat,
-    /// To a leave, with an error a member, in the order of the request.
+    /// The response to `LeaveGroup`: one error code per member, in request order.
     LeaveGroup(Vec<ErrorCode>),
 }
 
-/// `ConsumerGroupHeartbeat`.
+/// A `ConsumerGroupHeartbeat` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HeartbeatRequest {
-    /// The version of the request: 0 may join with an empty member id, 1 is the newest.
+    /// The request version, 0 or 1. Only version 0 allows a join with an empty member id.
     pub api_version: i16,
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// The member; may be empty in version 0.
+    /// The member id. It may be empty in a version 0 join.
     pub member_id: MemberId,
-    /// The id that a member gets which comes without one (version 0). The caller makes it; without it such a join is
-    /// refused with `INVALID_REQUEST`.
+    /// The id for a member that joins without one (version 0). The caller generates it. If it is missing, such a join
+    /// fails with `INVALID_REQUEST`.
     pub new_member_id: Option<MemberId>,
-    /// The member epoch, or 0 to join, -1 to leave, -2 to leave for a while.
+    /// The member epoch, or 0 to join, -1 to leave, or -2 to leave temporarily.
     pub member_epoch: Epoch,
     /// A static member's instance id.
     pub instance_id: Option<InstanceId>,
     /// The client's rack.
     pub rack_id: Option<String>,
-    /// How long a revocation may take; -1 for unchanged.
+    /// The time allowed for revoking partitions, or -1 if unchanged.
     pub rebalance_timeout_ms: i32,
-    /// The topics subscribed to by name; `None` for unchanged.
+    /// The subscribed topic names, or `None` if unchanged.
     pub subscribed_topic_names: Option<BTreeSet<TopicName>>,
-    /// The expression subscribed to; `None` for unchanged, empty for none.
+    /// The subscribed regex, or `None` if unchanged. An empty string removes it.
     pub subscribed_topic_regex: Option<String>,
-    /// The assignor that the member prefers; `None` for unchanged.
+    /// The member's preferred assignor, or `None` if unchanged.
     pub server_assignor: Option<String>,
-    /// What the member still holds; `None` for "not reported", which counts as everything.
+    /// The partitions that the client holds. With `None`, the coordinator assumes that it has released nothing.
     pub owned: Option<BTreeSet<TopicPartition>>,
 }
 
 impl HeartbeatRequest {
-    /// A short heartbeat: all fields but member and epoch unchanged.
+    /// Creates a heartbeat that leaves all optional fields unset.
     #[must_use]
     pub fn new(group_id: &str, member_id: &str, member_epoch: i32) -> Self {
         Self {
@@ -105,7 +105,8 @@ impl HeartbeatRequest {
         }
     }
 
-    /// A join by topic names, with a rebalance timeout of five minutes and nothing owned.
+    /// Creates a join that subscribes to topics by name, owns no partitions and has a rebalance timeout of five
+    /// minutes.
     #[must_use]
     pub fn join(group_id: &str, member_id: &str, topics: &[&str]) -> Self {
         Self {
@@ -117,25 +118,27 @@ impl HeartbeatRequest {
     }
 }
 
-/// The answer to a heartbeat.
+/// The response to `ConsumerGroupHeartbeat`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HeartbeatResponse {
-    /// The member.
+    /// The member id, which the coordinator assigns in a version 0 join.
     pub member_id: MemberId,
-    /// Its epoch now; -1 or -2 when it left.
+    /// The new member epoch, or -1 or -2 after a leave.
     pub member_epoch: Epoch,
-    /// How often it should heartbeat.
+    /// The interval at which the member should send heartbeats.
     pub heartbeat_interval_ms: i32,
-    /// What it may use, when there is something to say (docs/fencing.md 2.4, 7). Never what it is asked to give up.
+    /// The assigned partitions, without those pending revocation. Present after a join, a full heartbeat or a change
+    /// (docs/fencing.md 2.4).
     pub assignment: Option<BTreeSet<TopicPartition>>,
 }
 
-/// How a commit names a topic: by name up to `OffsetCommit` version 9, by id from version 10 on (6 on for `TxnOffsetCommit`).
+/// Identifies a topic in a commit. Kafka uses ids from `OffsetCommit` version 10 and `TxnOffsetCommit` version 6, and
+/// names before.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TopicRef {
-    /// By name; it stands for the topic that has the name when the request arrives.
+    /// The topic that has this name when the request arrives.
     Name(TopicName),
-    /// By id.
+    /// The topic with this id.
     Id(Uuid),
 }
 
@@ -148,45 +151,45 @@ impl From<&str> for TopicRef {
 /// One partition of a commit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommitPartition {
-    /// The topic.
+    /// The topic's name or id.
     pub topic: TopicRef,
-    /// The partition.
+    /// The partition index.
     pub partition: i32,
     /// The offset to store.
     pub offset: i64,
-    /// The leader epoch of the last record processed, -1 for none.
+    /// The leader epoch of the last processed record, or -1 if unknown.
     pub leader_epoch: i32,
-    /// The client's own text; `None` is stored as empty.
+    /// The client's metadata string. `None` is stored as an empty string.
     pub metadata: Option<String>,
 }
 
 impl CommitPartition {
-    /// A partition without leader epoch and text.
+    /// Creates a commit without a leader epoch or metadata.
     #[must_use]
     pub fn new(topic: &str, partition: i32, offset: i64) -> Self {
         Self { topic: topic.into(), partition, offset, leader_epoch: -1, metadata: None }
     }
 }
 
-/// `OffsetCommit`.
+/// An `OffsetCommit` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OffsetCommitRequest {
-    /// The version of the request; 9 is the first that a member of the consumer protocol may use.
+    /// The request version. Members that use the consumer protocol need at least version 9.
     pub api_version: i16,
-    /// The group; `None` is refused.
+    /// The group id. `None` fails with `INVALID_GROUP_ID`.
     pub group_id: Option<GroupId>,
-    /// The member; empty for an administrator.
+    /// The member id, or empty for an admin client.
     pub member_id: MemberId,
-    /// The instance id; not checked for CONSUMER groups.
+    /// The instance id. Consumer groups do not check it.
     pub instance_id: Option<InstanceId>,
-    /// The member epoch (for a classic member the generation), -1 for none.
+    /// The member epoch or a classic member's generation, or -1 for none.
     pub member_epoch: Epoch,
-    /// The offsets.
+    /// The offsets to commit.
     pub partitions: Vec<CommitPartition>,
 }
 
 impl OffsetCommitRequest {
-    /// A commit of version 9.
+    /// Creates a version 9 request.
     #[must_use]
     pub fn new(group_id: &str, member_id: &str, member_epoch: i32, partitions: Vec<CommitPartition>) -> Self {
         Self {
@@ -200,29 +203,29 @@ impl OffsetCommitRequest {
     }
 }
 
-/// `TxnOffsetCommit`.
+/// A `TxnOffsetCommit` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TxnOffsetCommitRequest {
-    /// The version of the request; 6 is the first that tells a stale epoch (KIP-1319).
+    /// The request version. Version 6 is the first that can return `STALE_MEMBER_EPOCH` (KIP-1319).
     pub api_version: i16,
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// The producer.
+    /// The producer id.
     pub producer_id: ProducerId,
-    /// Its epoch.
+    /// The producer epoch.
     pub producer_epoch: ProducerEpoch,
-    /// The consumer's member id; empty where the producer did not send the consumer's metadata.
+    /// The consumer's member id, or empty if the producer did not send the consumer's group metadata.
     pub member_id: MemberId,
     /// The consumer's instance id.
     pub instance_id: Option<InstanceId>,
-    /// The consumer's member epoch, -1 for none.
+    /// The consumer's member epoch, or -1 for none.
     pub member_epoch: Epoch,
-    /// The offsets.
+    /// The offsets to commit with the transaction.
     pub partitions: Vec<CommitPartition>,
 }
 
 impl TxnOffsetCommitRequest {
-    /// A commit of version 6 by producer epoch 0.
+    /// Creates a version 6 request with producer epoch 0.
     #[must_use]
     pub fn new(
         group_id: &str,
@@ -244,75 +247,77 @@ impl TxnOffsetCommitRequest {
     }
 }
 
-/// A partition, by the topic's name.
+/// A partition, identified by topic name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NamedPartition {
-    /// The topic.
+    /// The topic name.
     pub topic: TopicName,
-    /// The partition.
+    /// The partition index.
     pub partition: i32,
 }
 
 impl NamedPartition {
-    /// A partition of a topic.
+    /// Creates the identifier from a topic name and a partition index.
     #[must_use]
     pub fn new(topic: &str, partition: i32) -> Self {
         Self { topic: topic.into(), partition }
     }
 }
 
-/// The answer to a commit: one line a partition, in the order of the request.
+/// The response to a commit, with one entry per partition in request order.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommitResponse {
-    /// The topic as the request named it, the partition, and [`ErrorCode::None`] or why this partition was not stored.
+    /// Each entry has the topic as the request named it, the partition index, and an error code. [`ErrorCode::None`]
+    /// means success.
     pub partitions: Vec<(TopicRef, i32, ErrorCode)>,
 }
 
-/// How a transaction ended.
+/// The outcome of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum TxnOutcome {
-    /// COMMIT: the pending offsets become the committed ones.
+    /// The pending offsets are committed.
     Commit,
-    /// ABORT: they are dropped.
+    /// The pending offsets are discarded.
     Abort,
 }
 
-/// A transaction marker, as it reaches the partition of the group.
+/// A request to write a transaction marker to the group's partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EndTxnRequest {
-    /// The producer.
+    /// The producer id.
     pub producer_id: ProducerId,
-    /// Its epoch.
+    /// The producer epoch.
     pub producer_epoch: ProducerEpoch,
     /// COMMIT or ABORT.
     pub outcome: TxnOutcome,
 }
 
 impl EndTxnRequest {
-    /// A marker of producer epoch 0.
+    /// Creates a request with producer epoch 0.
     #[must_use]
     pub fn new(producer_id: i64, outcome: TxnOutcome) -> Self {
         Self { producer_id: ProducerId(producer_id), producer_epoch: ProducerEpoch(0), outcome }
     }
 }
 
-/// `OffsetFetch`.
+/// An `OffsetFetch` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OffsetFetchRequest {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// The member; `None` with a negative epoch is not checked.
+    /// The member id. If it is `None` and the epoch is negative, membership is not checked.
     pub member_id: Option<MemberId>,
-    /// The member epoch, -1 for none.
+    /// The member epoch, or -1 for none.
     pub member_epoch: Epoch,
-    /// Which partitions; `None` for all that the group has.
+    /// The partitions to fetch, or `None` for all that have a committed offset.
     pub partitions: Option<Vec<NamedPartition>>,
-    /// Refuse partitions with a transaction open on them, and wait for what is not replicated.
+    /// If true, a partition with an offset in an open transaction gets `UNSTABLE_OFFSET_COMMIT`, and the response waits
+    /// until earlier writes are replicated.
     pub require_stable: bool,
 }
 
 impl OffsetFetchRequest {
-    /// A stable fetch by a member.
+    /// Creates a member's request for stable offsets.
     #[must_use]
     pub fn new(group_id: &str, member_id: &str, member_epoch: i32, partitions: Vec<NamedPartition>) -> Self {
         Self {
@@ -324,7 +329,7 @@ impl OffsetFetchRequest {
         }
     }
 
-    /// An unstable fetch by nobody: an administrator's.
+    /// Creates an admin client's request, which has no member id and does not require stable offsets.
     #[must_use]
     pub fn anonymous(group_id: &str, partitions: Option<Vec<NamedPartition>>) -> Self {
         Self {
@@ -337,53 +342,53 @@ impl OffsetFetchRequest {
     }
 }
 
-/// The answer to an offset fetch.
+/// The response to `OffsetFetch`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FetchResponse {
-    /// One line a partition: in the order of the request, or sorted when all were asked for.
+    /// One entry per partition. They are in request order, or sorted if the request was for all partitions.
     pub partitions: Vec<FetchedOffset>,
 }
 
 /// The committed offset of one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FetchedOffset {
-    /// The partition.
+    /// The topic name and partition index.
     pub partition: NamedPartition,
-    /// The offset, -1 for none.
+    /// The committed offset, or -1 for none.
     pub offset: i64,
-    /// The leader epoch that was committed with it, -1 for none.
+    /// The committed leader epoch, or -1 for none.
     pub leader_epoch: i32,
-    /// The text that was committed with it.
+    /// The committed metadata string.
     pub metadata: String,
     /// [`ErrorCode::None`], or [`ErrorCode::UnstableOffsetCommit`].
     pub error: ErrorCode,
 }
 
-/// `JoinGroup` of a member that speaks the classic protocol.
+/// A `JoinGroup` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JoinGroupRequest {
-    /// The group, which has to exist and be a CONSUMER group.
+    /// The id of an existing consumer group.
     pub group_id: GroupId,
-    /// The member id; empty for a member that has none yet.
+    /// The member id, or empty on the first join.
     pub member_id: MemberId,
-    /// The id that such a member gets. The caller makes it.
+    /// The id for a member that joins without one. The caller generates it.
     pub new_member_id: Option<MemberId>,
-    /// The instance id.
+    /// The instance id of a static member.
     pub instance_id: Option<InstanceId>,
-    /// The member's own session timeout.
+    /// The session timeout, which a classic member chooses itself.
     pub session_timeout_ms: i32,
-    /// The member's rebalance timeout.
+    /// The time allowed for rejoining and syncing during a rebalance.
     pub rebalance_timeout_ms: i32,
-    /// Its protocols as they are stored; empty is refused.
+    /// The supported protocols, which are stored unchanged. An empty list is rejected.
     pub protocols: Vec<ClassicProtocol>,
-    /// The topics of its subscription, which the caller read from the protocol.
+    /// The subscribed topics. The caller parses them from the protocol's metadata.
     pub topics: BTreeSet<TopicName>,
-    /// The owned partitions of its subscription.
+    /// The owned partitions, from the same metadata.
     pub owned: BTreeSet<TopicPartition>,
 }
 
 impl JoinGroupRequest {
-    /// A first join with the protocol `range` and ordinary timeouts.
+    /// Creates a first join with the `range` protocol and Kafka's default timeouts.
     #[must_use]
     pub fn first(group_id: &str, new_member_id: &str, topics: &[&str]) -> Self {
         Self {
@@ -399,55 +404,56 @@ impl JoinGroupRequest {
         }
     }
 
-    /// A join of a member that has an id.
+    /// Creates a rejoin for a member that already has an id.
     #[must_use]
     pub fn again(group_id: &str, member_id: &str, topics: &[&str], owned: BTreeSet<TopicPartition>) -> Self {
         Self { member_id: member_id.into(), new_member_id: None, owned, ..Self::first(group_id, member_id, topics) }
     }
 }
 
-/// The answer to a classic join.
+/// The response to `JoinGroup`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JoinGroupResponse {
     /// The member's id.
     pub member_id: MemberId,
-    /// Its generation, which is its member epoch.
+    /// The generation, which equals the member epoch.
     pub generation: Epoch,
-    /// The protocol: the first that the member offered.
+    /// The selected protocol, which is the first that the member offered.
     pub protocol: String,
 }
 
-/// `SyncGroup` of a classic member.
+/// A `SyncGroup` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SyncGroupRequest {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// The member.
+    /// The member id.
     pub member_id: MemberId,
-    /// Its instance id.
+    /// The instance id of a static member.
     pub instance_id: Option<InstanceId>,
-    /// The generation.
+    /// The generation from the last `JoinGroup` response.
     pub generation: Epoch,
 }
 
-/// `Heartbeat` of a classic member.
+/// A `Heartbeat` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClassicHeartbeatRequest {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// The member.
+    /// The member id.
     pub member_id: MemberId,
-    /// Its instance id.
+    /// The instance id of a static member.
     pub instance_id: Option<InstanceId>,
-    /// The generation.
+    /// The generation from the last `JoinGroup` response.
     pub generation: Epoch,
 }
 
-/// `LeaveGroup`.
+/// A `LeaveGroup` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LeaveGroupRequest {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// Who leaves: the member id, or an instance id and the member id (empty if an administrator removes the instance).
+    /// The member id and optional instance id of each member to remove. With an instance id, an admin client may leave
+    /// the member id empty.
     pub members: Vec<(MemberId, Option<InstanceId>)>,
 }

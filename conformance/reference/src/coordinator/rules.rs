@@ -1,168 +1,172 @@
-//! What differs between releases, proposals and repairs of the protocol: the columns of docs/fencing.md 0 as values.
+//! The rules that differ between Kafka releases, proposals and the fixed variant (docs/fencing.md 0.1).
 //!
-//! Each rule is an enum of its own; a column is a constructor. A [`Mutation`] is none of them: a slip, for tests.
+//! Each rule is an enum, and each variant has a constructor on [`Rules`]. A [`Mutation`] plants a bug on top of a
+//! variant, for tests.
 
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::Epoch;
 use crate::coordinator::records::RecordFormat;
 
-/// Which offset commits a member may make (docs/fencing.md 3.3, rows 5 to 7).
+/// The member epochs with which a member may commit offsets (docs/fencing.md 3.3, rows 5 to 7).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum CommitCheck {
-    /// Any epoch.
+    /// Any epoch is accepted.
     None,
-    /// The member epoch and no other: Kafka before 4.3.
+    /// Only the current member epoch is accepted, as in Kafka before 4.3.
     Strict,
-    /// Any epoch after the one at which the member last gave something up: KIP-1251's rejected alternative 3
-    /// (docs/fencing.md 5). What is not known, after a load, is strict.
+    /// An older epoch is accepted if it is above the epoch of the member's last revocation. KIP-1251 rejected this
+    /// design (docs/fencing.md 5). After a load that epoch is unknown, so only the current epoch is accepted.
     RevocationEpoch,
-    /// KIP-1251: the member epoch, or an older one not before the partition's assignment epoch. Kafka 4.3 and later.
+    /// An older epoch is accepted if it is at least the partition's assignment epoch (KIP-1251, since Kafka 4.3).
     AssignmentEpoch,
-    /// As [`CommitCheck::AssignmentEpoch`], and an equal epoch has to own the partition too: the repair of H1 and H2.
-    /// This check identifies the fixed variant, which also lets a static member repeat its join (H5).
+    /// Like [`CommitCheck::AssignmentEpoch`], but a commit with the current epoch must also come from the partition's
+    /// owner. This rejects late commits after a second revocation or a smaller subscription (H1 and H2 in
+    /// docs/fencing.md 7).
+    ///
+    /// This value identifies the fixed variant, which also lets a static member repeat its join (H5).
     AssignmentEpochOwned,
 }
 
-/// What happens to the member epoch when a revocation was acknowledged and the next begins (docs/fencing.md 2.5).
+/// The member epoch when one revocation directly follows another (docs/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UnrevokedExit {
-    /// It rises by one: Kafka 4.0 and 4.1.
+    /// The epoch rises by one, as in Kafka 4.0 and 4.1.
     EpochBumped,
-    /// It stays: since KAFKA-19974, Kafka 4.2.
+    /// The epoch stays the same, since Kafka 4.2 (KAFKA-19974).
     EpochKept,
 }
 
-/// What becomes of assigned partitions whose topic the member does not subscribe to any more (KAFKA-19431).
+/// The handling of a member's partitions after it unsubscribes from their topic (KAFKA-19431).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UnsubscribedTopics {
-    /// They stay until a new target takes them away: Kafka 4.0 and 4.1.
+    /// They stay assigned until a new target assignment moves them, as in Kafka 4.0 and 4.1.
     Kept,
-    /// They are filtered out of the target, and STRIP asks them back: since Kafka 4.2.
+    /// They are revoked at once and filtered out of the member's target, since Kafka 4.2.
     Stripped,
 }
 
-/// Which epoch counts as the previous one after STRIP (docs/fencing.md 2.5).
+/// The previous member epoch after the partitions of unsubscribed topics are revoked (STRIP in docs/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum StripPreviousEpoch {
-    /// The one of before, since STRIP leaves the epochs alone: Kafka 4.2.
+    /// It stays unchanged, as in Kafka 4.2.
     Kept,
-    /// The member epoch, as after every other step of a reconciliation: since Kafka 4.3.
+    /// It is set to the member epoch like in every other reconciliation step, since Kafka 4.3.
     Follows,
 }
 
-/// Who gets into a group that is full (docs/fencing.md 2.2).
+/// The members that may join a full group (docs/fencing.md 2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FullGroup {
-    /// Nobody but a member id that is in it: Kafka before 4.4. A static member with a new member id has to stay outside,
-    /// though it would take the place of its predecessor.
+    /// Only existing member ids may rejoin, as in Kafka before 4.3.2. A restarted static member is rejected, although
+    /// it would replace its predecessor.
     RefusesSuccessors,
-    /// A static member too whose instance id is known: Kafka 4.4.
+    /// A static member with a known instance id may also join, since Kafka 4.3.2.
     TakesSuccessors,
 }
 
-/// What a heartbeat with epoch 0 is to a member that exists (docs/fencing.md 2.3, row 1; KAFKA-19233).
+/// The meaning of a heartbeat with epoch 0 from an existing member (docs/fencing.md 2.3, row 1; KAFKA-19233).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum EpochZero {
-    /// An older epoch like any other: Kafka 4.0 and 4.1.
+    /// It is checked like any older epoch, as in Kafka 4.0 and 4.1.
     Ordinary,
-    /// A member that joins again: since Kafka 4.2.
+    /// It is always accepted as a rejoin, since Kafka 4.2.
     Rejoins,
 }
 
-/// Which error a transactional commit gets where a plain one gets `STALE_MEMBER_EPOCH` or `GROUP_ID_NOT_FOUND`
+/// The error that `TxnOffsetCommit` returns where `OffsetCommit` returns `STALE_MEMBER_EPOCH` or `GROUP_ID_NOT_FOUND`
 /// (docs/fencing.md 3.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum TxnErrors {
-    /// Always `ILLEGAL_GENERATION`: before KIP-1319.
+    /// Always `ILLEGAL_GENERATION`, as before KIP-1319.
     IllegalGeneration,
-    /// The same as the plain one from version 6 of the request on: KIP-1319, Kafka 4.4.
+    /// The same error as `OffsetCommit`, from request version 6 (KIP-1319, since Kafka 4.4).
     StaleMemberEpoch,
 }
 
-/// Whether a partition that the member itself is asked to give up counts as free for it (KAFKA-19449).
+/// Decides if a member can regain a partition in the same step in which it releases it (KAFKA-19449).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OwnPending {
-    /// It counts as owned; costs one more round. No release in the version table has it.
+    /// The partition still counts as owned, so the member needs one more heartbeat. No modelled release uses this rule.
     Owned,
-    /// It counts as free: all of 4.0 to 4.4.
+    /// The partition counts as free, as in Kafka 4.0 to 4.4.
     Free,
 }
 
-/// What the last member that goes leaves behind (KAFKA-20442).
+/// The group's assignment epoch after its last member is removed (KAFKA-20442).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum EmptyGroup {
-    /// An assignment epoch that is behind the group epoch.
+    /// It stays below the group epoch.
     LagsBehind,
-    /// An assignment epoch equal to the group epoch: Kafka 4.4.
+    /// It is set to the group epoch, since Kafka 4.3.2.
     CatchesUp,
 }
 
-/// What happens to the mapping of a member's old instance id when it comes with another (KAFKA-20747).
+/// The handling of a member's old instance id when the member changes it (KAFKA-20747).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum InstanceMapping {
-    /// It stays and leads to a member that is not static under that name any more.
+    /// The old instance id still maps to the member.
     OldKept,
-    /// It goes: Kafka 4.4.
+    /// The old mapping is removed, since Kafka 4.4.
     OldRemoved,
 }
 
-/// Whether a change of the group's preferred assignor makes a new target necessary (KAFKA-20434).
+/// The effect of a change of the group's preferred assignor (KAFKA-20434).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum PreferredAssignor {
-    /// It waits for the next reason to compute one.
+    /// The new assignor is first used when something else bumps the group epoch.
     WaitsForBump,
-    /// It bumps the group epoch: Kafka 4.4.
+    /// The change bumps the group epoch, since Kafka 4.3.2.
     BumpsGroupEpoch,
 }
 
-/// What the loader of a log does with what it did not expect (docs/fencing.md 1.1 and 4.2).
+/// The handling of inconsistent records while a log is loaded (docs/fencing.md 1.1 and 4.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ReplayChecks {
-    /// An illegal state, as Kafka has it: a partition with a holder of an equal or newer epoch, a tombstone for a member
-    /// whose assignment is still there. H9 is one of those that compaction can cause.
+    /// Loading fails, like Kafka's `IllegalStateException`, if a partition's owner has the same or a newer epoch, or if
+    /// a member's tombstone precedes that of its assignment. Compaction can produce some of these logs.
     IllegalState,
-    /// Log order is the order of truth: the later record wins. The repair of H9, which makes every legal compaction load.
+    /// The later record wins, so every correctly compacted log can be loaded. The fixed variant uses this rule.
     LaterWins,
 }
 
-/// One column of the version table, or a proposal, or a repair.
+/// The rules of one variant: a Kafka release, a proposal or the fixed variant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rules {
-    /// Which commits are accepted.
+    /// The epoch check for offset commits.
     pub commit_check: CommitCheck,
-    /// The epoch at the exit from UNREVOKED.
+    /// The member epoch between two consecutive revocations.
     pub unrevoked_exit: UnrevokedExit,
-    /// Partitions of topics not subscribed to.
+    /// The handling of partitions of unsubscribed topics.
     pub unsubscribed_topics: UnsubscribedTopics,
-    /// The previous epoch after STRIP.
+    /// The previous member epoch after such partitions are revoked.
     pub strip_previous_epoch: StripPreviousEpoch,
-    /// Joining a full group.
+    /// The members that may join a full group.
     pub full_group: FullGroup,
-    /// Heartbeats with epoch 0.
+    /// The handling of an existing member's heartbeat with epoch 0.
     pub epoch_zero: EpochZero,
-    /// The group epoch and assignment epoch of a new group; its first member gets the next one.
+    /// The group epoch and assignment epoch of a new group. Its first member gets the next epoch.
     pub first_group_epoch: Epoch,
-    /// Errors of transactional commits.
+    /// The error codes of `TxnOffsetCommit`.
     pub txn_errors: TxnErrors,
-    /// The member's own pending revocations.
+    /// Decides if a member can regain a partition in the step that releases it.
     pub own_pending: OwnPending,
     /// The assignment epoch of a group that became empty.
     pub empty_group: EmptyGroup,
-    /// The old mapping of a changed instance id.
+    /// The handling of a member's old instance id.
     pub instance_mapping: InstanceMapping,
-    /// Changes of the preferred assignor.
+    /// The effect of a change of the preferred assignor.
     pub preferred_assignor: PreferredAssignor,
-    /// What loading a log checks.
+    /// The consistency checks during replay.
     pub replay_checks: ReplayChecks,
-    /// Whose bytes are written, and read (docs/fencing.md 3.8).
+    /// The record schemas that are written and read (docs/fencing.md 3.8).
     pub record_format: RecordFormat,
-    /// One slip, for tests.
+    /// The active mutant, if any.
     pub mutation: Option<Mutation>,
 }
 
 impl Rules {
-    /// Kafka 4.0. The coordinator of 4.0 kept the subscribed topics in a record where later ones keep a hash; that
-    /// difference is not here.
+    /// Kafka 4.0. That release stored the subscribed topics' metadata in a record instead of a hash, which is not
+    /// modelled.
     #[must_use]
     pub fn kafka_4_0() -> Self {
         Self {
@@ -184,13 +188,14 @@ impl Rules {
         }
     }
 
-    /// Kafka 4.1: no rule here differs from 4.0.
+    /// Kafka 4.1, which has the same rules as 4.0.
     #[must_use]
     pub fn kafka_4_1() -> Self {
         Self::kafka_4_0()
     }
 
-    /// Kafka 4.2.
+    /// Kafka 4.2, which keeps the epoch between revocations, revokes unsubscribed topics at once, and always accepts a
+    /// rejoin.
     #[must_use]
     pub fn kafka_4_2() -> Self {
         Self {
@@ -201,7 +206,7 @@ impl Rules {
         }
     }
 
-    /// Kafka 4.3, the first with KIP-1251.
+    /// Kafka 4.3.0 and 4.3.1. Release 4.3 introduced the commit check of KIP-1251.
     #[must_use]
     pub fn kafka_4_3() -> Self {
         Self {
@@ -226,7 +231,8 @@ impl Rules {
         }
     }
 
-    /// The fixed variant: Kafka 4.4 with H1, H2, H5, H9 and KAFKA-21117 fixed.
+    /// The fixed variant: Kafka 4.4, with an ownership check for every member's commit and lenient log loading
+    /// (KAFKA-21117). A static member may also repeat its join.
     #[must_use]
     pub fn assignment_epoch_owned() -> Self {
         Self {
@@ -236,13 +242,14 @@ impl Rules {
         }
     }
 
-    /// One revocation epoch a member, with the exit from UNREVOKED of 4.0: safe, and refuses legal commits.
+    /// One revocation epoch per member, where consecutive revocations raise the member epoch as in Kafka 4.0. This is
+    /// safe, but rejects some valid commits.
     #[must_use]
     pub fn revocation_epoch_bumped() -> Self {
         Self { unrevoked_exit: UnrevokedExit::EpochBumped, ..Self::revocation_epoch_kept() }
     }
 
-    /// One revocation epoch a member, with the exit from UNREVOKED of 4.2.
+    /// One revocation epoch per member, where consecutive revocations keep the member epoch as in Kafka 4.2.
     #[must_use]
     pub fn revocation_epoch_kept() -> Self {
         Self { commit_check: CommitCheck::RevocationEpoch, ..Self::kafka_4_4() }
@@ -254,14 +261,15 @@ impl Rules {
         Self { commit_check: CommitCheck::None, ..Self::kafka_4_4() }
     }
 
-    /// The same rules with one slip.
+    /// Returns these rules with one mutant active.
     #[must_use]
     pub fn with(self, mutation: Mutation) -> Self {
         Self { mutation: Some(mutation), ..self }
     }
 
-    /// Whether a changed instance id leaves no mapping behind (KAFKA-20747).
+    /// Returns true if changing a member's instance id removes the old mapping (KAFKA-20747).
     pub(crate) fn removes_old_instance_mapping(&self) -> bool {
+        // Mutant: `StaleInstanceMappingKept` keeps it.
         self.instance_mapping == InstanceMapping::OldRemoved && !self.slips(Mutation::StaleInstanceMappingKept)
     }
 
@@ -270,7 +278,7 @@ impl Rules {
         self.commit_check == CommitCheck::AssignmentEpochOwned
     }
 
-    /// Whether the coordinator makes this slip.
+    /// Returns true if this mutant is active.
     pub(crate) fn slips(&self, mutation: Mutation) -> bool {
         self.mutation == Some(mutation)
     }

@@ -1,4 +1,4 @@
-//! All that a coordinator keeps: the fold of its log, by one function (docs/fencing.md 4.2).
+//! The coordinator's durable state, which is built by replaying its log (docs/fencing.md 4.2).
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::coordinator::records::Record;
 use crate::coordinator::replay_error::ReplayError;
 use crate::coordinator::rules::Rules;
 
-/// The durable state.
+/// The groups and offsets of one `__consumer_offsets` partition.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct State {
     pub(crate) groups: BTreeMap<GroupId, ConsumerGroup>,
@@ -18,9 +18,9 @@ pub(crate) struct State {
 }
 
 impl State {
-    /// Applies one entry of the log.
+    /// Applies one log entry.
     ///
-    /// A coordinator knows of a record what its version knows; the log keeps the rest.
+    /// Fields that this version's record format lacks are ignored, but stay in the log.
     pub(crate) fn replay(&mut self, rules: &Rules, log_offset: u64, entry: &Entry) -> Result<(), ReplayError> {
         match entry {
             Entry::Marker { producer, outcome } => self.offsets.replay_marker(rules, producer.id, *outcome),
@@ -44,7 +44,7 @@ impl State {
         Ok(())
     }
 
-    /// Puts a group into its place, or takes it away if nothing is left of it.
+    /// Stores an updated group, or removes it if none of its records remain.
     pub(crate) fn install(&mut self, group: ConsumerGroup) {
         if group.is_vacant() {
             self.groups.remove(&group.group_id);

@@ -1,4 +1,4 @@
-//! A static member that comes back under a new member id (docs/fencing.md 2.7).
+//! Replaces a static member when its instance rejoins with a new member id (docs/fencing.md 2.7).
 
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
@@ -9,11 +9,12 @@ use crate::coordinator::names::{Epoch, GroupId, MemberId};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::records::Record;
 
-/// Puts a successor in the place of the member that has the instance id: same subscription, state, partitions and assignment
-/// epochs, member epoch 0. Its heartbeat then goes on as any other and ends at the target epoch.
+/// Moves the old member's subscription, state, partitions and assignment epochs to `new_id`, with member epoch 0. The
+/// caller then handles the join as usual, which moves the successor to the target's epoch.
 ///
-/// Refused while the member is there and both speak the consumer protocol, even if the two are the same (H5). The old timers
-/// are left to fire for nobody.
+/// Fails with `UNRELEASED_INSTANCE_ID` if the old member has not left and both use the consumer protocol. This applies
+/// even if the two ids are equal (H5 in docs/fencing.md 7). The old member's timers keep running, and expire without
+/// effect.
 pub(crate) fn replace(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -23,21 +24,24 @@ pub(crate) fn replace(
 ) -> Result<(), ErrorCode> {
     let rules = context.rules;
     let Some(old) = draft.member(old_id).cloned() else {
-        // A mapping that leads nowhere (KAFKA-20747) holds nothing to take over.
+        // The mapping is stale (KAFKA-20747), so there is nothing to inherit.
         return Ok(());
     };
     let both_consumer = old.protocol() == Protocol::Consumer && joiner == Protocol::Consumer;
     let has_left = old.member_epoch() == Epoch::LEAVE_TEMPORARILY;
+    // Mutant: `InstanceIdNeverUnreleased` replaces a member that is still active.
     if both_consumer && !has_left && !rules.slips(Mutation::InstanceIdNeverUnreleased) {
         return Err(ErrorCode::UnreleasedInstanceId);
     }
     let target = draft.group().target_of(old_id);
+    // Mutant: `ReplacedMemberStays` leaves the old member in the group.
     if !rules.slips(Mutation::ReplacedMemberStays) {
         draft.remove_member(old_id)?;
     }
     draft.member_metadata(new_id, old.metadata_or_default())?;
     draft.target_member(new_id, &target)?;
     let current = if rules.slips(Mutation::ReplacementForgetsAssignment) {
+        // Mutant: the successor starts without partitions.
         CurrentAssignment::joining()
     } else {
         old.current_or_joining()

@@ -1,4 +1,5 @@
-//! When a group gets a new target, and from whom (docs/fencing.md 2.4 row 4 and 2.10; Kafka `TargetAssignmentBuilder`).
+//! Computes a group's target assignment, and detects when it needs a new one (docs/fencing.md 2.4 and 2.10; Kafka's
+//! `TargetAssignmentBuilder`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +10,15 @@ use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::mutation::Mutation;
 
-/// Whether the assignment interval holds a new target back (KIP-1263). A group that never had one does not wait.
+/// Returns true if the assignment interval since the last target has not yet passed (KIP-1263). A group's first target
+/// is never delayed.
 pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
     let last_ms = group.assignment_timestamp_ms();
     if context.rules.slips(Mutation::TargetNeverRecomputed) && group.target_metadata.is_some() {
+        // Mutant: keeps the first target forever.
         return true;
     }
+    // Mutant: `AssignmentIntervalIgnored` never waits.
     context.config.assignment_interval_ms.is_some_and(|interval_ms| {
         last_ms != 0
             && context.assignor_now_ms < last_ms.saturating_add(interval_ms)
@@ -22,7 +26,8 @@ pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
     })
 }
 
-/// Computes the target for the group epoch, and writes what changed in it.
+/// Computes the target assignment for the current group epoch. Writes the members' changed targets and the new
+/// assignment epoch.
 pub(crate) fn compute(context: &Context<'_>, draft: &mut Draft<'_>) -> Result<(), ErrorCode> {
     let group = draft.group();
     let assignment = match context.script {
@@ -76,10 +81,10 @@ fn partition_counts(context: &Context<'_>) -> BTreeMap<crate::coordinator::recor
     context.topics.iter().map(|(_, id, count)| (id, count)).collect()
 }
 
-/// What the group's target depends on beside its members, in one number: the subscribed topics, and which scripted target is
-/// set. 0 stands for "nothing".
+/// Hashes the assignor's inputs other than the members: the subscribed topics and the version of the scripted target.
+/// Returns 0 if there are none.
 ///
-/// It is in the group's record, so a group whose record was lost with a coordinator notices the change again.
+/// The group's record stores the hash. If a failover loses that record, the next heartbeat detects the change again.
 pub(crate) fn metadata_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
     let topics = topics_hash(context, group);
     context.script.map_or(topics, |(_, version)| (version.cast_signed() << 32) | (topics & TOPIC_BITS))
@@ -112,7 +117,7 @@ fn topics_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
 
 const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 
-/// FNV-1a: small, and the same everywhere.
+/// FNV-1a, which is short and gives the same result on every platform.
 fn fnv(hash: u64, bytes: &[u8]) -> u64 {
     bytes.iter().fold(hash, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3))
 }

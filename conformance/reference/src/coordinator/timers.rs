@@ -1,52 +1,51 @@
-//! The timers of members (docs/fencing.md 2.9): armed by the coordinator, fired by a clock that is passed in or by name.
+//! The members' timers (docs/fencing.md 2.9). They fire when the caller advances the clock, or fires one explicitly.
 //!
-//! Timers are soft: they are in no record, and a coordinator that loads a log starts them anew, so that a fail-over removes
-//! no member early.
+//! Timers are not stored in the log. A new coordinator restarts them, so a failover never removes a member early.
 
 use std::collections::BTreeMap;
 
 use crate::coordinator::names::{Epoch, GroupId, MemberId};
 
-/// What a timer waits for.
+/// The kinds of member timer. Each removes the member if the awaited event does not happen in time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum TimerKind {
-    /// The member's next heartbeat.
+    /// Waits for the member's next heartbeat.
     Session,
-    /// The member giving up what it was asked for.
+    /// Waits for the member to revoke its pending partitions.
     Rebalance,
-    /// A classic member's `JoinGroup` after it was told to rebalance.
+    /// Waits for a classic member's `JoinGroup` after `REBALANCE_IN_PROGRESS`.
     Join,
-    /// A classic member's `SyncGroup` after its `JoinGroup`.
+    /// Waits for a classic member's `SyncGroup` after its `JoinGroup`.
     Sync,
 }
 
-/// What a timer that fired did.
+/// The effect of a timer that fired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum TimerEffect {
-    /// It removed the member.
+    /// The member was removed.
     Removed,
-    /// Nothing: the member is gone, or went on since the timer was armed.
+    /// Nothing changed, because the member was already gone or had reached a new epoch.
     Nothing,
 }
 
 /// A timer that fired.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fired {
-    /// When it was due; when it was fired, if by name.
+    /// The timer's deadline, or the current time if the caller fired it explicitly.
     pub at_ms: i64,
-    /// Which one.
+    /// The kind of timer.
     pub kind: TimerKind,
-    /// The group.
+    /// The member's group.
     pub group_id: GroupId,
-    /// The member.
+    /// The member that the timer belongs to.
     pub member_id: MemberId,
-    /// What it did.
+    /// The timer's effect on the member.
     pub effect: TimerEffect,
-    /// The offsets in the log of the records that it wrote.
+    /// The log offsets of the records that the removal wrote.
     pub appended: std::ops::Range<u64>,
 }
 
-/// Whose timer it is, and which.
+/// Identifies one timer of one member.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TimerKey {
     pub(crate) group_id: GroupId,
@@ -54,17 +53,17 @@ pub(crate) struct TimerKey {
     pub(crate) kind: TimerKind,
 }
 
-/// An armed timer.
+/// A running timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Armed {
     pub(crate) due_ms: i64,
-    /// Of two that are due together, the one armed first fires first.
+    /// Breaks ties between equal deadlines: the timer that started first fires first.
     order: u64,
-    /// The member epoch when a rebalance timer was armed.
+    /// For a rebalance timer, the member epoch when it started.
     pub(crate) epoch: Option<Epoch>,
 }
 
-/// All armed timers.
+/// All running timers.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Timers {
     armed: BTreeMap<TimerKey, Armed>,
@@ -72,34 +71,31 @@ pub(crate) struct Timers {
 }
 
 impl Timers {
-    /// Arms a timer, or starts it again.
+    /// Starts or restarts a timer.
     pub(crate) fn arm(&mut self, key: TimerKey, due_ms: i64, epoch: Option<Epoch>) {
         let order = self.next_order;
         self.next_order += 1;
         self.armed.insert(key, Armed { due_ms, order, epoch });
     }
 
-    /// Stops a timer.
     pub(crate) fn cancel(&mut self, key: &TimerKey) {
         self.armed.remove(key);
     }
 
-    /// Stops all timers of a member.
     pub(crate) fn cancel_member(&mut self, group_id: &GroupId, member_id: &MemberId) {
         self.armed.retain(|key, _| key.group_id != *group_id || key.member_id != *member_id);
     }
 
-    /// Whether a timer is armed.
     pub(crate) fn is_armed(&self, key: &TimerKey) -> bool {
         self.armed.contains_key(key)
     }
 
-    /// Takes the armed timer out.
+    /// Stops a timer and returns it, if it was running.
     pub(crate) fn take(&mut self, key: &TimerKey) -> Option<Armed> {
         self.armed.remove(key)
     }
 
-    /// Takes out the timer that is due first, if it is due by `now_ms`.
+    /// Removes and returns the timer with the earliest deadline, if that is at or before `now_ms`.
     pub(crate) fn take_due(&mut self, now_ms: i64) -> Option<(TimerKey, Armed)> {
         let (key, armed) = self
             .armed

@@ -1,53 +1,52 @@
-//! The cluster's topics as the coordinator sees them: names, ids, partition counts.
+//! The coordinator's view of the cluster's topics.
 
 use std::collections::BTreeMap;
 
 use crate::coordinator::names::{TopicName, TopicPartition};
 use crate::coordinator::records::Uuid;
 
-/// The topics there are. Ids are the caller's.
+/// The name, id and partition count of each topic. The caller chooses the ids.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Topics {
     by_name: BTreeMap<TopicName, (Uuid, i32)>,
 }
 
 impl Topics {
-    /// The id of a topic.
+    /// Returns the id of the topic with this name.
     #[must_use]
     pub fn id(&self, name: &str) -> Option<Uuid> {
         self.by_name.get(name).map(|&(id, _)| id)
     }
 
-    /// The name of a topic.
+    /// Returns the name of the topic with this id.
     #[must_use]
     pub fn name(&self, id: Uuid) -> Option<&TopicName> {
         self.by_name.iter().find(|(_, (other, _))| *other == id).map(|(name, _)| name)
     }
 
-    /// How many partitions a topic has.
+    /// Returns the partition count of the topic with this name.
     #[must_use]
     pub fn partition_count(&self, name: &str) -> Option<i32> {
         self.by_name.get(name).map(|&(_, count)| count)
     }
 
-    /// A partition of a topic, by the topic's id, whether the topic has that many partitions or not; `None` without such a
-    /// topic.
+    /// Identifies a partition by topic id. Returns `None` for an unknown topic. The partition index is not checked.
     #[must_use]
     pub fn partition(&self, name: &str, partition: i32) -> Option<TopicPartition> {
         self.id(name).map(|topic_id| TopicPartition { topic_id, partition })
     }
 
-    /// Name, id and number of partitions of each, by name.
+    /// Returns each topic's name, id and partition count, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&TopicName, Uuid, i32)> {
         self.by_name.iter().map(|(name, &(id, count))| (name, id, count))
     }
 
-    /// Adds a topic, or replaces the one of that name.
+    /// Adds a topic, replacing any with the same name.
     pub(crate) fn insert(&mut self, name: TopicName, id: Uuid, partitions: i32) {
         self.by_name.insert(name, (id, partitions));
     }
 
-    /// Takes a topic away and gives its id.
+    /// Removes a topic and returns its id.
     pub(crate) fn remove(&mut self, name: &str) -> Option<Uuid> {
         self.by_name.remove(name).map(|(id, _)| id)
     }

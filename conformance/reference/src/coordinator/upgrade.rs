@@ -1,5 +1,5 @@
-//! A classic group that becomes a CONSUMER group with its members in place (docs/fencing.md 2.11; Kafka
-//! `ConsumerGroup#fromClassicGroup`). Classic groups themselves are not here; the caller brings one.
+//! Converts a classic group to a consumer group while its members keep running (docs/fencing.md 2.11; Kafka's
+//! `ConsumerGroup#fromClassicGroup`). This coordinator does not run classic groups, so the caller supplies one.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -13,42 +13,43 @@ use crate::coordinator::records::{ClassicMemberMetadata, ClassicProtocol, Consum
 use crate::coordinator::target::metadata_hash;
 use crate::coordinator::timers::TimerKind;
 
-/// A classic group between two rebalances.
+/// A classic group that is not rebalancing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClassicGroup {
-    /// The group.
+    /// The group id.
     pub group_id: GroupId,
-    /// Its generation, 1 or more.
+    /// The group's generation, which must be at least 1.
     pub generation: Epoch,
-    /// Its members.
+    /// The group's current members.
     pub members: Vec<ClassicGroupMember>,
 }
 
 /// A member of a classic group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClassicGroupMember {
-    /// Its id.
+    /// The member id.
     pub member_id: MemberId,
-    /// Its instance id.
+    /// The instance id of a static member.
     pub instance_id: Option<InstanceId>,
-    /// Its session timeout.
+    /// The session timeout from the member's `JoinGroup`.
     pub session_timeout_ms: i32,
-    /// Its rebalance timeout.
+    /// The rebalance timeout from the member's `JoinGroup`.
     pub rebalance_timeout_ms: i32,
-    /// Its protocols.
+    /// The supported protocols, most preferred first.
     pub protocols: Vec<ClassicProtocol>,
-    /// What it subscribes to.
+    /// The subscribed topics.
     pub topics: BTreeSet<TopicName>,
-    /// What the leader assigned to it.
+    /// The partitions that the group leader assigned to the member.
     pub assigned: BTreeSet<TopicPartition>,
 }
 
 impl Coordinator {
-    /// Takes a classic group over: all epochs are its generation, all members are stable with what they have. Gives the offsets
-    /// of the records written.
+    /// Converts a classic group to a consumer group. Its generation becomes every epoch, and each member is stable with
+    /// its current partitions. Returns the log offsets of the written records.
     ///
-    /// Refused with `INVALID_REQUEST` for a generation below 1 and with `INCONSISTENT_GROUP_PROTOCOL` where there is a CONSUMER
-    /// group of that name; with `UNKNOWN_SERVER_ERROR` if two members have the same partition, which Kafka's checks of replay forbid.
+    /// Fails with `INVALID_REQUEST` if the generation is below 1, and with `INCONSISTENT_GROUP_PROTOCOL` if a consumer
+    /// group has the same id. Under Kafka's replay checks, it fails with `UNKNOWN_SERVER_ERROR` if two members have the
+    /// same partition.
     pub fn upgrade_classic_group(&mut self, classic: &ClassicGroup) -> Result<Range<u64>, ErrorCode> {
         let (group_id, generation) = (&classic.group_id, classic.generation);
         if generation <= Epoch::JOIN {

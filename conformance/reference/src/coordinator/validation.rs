@@ -1,4 +1,4 @@
-//! What a heartbeat must not say, before any state is read (docs/fencing.md 2.1; Kafka
+//! Validates a heartbeat's fields before any state is read (docs/fencing.md 2.1; Kafka's
 //! `GroupCoordinatorService#throwIfConsumerGroupHeartbeatRequestIsInvalid`).
 
 use crate::coordinator::assignor::Assignor;
@@ -8,9 +8,10 @@ use crate::coordinator::names::Epoch;
 use crate::coordinator::request::HeartbeatRequest;
 use crate::coordinator::rules::Rules;
 
-/// Refuses a request that contradicts itself.
+/// Rejects a heartbeat with missing or inconsistent fields, or with an unknown assignor.
 pub(crate) fn validate(rules: &Rules, request: &HeartbeatRequest) -> Result<(), ErrorCode> {
     if rules.slips(Mutation::RequestsNotValidated) {
+        // Mutant: accepts every request.
         return Ok(());
     }
     let epoch = request.member_epoch;

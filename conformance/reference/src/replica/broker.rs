@@ -1,14 +1,14 @@
-//! A broker on its disk: what survives a process, and how a process starts (docs/replication.md 1.8, 1.9; Kafka's
-//! `LogManager`, `OffsetCheckpointFile`).
+//! A broker's files, and starting and stopping its process (docs/replication.md 1.8 and 1.9; Kafka's `LogManager` and
+//! `OffsetCheckpointFile`).
 //!
 //! ```text
-//! <log dir>/replication-offset-checkpoint      the high watermark, as of some earlier moment
+//! <log dir>/replication-offset-checkpoint      the high watermark at the last checkpoint
 //! <log dir>/recovery-point-offset-checkpoint
 //! <log dir>/log-start-offset-checkpoint
-//! <log dir>/.kafka_cleanshutdown               the last process ended in an orderly way
+//! <log dir>/.kafka_cleanshutdown               exists after a clean shutdown
 //! <log dir>/<topic>-<partition>/…              the log, with its leader-epoch-checkpoint
-//! <log dir>-2/<topic>-<partition>/…            the future replica, if there is one, until they change places
-//! <log dir>/current-directory                  whether they have
+//! <log dir>-2/<topic>-<partition>/…            the future replica, if any; the two swap roles after a move
+//! <log dir>/current-directory                  "1" or "2": the directory of the current replica
 //! ```
 
 use std::collections::BTreeMap;
@@ -32,10 +32,10 @@ use crate::storage::log_rules::{LogConfig, LogRules};
 use crate::storage::recovery::OpenLog;
 
 const CLEAN_SHUTDOWN: &str = ".kafka_cleanshutdown";
-/// Kafka tells a future replica by the name of its directory; here a file tells which directory is current.
+/// The file that names the current replica's directory. Kafka marks a future replica by its directory name instead.
 const MOVED: &str = "current-directory";
 
-/// One of the two disks.
+/// One of the broker's two log directories.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LogDirectory {
     First,
@@ -51,32 +51,32 @@ impl LogDirectory {
     }
 }
 
-/// How a broker is set up.
+/// A broker's settings.
 #[derive(Debug, Clone)]
 pub struct BrokerSetup {
-    /// Who it is.
+    /// The broker's id.
     pub broker: BrokerId,
-    /// All replicas of the partition; the first is preferred.
+    /// All replicas of the partition. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
     /// `min.insync.replicas`.
     pub min_isr: usize,
-    /// Its rules.
+    /// The variant's rules.
     pub rules: Rules,
-    /// Whether what it appends as the leader is in the message format 1, which has no epochs.
+    /// True if the broker appends in message format 1 as the leader. That format has no leader epochs.
     pub old_message_format: bool,
-    /// Where its files are.
+    /// The first log directory. The second has the same path with the suffix `-2`.
     pub log_dir: PathBuf,
-    /// The partition.
+    /// The partition that the broker replicates.
     pub partition: TopicPartition,
     /// The topic's configuration.
     pub config: LogConfig,
-    /// Whether the epochs that a truncation removes are written with the next entry only, or never, and not at the end of
-    /// the step: the background thread is late (KAFKA-15046).
+    /// Simulates a late background flush of the epoch cache (KAFKA-15046). If true, a truncation of the cache reaches
+    /// the file only when the next epoch is written, instead of at the end of the step.
     pub flushes_epochs_late: bool,
 }
 
 impl BrokerSetup {
-    /// The partition `t-0` under `rules`, with files in `log_dir`.
+    /// Creates the settings for partition `t-0`, with its files in `log_dir`.
     #[must_use]
     pub fn new(broker: BrokerId, replicas: &[BrokerId], min_isr: usize, rules: Rules, log_dir: &Path) -> Self {
         let config = LogConfig { compact: false, delete: true, retention_ms: None, ..LogConfig::default() };
@@ -101,7 +101,7 @@ impl BrokerSetup {
         PathBuf::from(log_dir).join(self.partition.to_string())
     }
 
-    /// Which of the two directories has the current replica.
+    /// Reads which directory holds the current replica.
     fn current_directory(&self, fs: &dyn fs::FileSystem) -> Result<LogDirectory, LogError> {
         let moved = fs.exists(&self.log_dir.join(MOVED))? && fs::read_all(fs, &self.log_dir.join(MOVED))? == b"2\n";
         Ok(if moved { LogDirectory::Second } else { LogDirectory::First })
@@ -133,13 +133,13 @@ impl BrokerSetup {
         }
     }
 
-    /// Opens the log as a process finds it, with the high watermark of the checkpoint.
+    /// Opens and recovers the log at startup. The high watermark comes from the checkpoint.
     fn open_log(&self, current: LogDirectory, fs: &SharedFs) -> Result<Log, LogError> {
         fs.create_dir(&self.log_dir)?;
         let marker = self.log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
         if clean_shutdown {
-            // From now on a stop is an unclean one.
+            // Remove the marker, so that the next start detects a crash.
             fs::remove_if_exists(&**fs, &marker)?;
             fs.sync_dir(&self.log_dir)?;
         }
@@ -164,11 +164,12 @@ impl BrokerSetup {
     fn open_in(&self, directory: &Path, open: &OpenLog, fs: &SharedFs) -> Result<Log, LogError> {
         let mut log = Log::open(fs.clone(), directory, open)?;
         log.set_epoch_assignment(self.epoch_assignment())?;
+        // Mutant: `EmptyEpochKept` does not truncate the epoch cache unless records are removed (KAFKA-10706).
         log.set_cleans_epochs_at_end(!self.rules.slips(Slip::EmptyEpochKept));
         Ok(log)
     }
 
-    /// Opens the future replica's log, or makes it. Nothing is known of it but its files.
+    /// Opens or creates the future replica's log. It has no checkpoints, so it is always fully recovered.
     pub(super) fn open_future_log(&self, which: LogDirectory, fs: &SharedFs) -> Result<Log, LogError> {
         let open = OpenLog {
             partition: self.partition.clone(),
@@ -183,14 +184,14 @@ impl BrokerSetup {
     }
 }
 
-/// How a process starts.
+/// The broker epoch and injected faults for one start.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Start {
-    /// The incarnation, as the controller registers it.
+    /// The broker epoch that the controller assigned at registration.
     pub broker_epoch: BrokerEpoch,
-    /// The machine has lost power: records from here on are gone.
+    /// Simulates a power failure that loses the records from this offset on.
     pub keep: Option<Offset>,
-    /// What has happened to the file of the epochs.
+    /// Damage to `leader-epoch-checkpoint` before the start.
     pub epoch_file: Option<EpochFileFault>,
 }
 
@@ -200,21 +201,21 @@ impl Default for Start {
     }
 }
 
-/// An input came to a broker that is down, or its disk failed.
+/// An error from starting, stopping or running a broker.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BrokerError {
-    /// It does not run.
+    /// The broker is not running.
     #[error("the broker is down")]
     Down,
-    /// It runs already.
+    /// The broker is already running.
     #[error("the broker is up")]
     Up,
-    /// Its log failed; the process is gone.
+    /// A log operation failed, and the broker is now down.
     #[error(transparent)]
     Log(#[from] LogError),
 }
 
-/// A broker, up or down. See the module.
+/// A broker with its disk. It can be started, stopped and crashed.
 #[derive(Debug)]
 pub struct Broker {
     setup: BrokerSetup,
@@ -224,41 +225,41 @@ pub struct Broker {
 }
 
 impl Broker {
-    /// A broker that is down, on this disk.
+    /// Creates a broker on this file system. It is down until [`Broker::start`].
     #[must_use]
     pub const fn new(setup: BrokerSetup, fs: SharedFs) -> Self {
         Self { setup, fs, next_correlation: Correlation(0), process: None }
     }
 
-    /// How it is set up.
+    /// Returns the broker's settings.
     #[must_use]
     pub const fn setup(&self) -> &BrokerSetup {
         &self.setup
     }
 
-    /// Its disk.
+    /// Returns the broker's file system.
     #[must_use]
     pub const fn fs(&self) -> &SharedFs {
         &self.fs
     }
 
-    /// Whether it runs.
+    /// Returns true if the broker is running.
     #[must_use]
     pub const fn is_up(&self) -> bool {
         self.process.is_some()
     }
 
-    /// Other rules, from the next start on.
+    /// Changes the rules for the next start, as an upgrade does.
     pub fn set_rules(&mut self, rules: Rules) {
         self.setup.rules = rules;
     }
 
-    /// Another disk, from the next start on: what a power cut has left.
+    /// Replaces the file system for the next start, for example with what survived a power failure.
     pub fn set_fs(&mut self, fs: SharedFs) {
         self.fs = fs;
     }
 
-    /// Starts with what is on the disk, and without metadata.
+    /// Starts the broker from its files. It has no role until it receives metadata.
     pub fn start(&mut self, start: &Start) -> Result<(), BrokerError> {
         if self.process.is_some() {
             return Err(BrokerError::Up);
@@ -298,7 +299,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Handles one input. After an error of its log the process is gone.
+    /// Handles one input. If a log operation fails, the broker goes down.
     pub fn handle(&mut self, input: Input) -> Result<Effects, BrokerError> {
         let process = self.process.as_mut().ok_or(BrokerError::Down)?;
         let handled = process.handle(input);
@@ -309,31 +310,31 @@ impl Broker {
         Ok(handled?)
     }
 
-    /// What it shows of itself; `None` while it is down.
+    /// Returns a snapshot of the broker's state, or `None` while it is down.
     pub fn observe(&self) -> Result<Option<BrokerState>, LogError> {
         self.process.as_ref().map(Process::observe).transpose()
     }
 
-    /// The fetches that wait here for something to fetch: who has sent each, and its number there.
+    /// Returns the sender and correlation id of each fetch that is waiting here for records.
     #[must_use]
     pub fn parked_fetches(&self) -> Vec<(Node, Correlation)> {
         let parked = self.process.iter().flat_map(|process| &process.parked);
         parked.map(|message| (message.from, message.correlation)).collect()
     }
 
-    /// The requests that this broker waits for, each with who is asked.
+    /// Returns the destination and correlation id of each of this broker's requests in flight.
     #[must_use]
     pub fn outstanding(&self) -> Vec<(Node, Correlation)> {
         self.process.as_ref().map(Process::outstanding).unwrap_or_default()
     }
 
-    /// The log of the process, for who wants to look closer.
+    /// Returns the log for closer inspection, or `None` while the broker is down.
     #[must_use]
     pub fn log(&self) -> Option<&Log> {
         self.process.as_ref().map(|process| &process.log)
     }
 
-    /// Ends the process in an orderly way: the log is durable, and the high watermark is written down.
+    /// Shuts down cleanly: flushes the log, and writes the checkpoints and the clean shutdown marker.
     pub fn stop(&mut self) -> Result<(), BrokerError> {
         let mut process = self.process.take().ok_or(BrokerError::Down)?;
         let log = &mut process.log;
@@ -347,7 +348,7 @@ impl Broker {
         Ok(())
     }
 
-    /// The process dies. What it had handed to the file system stays.
+    /// Kills the process. Data that it has already written to the file system survives.
     pub fn crash(&mut self) -> Result<(), BrokerError> {
         self.process.take().map(drop).ok_or(BrokerError::Down)
     }

@@ -1,5 +1,5 @@
-//! The controller, as far as one partition is concerned (docs/replication.md 4.7; Kafka's `ReplicationControlManager`,
-//! `PartitionChangeBuilder`, `BrokerHeartbeatManager`).
+//! The controller's handling of one partition: broker events, elections and ISR changes (docs/replication.md 4.7;
+//! Kafka's `ReplicationControlManager`, `PartitionChangeBuilder` and `BrokerHeartbeatManager`).
 
 use super::alter_partition::validate_alter_partition;
 use super::election::{ElectedFrom, ElectionKind, PartitionState, elect, target_elr};
@@ -10,57 +10,57 @@ use super::metadata::{BrokerRecord, MetadataRecord, PartitionRecord, Registratio
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, PartitionEpoch};
 use super::slip::Slip;
 
-/// How a controller is set up.
+/// The controller's settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControllerSetup {
-    /// All replicas of the partition; the first is preferred.
+    /// All replicas of the partition. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
     /// `min.insync.replicas`.
     pub min_isr: usize,
-    /// Whether there are eligible leader replicas (KIP-966).
+    /// True if eligible leader replicas (ELR, KIP-966) are enabled.
     pub elr: bool,
     /// `unclean.leader.election.enable`.
     pub unclean_election: bool,
-    /// One slip.
+    /// The active mutant, if any.
     pub slip: Option<Slip>,
 }
 
-/// One input.
+/// An event that the controller handles.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum ControllerInput {
-    /// An election is asked for.
+    /// An administrator requests an election.
     Elect(ElectionKind),
-    /// A broker's heartbeats are missing.
+    /// The broker's session expires, and the controller fences it.
     Fence(BrokerId),
-    /// They are back.
+    /// The broker's heartbeats resume, and the controller unfences it.
     Unfence(BrokerId),
-    /// A broker wants to stop.
+    /// The broker starts a controlled shutdown.
     ShutDown(BrokerId),
-    /// A new process of a broker registers.
+    /// A restarted broker registers.
     Register {
-        /// The broker.
+        /// The broker's id.
         broker: BrokerId,
-        /// Its incarnation, larger than all before.
+        /// The new broker epoch, which must be above all earlier ones.
         broker_epoch: BrokerEpoch,
-        /// Whether its last process ended without an orderly stop.
+        /// True if the previous shutdown was unclean.
         unclean: bool,
     },
-    /// A message arrives.
+    /// A broker's request arrives.
     Deliver(Message),
 }
 
-/// What one input leads to.
+/// The output of one step.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ControllerEffects {
-    /// The records that were appended, in their order.
+    /// The appended metadata records, in order.
     pub records: Vec<MetadataRecord>,
-    /// Messages.
+    /// The responses to send.
     pub sends: Vec<Message>,
-    /// Why it was refused.
+    /// The error, if a registration was rejected.
     pub refused: Option<ErrorCode>,
 }
 
-/// A controller. See the module.
+/// The controller of one partition and its brokers.
 #[derive(Debug, Clone)]
 pub struct Controller {
     setup: ControllerSetup,
@@ -68,7 +68,7 @@ pub struct Controller {
     brokers: Registrations,
 }
 
-/// What a change wants.
+/// A requested change to the partition. `isr: None` keeps the current ISR.
 #[derive(Debug, Clone, Default)]
 struct Change {
     isr: Option<Vec<BrokerId>>,
@@ -77,7 +77,8 @@ struct Change {
 }
 
 impl Controller {
-    /// All brokers registered and alive, and the partition without a record.
+    /// Creates a controller with all brokers registered, unfenced and in the ISR. There is no leader until the first
+    /// election.
     #[must_use]
     pub fn new(setup: ControllerSetup) -> Self {
         let state = PartitionState {
@@ -94,29 +95,29 @@ impl Controller {
         Self { setup, state, brokers }
     }
 
-    /// The record.
+    /// Returns the partition's current state.
     #[must_use]
     pub const fn state(&self) -> &PartitionState {
         &self.state
     }
 
-    /// The brokers.
+    /// Returns the brokers' registrations.
     #[must_use]
     pub const fn brokers(&self) -> &Registrations {
         &self.brokers
     }
 
-    /// Takes a record over that was made elsewhere.
+    /// Replaces the partition's state, without appending a record.
     pub fn set_state(&mut self, state: PartitionState) {
         self.state = state;
     }
 
-    /// Takes a registration over that was made elsewhere.
+    /// Replaces a broker's registration, without appending a record.
     pub fn set_broker(&mut self, record: BrokerRecord) {
         self.brokers.apply(record);
     }
 
-    /// Handles one input.
+    /// Handles one event, and returns the resulting records and responses.
     pub fn handle(&mut self, input: ControllerInput) -> ControllerEffects {
         let mut effects = ControllerEffects::default();
         match input {
@@ -146,8 +147,8 @@ impl Controller {
         if self.setup.unclean_election { ElectionKind::Unclean } else { ElectionKind::Any }
     }
 
-    /// A broker may no longer be in sync. The partition's record comes before the broker's for one that is fenced, and
-    /// after it for one that wants to stop, as Kafka appends them.
+    /// Marks a broker as fenced or shutting down, and removes it from the ISR. As in Kafka, fencing appends the
+    /// partition's record before the broker's, and a shutdown appends them in the other order.
     fn leave(&mut self, broker: BrokerId, mark: impl Fn(&mut BrokerRecord), records: &mut Vec<MetadataRecord>) {
         let mut registration = Vec::new();
         self.register_change(broker, mark, &mut registration);
@@ -165,7 +166,7 @@ impl Controller {
         records.extend(second);
     }
 
-    /// Changes what is known of a broker, if that is a change.
+    /// Applies `mark` to a broker's registration, and appends a record if that changed it.
     fn register_change(
         &mut self,
         broker: BrokerId,
@@ -189,6 +190,8 @@ impl Controller {
         effects: &mut ControllerEffects,
     ) {
         let known = self.brokers.get(broker).copied();
+        // The old process may still be running. Fencing it first also takes it out of the ISR.
+        // Mutant: `RegistersUnfenced` accepts the registration anyway.
         if known.is_some_and(|known| !known.fenced && !known.shutting_down)
             && self.setup.slip != Some(Slip::RegistersUnfenced)
         {
@@ -198,7 +201,7 @@ impl Controller {
         let record = BrokerRecord { broker, broker_epoch, fenced: true, shutting_down: false };
         self.brokers.apply(record);
         if self.setup.elr && unclean {
-            // Its disk may have lost what made it eligible.
+            // After an unclean shutdown the broker may lack committed records, so it leaves the ISR and the ELR.
             let isr = self.state.isr.iter().copied().filter(|member| *member != broker).collect();
             let change = Change { isr: Some(isr), lost_disk: vec![broker], ..Change::default() };
             self.change(&change, self.kind(), &mut effects.records);
@@ -237,7 +240,7 @@ impl Controller {
         self.setup.replicas.iter().copied().filter(|replica| members.contains(replica)).collect()
     }
 
-    /// Builds the record of a change, elects, and appends it if anything differs.
+    /// Applies a change and holds an election. Appends a partition record if the state changed.
     fn change(&mut self, change: &Change, kind: ElectionKind, records: &mut Vec<MetadataRecord>) {
         let before = &self.state;
         let mut target = before.clone();
@@ -254,10 +257,12 @@ impl Controller {
         if let Some(leader) = elected.leader {
             match elected.from {
                 ElectedFrom::Isr | ElectedFrom::Nowhere => {}
+                // The ISR was empty, so the new leader moves from the ELR into it.
                 ElectedFrom::Elr => {
                     target.isr = vec![leader];
                     target.elr.retain(|member| *member != leader);
                 }
+                // The new leader's log is now the authority, and no other replica is known to match it.
                 ElectedFrom::Unclean => {
                     target.isr = vec![leader];
                     target.elr.clear();
@@ -266,14 +271,16 @@ impl Controller {
             }
             target.last_known = None;
         } else if !self.setup.elr && target.isr.is_empty() {
-            // Without the ELR the last one in sync stays, so that somebody can be elected at all.
+            // Without ELR, the last member stays in the ISR, so that a clean election is possible when it returns.
             target.isr.clone_from(&before.isr);
         } else if self.setup.elr && before.leader.is_some() && target.isr.is_empty() {
+            // Remember the leader as the last resort, in case the ELR becomes empty too.
             target.last_known = before.leader;
         }
         if target == *before {
             return;
         }
+        // An ISR change alone keeps the leader epoch, so it does not interrupt followers and clients (KAFKA-15021).
         if target.leader != before.leader {
             target.leader_epoch = LeaderEpoch(before.leader_epoch.0.saturating_add(1));
         }

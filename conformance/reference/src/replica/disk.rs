@@ -1,4 +1,4 @@
-//! What happens to a broker's files while it is down (docs/replication.md 1.9).
+//! Injects faults into a broker's files while it is down (docs/replication.md 1.9).
 
 use std::path::Path;
 
@@ -10,20 +10,20 @@ use crate::storage::leader_epoch_checkpoint::FILE_NAME;
 use crate::storage::log_error::LogError;
 use crate::storage::segment_files::{FileKind, FileName, FileStage};
 
-/// What happens to `leader-epoch-checkpoint`.
+/// Damage to `leader-epoch-checkpoint`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum EpochFileFault {
-    /// It is gone.
+    /// The file is deleted.
     Missing,
-    /// It is empty.
+    /// The file is truncated to zero bytes.
     Empty,
-    /// Its newest entry is gone.
+    /// The newest entry is removed.
     WithoutNewest,
-    /// Its oldest entry is gone.
+    /// The oldest entry is removed.
     WithoutOldest,
 }
 
-/// Power was lost before the records from `keep` on were on the disk: their batches are gone.
+/// Simulates a power failure by removing every batch that starts at or above `keep`.
 pub(super) fn lose_records(fs: &dyn FileSystem, directory: &Path, keep: Offset) -> Result<(), LogError> {
     for name in fs.list(directory)? {
         let Some(name) = FileName::parse(&name) else { continue };
@@ -40,7 +40,7 @@ pub(super) fn lose_records(fs: &dyn FileSystem, directory: &Path, keep: Offset) 
                     kept = reader.position();
                 }
                 fs.truncate(&path, kept as u64)?;
-                // A segment that was begun above what is kept was never begun.
+                // A segment that starts above `keep` never reached the disk.
                 if kept == 0 && name.base_offset > keep {
                     fs.remove(&path)?;
                 }
@@ -52,7 +52,7 @@ pub(super) fn lose_records(fs: &dyn FileSystem, directory: &Path, keep: Offset) 
     Ok(())
 }
 
-/// Damages the file, if there is one.
+/// Damages `leader-epoch-checkpoint`, if it exists.
 pub(super) fn damage_epoch_file(fs: &dyn FileSystem, directory: &Path, fault: EpochFileFault) -> Result<(), LogError> {
     let path = directory.join(FILE_NAME);
     if !fs.exists(&path)? {

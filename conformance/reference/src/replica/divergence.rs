@@ -1,4 +1,4 @@
-//! Whether a follower's log is a prefix of the leader's, by what its fetch says (docs/replication.md 3.3; Kafka's
+//! The leader's check that a fetching follower's log is a prefix of its own (docs/replication.md 3.3; Kafka's
 //! `Partition#readRecords`; KIP-595).
 
 use super::error::ErrorCode;
@@ -6,18 +6,26 @@ use super::names::{LeaderEpoch, Offset};
 use super::slip::Slip;
 use crate::storage::epoch_cache::EpochEnd;
 
-/// A fetch as far as divergence is concerned.
+/// The fields of a fetch request that the divergence check reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FetchPosition {
-    /// Where the follower wants to go on.
+    /// The fetch offset, which is the follower's log end offset.
     pub offset: Offset,
-    /// The epoch before it.
+    /// The latest epoch in the follower's log.
     pub last_fetched_epoch: LeaderEpoch,
 }
 
-/// The table, in its order: `Ok(None)` reads on, `Ok(Some)` is where the follower's last epoch ends on the leader.
+/// Returns the diverging epoch and its end offset, or `None` if the follower's log is a prefix of the leader's.
 ///
-/// `end` is the leader's answer for that epoch.
+/// `end` is the leader's largest epoch up to the last fetched epoch, and the offset at which it ends.
+///
+/// ```text
+/// offset      0  1  2  3
+/// leader      e0 e0 e2 e2
+/// follower A  e0 e0          fetches 2 after e0: a prefix
+/// follower B  e0 e1          fetches 2 after e1: diverges, "e0 ends at 2"
+/// follower C  e0 e0 e0       fetches 3 after e0: diverges, "e0 ends at 2"
+/// ```
 pub fn check_divergence(
     end: EpochEnd,
     log_start: Offset,
@@ -26,9 +34,15 @@ pub fn check_divergence(
 ) -> Result<Option<EpochEnd>, ErrorCode> {
     let slips = |which| slip == Some(which);
     match () {
+        // The follower's epoch is above all of ours, or we have no epochs, so we cannot name a truncation point.
         () if !end.is_defined() || end.epoch == LeaderEpoch::NONE => Err(ErrorCode::OffsetOutOfRange),
+        // The follower needs records that we have deleted. It must restart at our log start offset, not truncate.
+        // Mutant: `DivergenceBelowLogStart` reports a divergence instead (KAFKA-12996).
         () if fetch.offset < log_start && !slips(Slip::DivergenceBelowLogStart) => Err(ErrorCode::OffsetOutOfRange),
+        // We never had the follower's epoch, so its records from that epoch diverge, whatever their offsets (B).
+        // Mutant: `DivergenceByOffsetAlone` skips this check.
         () if end.epoch < fetch.last_fetched_epoch && !slips(Slip::DivergenceByOffsetAlone) => Ok(Some(end)),
+        // We have the epoch, but the follower got more of it than we did before the next election (C).
         () if end.end_offset < fetch.offset => Ok(Some(end)),
         () => Ok(None),
     }

@@ -1,4 +1,4 @@
-//! What comes into a broker and what goes out of it: the whole interface of a broker that runs.
+//! The inputs and outputs of a running broker.
 
 use super::error::ErrorCode;
 use super::message::{ListedOffset, Message, OffsetSpec};
@@ -9,118 +9,119 @@ use super::records::LogRecord;
 use crate::storage::epoch_cache::EpochEnd;
 use crate::storage::log_read::Isolation;
 
-/// One input.
+/// An event that a broker handles in one step.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Input {
-    /// Records of the controller, applied as one delta.
+    /// Metadata records from the controller, which are applied as one delta.
     Metadata(Vec<MetadataRecord>),
-    /// A client writes one batch.
+    /// A producer writes one batch.
     Produce {
-        /// How the answer is known.
+        /// Identifies the request in a delayed response.
         id: ProduceId,
         /// The values of the records.
         records: Vec<Vec<u8>>,
-        /// Who is waited for.
+        /// The producer's `acks` setting.
         acks: Acks,
     },
-    /// A client reads.
+    /// A consumer fetches records.
     Consume {
-        /// From here on.
+        /// The first offset to return.
         offset: Offset,
-        /// The epoch that the client is in.
+        /// The leader epoch in the client's metadata.
         current_leader_epoch: Option<LeaderEpoch>,
-        /// How far it may see.
+        /// Selects the offset up to which the client may read.
         isolation: Isolation,
-        /// Whether a follower may answer (KIP-392).
+        /// True if a follower may serve the request (KIP-392).
         from_follower: bool,
     },
-    /// A client, or somebody in the name of a replica ([`Isolation::LogEnd`]), asks for an offset.
+    /// A `ListOffsets` request. With [`Isolation::LogEnd`], it is handled like a replica's.
     ListOffsets {
-        /// Which offset.
+        /// The offset to look up.
         spec: OffsetSpec,
-        /// The epoch that the requester is in.
+        /// The leader epoch in the sender's metadata.
         current_leader_epoch: Option<LeaderEpoch>,
-        /// How far it may see.
+        /// Selects the offset up to which the sender may read.
         isolation: Isolation,
     },
-    /// Somebody asks where an epoch ends.
+    /// An `OffsetsForLeaderEpoch` request.
     OffsetForLeaderEpoch {
-        /// The epoch.
+        /// The epoch whose end offset is requested.
         epoch: LeaderEpoch,
-        /// The epoch that the requester is in.
+        /// The leader epoch in the sender's metadata.
         current_leader_epoch: Option<LeaderEpoch>,
     },
-    /// The follower's fetcher goes on, if it has nothing outstanding.
+    /// The fetcher's backoff ends. It sends its next request unless one is in flight.
     Poll,
-    /// A message arrives.
+    /// A message arrives from another broker or the controller.
     Deliver(Message),
-    /// This broker gives its own request up: the connection is lost.
+    /// One of this broker's requests times out or loses its connection.
     Fail(Correlation),
-    /// A fetch has waited here for its whole time.
+    /// A parked fetch reaches its maximum wait time.
     ExpireFetch {
-        /// Who sent it.
+        /// The sender of the fetch.
         from: Node,
-        /// Its number there.
+        /// The fetch's correlation id.
         correlation: Correlation,
     },
-    /// A produce request has waited for its whole time.
+    /// A produce request times out while it waits for replication.
     ExpireProduce(ProduceId),
-    /// `replica.lag.time.max.ms` pass, and the leader looks for members of the ISR that lag.
+    /// `replica.lag.time.max.ms` passes, and the leader proposes to remove lagging followers from the ISR.
     ShrinkIsr,
-    /// The high watermark is written down.
+    /// The broker checkpoints its high watermark.
     Checkpoint,
-    /// An administrator deletes what is below.
+    /// An administrator deletes the records below this offset.
     DeleteRecords(Offset),
-    /// The replica is to be moved to another disk.
+    /// An administrator starts to move the replica to the other log directory.
     AlterLogDirs,
-    /// The future replica's fetcher runs one round.
+    /// The future replica's fetcher runs one iteration.
     Copy,
-    /// The future replica's disk goes away.
+    /// The future replica's disk goes offline.
     DiskOffline,
-    /// It comes back.
+    /// The future replica's disk comes back online.
     DiskOnline,
 }
 
-/// What one input leads to, each list in the order in which it happened.
+/// The output of one step. Each list is in chronological order.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Effects {
-    /// The answer to a client, if there is one already.
+    /// The immediate response to a client's request, if any.
     pub answer: Option<Answer>,
-    /// Messages.
+    /// The requests and responses to send to other brokers and the controller.
     pub sends: Vec<Message>,
-    /// Replies to fetches that waited here.
+    /// The responses to parked fetches.
     pub completed_fetches: Vec<Message>,
-    /// Answers to produce requests that waited here: the first offset of the batch, or why not.
+    /// The responses to waiting produce requests: the batch's base offset, or an error.
     pub completed_produces: Vec<(ProduceId, Result<Offset, ErrorCode>)>,
-    /// Each truncation below the own high watermark, as it stood before.
+    /// The truncations that went below this broker's high watermark.
     pub truncated_below_high_watermark: Vec<TruncatedBelow>,
 }
 
-/// A truncation below the own high watermark: with clean elections and whole disks there is none (KIP-279's warning).
+/// A truncation that removed committed records. This should happen only after an unclean election or disk loss
+/// (docs/replication.md 2.9).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct TruncatedBelow {
-    /// Where the log ends now.
+    /// The offset to which the log was truncated.
     pub to: Offset,
-    /// The high watermark before.
+    /// The high watermark before the truncation.
     pub high_watermark: Offset,
 }
 
-/// What a client is told.
+/// A response to a client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Answer {
-    /// The request was refused.
+    /// The request failed with this error.
     Refused(ErrorCode),
-    /// The first offset of the batch.
+    /// The batch was written at this base offset.
     Produced(Offset),
-    /// What there is to read.
+    /// The response to a consumer's fetch.
     Consumed {
-        /// The records.
+        /// The readable records from the fetch offset on.
         records: Vec<LogRecord>,
-        /// The high watermark.
+        /// This broker's high watermark.
         high_watermark: Offset,
     },
-    /// An offset.
+    /// The response to `ListOffsets`.
     Offset(ListedOffset),
-    /// Where an epoch ends; -1 and -1 if that cannot be told.
+    /// The response to `OffsetsForLeaderEpoch`. Both fields are -1 if the end is undefined.
     EpochEnd(EpochEnd),
 }

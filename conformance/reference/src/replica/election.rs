@@ -1,66 +1,67 @@
-//! Who leads (docs/replication.md 4.7; Kafka's `PartitionChangeBuilder#electLeader`, `#maybePopulateTargetElr`; KIP-966).
+//! Leader election and eligible leader replicas (docs/replication.md 4.7; Kafka's `PartitionChangeBuilder#electLeader`
+//! and `#maybePopulateTargetElr`; KIP-966).
 
 use super::metadata::Registrations;
 use super::names::{BrokerId, LeaderEpoch, PartitionEpoch};
 use super::slip::Slip;
 
-/// The controller's record.
+/// The partition's state at the controller.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PartitionState {
-    /// All replicas; the first is preferred.
+    /// All replicas. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
-    /// The replicas in sync, in the order of the replicas.
+    /// The in-sync replicas, in the order of `replicas`.
     pub isr: Vec<BrokerId>,
-    /// The eligible leader replicas.
+    /// The eligible leader replicas (ELR). They have left the ISR, but have every committed record.
     pub elr: Vec<BrokerId>,
-    /// The last leader, while there is none to be elected.
+    /// The previous leader, while the ISR is empty and no leader can be elected.
     pub last_known: Option<BrokerId>,
-    /// The leader.
+    /// The current leader, if any.
     pub leader: Option<BrokerId>,
-    /// Its epoch.
+    /// Rises with each leader change.
     pub leader_epoch: LeaderEpoch,
-    /// The version.
+    /// Rises with each change to this state.
     pub partition_epoch: PartitionEpoch,
-    /// Whether the leader was elected uncleanly and has not recovered.
+    /// True if the leader was elected uncleanly and has not yet reported that it has recovered.
     pub recovering: bool,
 }
 
-/// Why there is an election.
+/// The type of an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ElectionKind {
-    /// Something has changed.
+    /// A clean election that keeps the current leader if possible.
     Any,
-    /// The first replica is wanted.
+    /// A clean election that prefers the first replica.
     Preferred,
-    /// Anybody is better than nobody.
+    /// A clean election if possible. Otherwise any active replica can win, even if it lacks committed records.
     Unclean,
-    /// This member of the ISR, by hand.
+    /// A clean election that prefers this replica.
     Of(BrokerId),
 }
 
-/// The outcome.
+/// The result of an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Elected {
-    /// The leader, if somebody can be.
+    /// The winner, or `None` if there is no candidate.
     pub leader: Option<BrokerId>,
-    /// How.
+    /// The set from which the winner came.
     pub from: ElectedFrom,
 }
 
-/// Where a leader comes from.
+/// The set from which a leader was elected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ElectedFrom {
-    /// The ISR.
+    /// The in-sync replicas.
     Isr,
-    /// The ELR: it has every committed record.
+    /// The eligible leader replicas, which also have every committed record.
     Elr,
-    /// Elsewhere: records may be lost.
+    /// Neither set, so committed records may be lost.
     Unclean,
-    /// Nobody.
+    /// No leader was elected.
     Nowhere,
 }
 
-/// Elects for a record with its target ISR and ELR.
+/// Elects a leader. `target` must already have the ISR and ELR that result from the current change.
 #[must_use]
 pub fn elect(
     target: &PartitionState,
@@ -70,11 +71,16 @@ pub fn elect(
     slip: Option<Slip>,
 ) -> Elected {
     let acceptable = |broker: BrokerId| brokers.is_active(broker);
+    // Only the ISR and ELR are known to have every committed record. The ELR is used once the ISR is empty.
     let member =
         |broker: &BrokerId| target.isr.contains(broker) || (target.isr.is_empty() && target.elr.contains(broker));
     let valid = |broker: &BrokerId| member(broker) && acceptable(*broker);
     let first_valid = target.replicas.iter().copied().find(&valid);
+    // Keeping a valid leader avoids a needless leader change.
+    // Mutant: `ValidLeaderReplaced` ignores the current leader.
     let current = target.leader.filter(&valid).filter(|_| slip != Some(Slip::ValidLeaderReplaced));
+    // With both sets empty, the last leader probably has the most records, although it may have lost some.
+    // Mutant: `FencedLastKnownElected` elects it even while it is fenced (KAFKA-19522).
     let last_known = target
         .last_known
         .filter(|_| elr_enabled && target.isr.is_empty() && target.elr.is_empty())
@@ -84,7 +90,9 @@ pub fn elect(
         ElectionKind::Of(broker) => Some(broker).filter(&valid),
         ElectionKind::Any | ElectionKind::Unclean => None,
     };
+    // Only an explicit preference takes leadership from a valid leader.
     let cleanly = wanted.or(current).or(first_valid);
+    // Any other replica may lack committed records, so it can win only an unclean election.
     let uncleanly = || {
         let anybody = target.replicas.iter().copied().find(|broker| acceptable(*broker));
         last_known.or_else(|| anybody.filter(|_| kind == ElectionKind::Unclean))
@@ -99,8 +107,7 @@ pub fn elect(
     }
 }
 
-/// What the ELR becomes with a change of the ISR: who leaves while the high watermark cannot rise has all that is
-/// committed.
+/// Returns the ELR after the ISR changes to `target_isr`. `lost_disk` lists the brokers that had an unclean shutdown.
 #[must_use]
 pub fn target_elr(
     before: &PartitionState,
@@ -108,9 +115,12 @@ pub fn target_elr(
     min_isr: usize,
     lost_disk: &[BrokerId],
 ) -> Vec<BrokerId> {
+    // The high watermark can rise again, so replicas outside the ISR may start to miss committed records.
     if target_isr.len() >= min_isr {
         return Vec::new();
     }
+    // Below the minimum ISR the high watermark stops, so departing members keep every committed record, unless they
+    // lost data in a crash.
     let candidates = before.replicas.iter().copied();
     candidates
         .filter(|broker| before.elr.contains(broker) || before.isr.contains(broker))

@@ -1,61 +1,61 @@
-//! Kafka's error codes, as far as a broker or the controller answers them in replication (docs/replication.md 3, 4).
+//! The Kafka error codes that brokers and the controller return during replication (docs/replication.md 3 and 4).
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
 use strum::{Display, IntoStaticStr, VariantArray};
 
-/// An error of Kafka's protocol. `Display` gives Kafka's name, `FENCED_LEADER_EPOCH`.
+/// A Kafka protocol error. `Display` prints Kafka's name, such as `FENCED_LEADER_EPOCH`.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr, VariantArray,
 )]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE", const_into_str)]
 #[non_exhaustive]
 pub enum ErrorCode {
-    /// The broker failed: its own fault.
+    /// An internal error in the broker.
     UnknownServerError,
-    /// The log does not have that offset (yet, or any more), or not with that epoch before it.
+    /// The offset is outside the log, or the last fetched epoch has no end offset there.
     OffsetOutOfRange,
-    /// The broker does not know of the partition.
+    /// The broker has no metadata for the partition.
     UnknownTopicOrPartition,
-    /// The broker does not lead the partition, or not for this requester.
+    /// The broker is not the partition's leader, or does not accept the sender as a follower.
     NotLeaderOrFollower,
-    /// A produce request waited too long for its replicas.
+    /// A produce request timed out while it waited for replication.
     RequestTimedOut,
-    /// Fewer replicas in sync than `min.insync.replicas`; nothing was appended.
+    /// The ISR is smaller than `min.insync.replicas`, so nothing was appended.
     NotEnoughReplicas,
-    /// The same, found out after the append.
+    /// The records were appended, but the ISR has since become smaller than `min.insync.replicas`.
     NotEnoughReplicasAfterAppend,
-    /// The broker does not take requests of this version.
+    /// The broker does not support the request's version.
     UnsupportedVersion,
-    /// Another controller is active, or this one is behind the requester.
+    /// This controller is not the active one, or is behind the sender.
     NotController,
-    /// The request contradicts itself or the record.
+    /// The request is inconsistent with itself or with the partition's state.
     InvalidRequest,
-    /// The controller has not tried it.
+    /// The change was not attempted.
     OperationNotAttempted,
-    /// The disk of the partition is offline.
+    /// The partition's log directory is offline.
     KafkaStorageError,
-    /// The requester is in an older leader epoch.
+    /// The sender's leader epoch is below the receiver's.
     FencedLeaderEpoch,
-    /// The requester is in a later leader epoch.
+    /// The sender's leader epoch is above the receiver's.
     UnknownLeaderEpoch,
-    /// A request of an earlier incarnation of the broker.
+    /// The sender's broker epoch is not the registered one.
     StaleBrokerEpoch,
-    /// The end of the log cannot be told until the high watermark is in the current epoch (KIP-207).
+    /// The latest offset is withheld until the high watermark reaches the start of the leader's epoch (KIP-207).
     OffsetNotAvailable,
-    /// The election found the preferred leader leading already.
+    /// The preferred replica is already the leader.
     ElectionNotNeeded,
-    /// The record has been changed since.
+    /// The request's partition epoch is outdated.
     InvalidUpdateVersion,
-    /// The topic's id is not known.
+    /// No topic has this id.
     UnknownTopicId,
-    /// An earlier incarnation of the broker is still registered and alive.
+    /// The broker's previous process is still registered and active.
     DuplicateBrokerRegistration,
-    /// The topic's id is not that of its name.
+    /// The topic id does not match the topic name.
     InconsistentTopicId,
-    /// A replica may not be in the ISR.
+    /// The proposed ISR has a replica that is fenced, shutting down or restarted.
     IneligibleReplica,
-    /// The change was applied, and moved the leader.
+    /// The ISR change was applied, and it caused a leader change.
     NewLeaderElected,
 }
 
@@ -69,7 +69,7 @@ impl ErrorCode {
         self.into_str()
     }
 
-    /// The number on the wire.
+    /// Returns the numeric code of the wire protocol.
     #[must_use]
     pub const fn code(self) -> i16 {
         match self {

@@ -1,74 +1,74 @@
-//! The state of a follower's fetcher (docs/replication.md 2.1, 2.2; Kafka's `AbstractFetcherThread`,
+//! The state of a follower's fetcher (docs/replication.md 2.1 and 2.2; Kafka's `AbstractFetcherThread` and
 //! `PartitionFetchState`).
 //!
-//! There is one fetcher for each leader, and each has at most one request outstanding. The partition has an entry in one of
-//! them, and is replaced whole when the leader epoch changes: the reply to an outstanding request finds another entry then.
+//! There is one fetcher per leader, with at most one request in flight. The partition has an entry in one fetcher. Each
+//! new leader epoch replaces that entry, so a response can arrive for an entry that no longer exists.
 
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset};
 use super::rules::Truncation;
 
-/// What the fetcher does with the partition next.
+/// The fetcher's current task for the partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FetchState {
-    /// It finds out where the leader's log is left.
+    /// It must find where the log diverges from the leader's, and truncate there.
     Truncating,
-    /// It fetches.
+    /// It fetches records.
     Fetching,
 }
 
-/// The partition in a fetcher.
+/// A fetcher's state for the partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct FetchEntry {
-    /// Whose fetcher it is in.
+    /// The leader that this fetcher connects to.
     pub leader: BrokerId,
-    /// The next offset to ask for; while truncating, where to cut if the epochs say nothing.
+    /// The next fetch offset. While truncating, it is the offset to truncate to if epochs give no result.
     pub offset: Offset,
-    /// The leader epoch in which it was added.
+    /// The leader epoch in which the entry was created.
     pub leader_epoch: LeaderEpoch,
-    /// The epoch of what is before the offset.
+    /// The epoch of the last record before `offset`, if known.
     pub last_fetched_epoch: Option<LeaderEpoch>,
-    /// What is next.
+    /// The fetcher's current task.
     pub state: FetchState,
-    /// Whether it waits after an error.
+    /// True during the backoff after an error.
     pub backing_off: bool,
 }
 
-/// What was asked.
+/// The kind of a fetcher's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Asked {
-    /// Records from an offset on.
+    /// A `Fetch` from this offset.
     Records(Offset),
-    /// Where the latest epoch ends.
+    /// An `OffsetsForLeaderEpoch` for the follower's latest epoch.
     EpochEnd,
-    /// The leader's end, because an offset was out of range.
+    /// A `ListOffsets` for the leader's log end offset, after `OFFSET_OUT_OF_RANGE`.
     Latest,
-    /// The leader's start, for the same reason.
+    /// A `ListOffsets` for the leader's log start offset, after `OFFSET_OUT_OF_RANGE`.
     Earliest,
 }
 
-/// A request that is not answered.
+/// A fetcher's request in flight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Outstanding {
-    /// Its number.
+    /// The request's correlation id.
     pub correlation: Correlation,
-    /// The leader epoch that it was sent in.
+    /// The leader epoch in which it was sent.
     pub leader_epoch: LeaderEpoch,
-    /// What it asks.
+    /// The kind of request.
     pub asked: Asked,
 }
 
-/// The follower's log when it starts to follow.
+/// The state of a follower's log when it starts to follow a leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FollowerLog {
-    /// Its end.
+    /// The log end offset.
     pub log_end: Offset,
-    /// Its high watermark.
+    /// The follower's own high watermark.
     pub high_watermark: Offset,
-    /// Its latest epoch.
+    /// The latest epoch in the epoch cache, if any.
     pub latest_epoch: Option<LeaderEpoch>,
 }
 
-/// The entry with which a follower begins to follow a leader in an epoch (the table of 2.2, with the initial offset).
+/// Creates the fetcher's entry for a new leader epoch (docs/replication.md 2.2).
 #[must_use]
 pub fn initial_entry(
     leader: BrokerId,
@@ -85,10 +85,13 @@ pub fn initial_entry(
         backing_off: false,
     };
     match (truncation, log.latest_epoch) {
+        // The leader's fetch response will report any divergence, so we can fetch at once.
         (Truncation::OnFetch, Some(latest)) => entry(log.log_end, Some(latest), FetchState::Fetching),
+        // Without an epoch the leader cannot check our log, so we keep only the committed records.
         (Truncation::OnFetch, None) => entry(log.high_watermark, None, FetchState::Truncating),
-        // It has cut at its high watermark already.
+        // The caller has already truncated to the high watermark.
         (Truncation::HighWatermark, _) => entry(log.log_end, None, FetchState::Fetching),
+        // We ask the leader first. The high watermark is the fallback if its response is undefined.
         (Truncation::LeaderOffset | Truncation::EpochExchange, _) => {
             entry(log.high_watermark, None, FetchState::Truncating)
         }

@@ -1,8 +1,8 @@
-//! What a follower asks, and does with the replies (docs/replication.md 2.5 to 2.8, 3.6; Kafka's `AbstractFetcherThread`,
-//! `ReplicaFetcherThread`).
+//! The follower's side of replication: sending requests, truncating and appending (docs/replication.md 2.5 to 2.8 and
+//! 3.6; Kafka's `AbstractFetcherThread` and `ReplicaFetcherThread`).
 //!
-//! The next request goes out in the step that makes the fetcher ready: the partition was added, or a reply handled. It
-//! waits while a request to the same leader is outstanding, and after an error until the fetcher is polled.
+//! The fetcher sends its next request in the same step in which it gets the partition or handles a response. It waits
+//! while a request to the same leader is in flight. After an error, it waits for `Input::Poll`.
 
 use super::error::ErrorCode;
 use super::fetcher::{Asked, FetchEntry, FetchState, Outstanding};
@@ -22,14 +22,14 @@ use crate::storage::epoch_cache::EpochEnd;
 use crate::storage::log_error::{AppendError, LogError};
 
 impl Process {
-    /// The fetcher goes on after an error.
+    /// Ends the backoff after an error.
     pub(super) fn poll(&mut self) {
         if let Some(entry) = &mut self.entry {
             entry.backing_off = false;
         }
     }
 
-    /// Sends what is next, if the fetcher is ready.
+    /// Sends the next request, unless the fetcher is backing off or has one in flight.
     pub(super) fn run_fetcher(&mut self) -> Result<(), LogError> {
         let Some(entry) = self.entry else { return Ok(()) };
         if entry.backing_off || self.outstanding.contains_key(&entry.leader) {
@@ -39,7 +39,8 @@ impl Process {
         match (entry.state, latest) {
             (FetchState::Truncating, Some(epoch)) => self.ask_epoch_end(entry, epoch),
             (FetchState::Truncating, None) => {
-                // Nothing to ask about: what is above the high watermark may be of another leader.
+                // We have no epoch to ask about, and the records above the high watermark may diverge from the
+                // leader's.
                 let offset = self.truncate(entry.offset)?;
                 self.future.on_truncated(offset);
                 let entry = FetchEntry { offset, state: FetchState::Fetching, last_fetched_epoch: None, ..entry };
@@ -59,6 +60,7 @@ impl Process {
 
     fn ask_epoch_end(&mut self, entry: FetchEntry, epoch: LeaderEpoch) {
         let rules = self.setup.rules;
+        // Mutant: `AlwaysAsksInNewVersion` ignores the inter-broker protocol, so an old leader rejects the request.
         let version = if self.slips(Slip::AlwaysAsksInNewVersion) { rules.understands } else { rules.sends };
         let fenced = version >= EpochRequestVersion::V2 && rules.fencing == Fencing::CurrentEpoch;
         let current_leader_epoch = fenced.then_some(entry.leader_epoch);
@@ -85,13 +87,14 @@ impl Process {
         self.ask(entry, asked, Content::ListOffsets(ListOffsetsRequest { spec, current_leader_epoch }));
     }
 
-    /// The connection is lost, or the request has taken too long.
+    /// Handles a request that timed out or lost its connection. A fetcher backs off, and an `AlterPartition` request is
+    /// resent.
     pub(super) fn give_up(&mut self, correlation: Correlation) {
         let given_up = |(_, outstanding): &(&BrokerId, &Outstanding)| outstanding.correlation == correlation;
         let leader = self.outstanding.iter().find(given_up).map(|(leader, _)| *leader);
         if let Some(leader) = leader {
             self.outstanding.remove(&leader);
-            // Whatever is in that fetcher now waits.
+            // The backoff applies even if the entry was replaced after the request.
             if let Some(entry) = self.entry.as_mut().filter(|entry| entry.leader == leader) {
                 entry.backing_off = true;
             }
@@ -101,7 +104,7 @@ impl Process {
         }
     }
 
-    /// A reply arrives. One that is not awaited any more is dropped.
+    /// Handles a leader's response. It is dropped if its request has failed or its entry has been replaced.
     pub(super) fn on_reply(&mut self, message: Message) -> Result<(), LogError> {
         let Node::Broker(leader) = message.from else { return Ok(()) };
         let awaited = self.outstanding.get(&leader).copied();
@@ -130,33 +133,39 @@ impl Process {
                 Ok(listed) => self.on_listed(entry, outstanding.asked, listed),
                 Err(error) => self.on_error(error, same_epoch),
             },
-            // No answer to what was asked.
+            // The response does not match the request's type, so treat it as an error.
             _ => self.on_error(ErrorCode::UnknownServerError, same_epoch),
         }
     }
 
-    /// Whether the entry is still the one that asked.
+    /// Returns true if the response to `outstanding` still applies to the current entry.
     fn belongs(&self, entry: &FetchEntry, outstanding: Outstanding) -> bool {
         let same_epoch = entry.leader_epoch == outstanding.leader_epoch;
         match outstanding.asked {
             Asked::Records(offset) => {
+                // After an election the entry can have the same offset over different records, so the epoch must match
+                // too.
+                // Mutant: `LateFetchReplyUsed` compares only the offset, like `kafka-4.0` (KAFKA-18991).
                 let offset_alone =
                     self.setup.rules.reply_match == ReplyMatch::Offset || self.slips(Slip::LateFetchReplyUsed);
                 let ready = entry.state == FetchState::Fetching && !entry.backing_off;
                 ready && entry.offset == offset && (same_epoch || offset_alone)
             }
             Asked::EpochEnd => {
+                // The leader may have truncated its log since it responded in an earlier epoch.
+                // Mutant: `LateEpochAnswerUsed` uses that response (KAFKA-7786).
                 entry.state == FetchState::Truncating && (same_epoch || self.slips(Slip::LateEpochAnswerUsed))
             }
             Asked::Latest | Asked::Earliest => same_epoch,
         }
     }
 
-    /// An error for the entry that asked: being fenced in its own epoch means that the broker is behind, and metadata will
-    /// tell; all else passes.
+    /// Handles an error response. `FENCED_LEADER_EPOCH` for our current epoch means that our metadata is stale, so the
+    /// partition stays failed until new metadata arrives. Every other error is retried.
     #[allow(clippy::unnecessary_wraps, reason = "an arm among others that can fail")]
     fn on_error(&mut self, error: ErrorCode, same_epoch: bool) -> Result<(), LogError> {
         match error {
+            // Mutant: `FencedRetries` retries this error too.
             ErrorCode::FencedLeaderEpoch if same_epoch && !self.slips(Slip::FencedRetries) => self.fail(),
             _ => {
                 if let Some(entry) = &mut self.entry {
@@ -176,9 +185,12 @@ impl Process {
         match reply.found {
             Fetched::Diverging(end) => {
                 if self.slips(Slip::DivergingHighWatermarkUsed) {
+                    // Mutant: takes the leader's high watermark while our log still has divergent records
+                    // (KAFKA-14704).
                     self.log.set_high_watermark(reply.high_watermark);
                 }
-                // Everything else that the reply says is of a log that is not this one (KAFKA-14704).
+                // Ignore the response's high watermark and log start offset, because our log does not match the
+                // leader's yet.
                 let (offset, _) = self.truncate_by(entry, end)?;
                 let last_fetched_epoch = self.log.epochs().latest();
                 self.entry = Some(FetchEntry { offset, last_fetched_epoch, ..entry });
@@ -220,6 +232,7 @@ impl Process {
         let last = BatchReader::new(wanted).filter_map(Result::ok).last();
         let last_fetched_epoch = match last {
             Some(batch) => Some(epoch_of(&batch)).filter(|epoch| *epoch != LeaderEpoch::NONE),
+            // Mutant: forgets the epoch, which disables the leader's divergence check (KAFKA-15510).
             None if self.slips(Slip::EmptyReplyForgetsEpoch) => None,
             None => entry.last_fetched_epoch,
         };
@@ -227,9 +240,10 @@ impl Process {
         Ok(())
     }
 
-    /// The batches up to the first of a later epoch than the follower's own, which may be of another leader's log
-    /// (KAFKA-18723).
+    /// Returns the batches before the first one whose epoch is above our current leader epoch. Such a batch shows that
+    /// the leader has moved on, so its log may no longer extend ours (KAFKA-18723).
     fn within_own_epoch<'a>(&self, batches: &'a [u8]) -> &'a [u8] {
+        // Mutant: `LaterEpochAppended` appends them all.
         if self.setup.rules.appended == Appended::All || self.slips(Slip::LaterEpochAppended) {
             return batches;
         }
@@ -241,7 +255,7 @@ impl Process {
             }
             end = reader.position();
         }
-        // Bytes that are no batches are for the append to refuse.
+        // Leave malformed bytes for the append to reject.
         batches
     }
 
@@ -254,7 +268,7 @@ impl Process {
                 let Some(first) = first.filter(covers).map(|batch| batch.base_offset()) else {
                     return Err(AppendError::OffsetsGoBack { offset: end, end }.into());
                 };
-                // The leader's log begins inside of this batch (KAFKA-6975).
+                // Our log is empty and starts inside this batch, so restart it at the batch's base offset (KAFKA-6975).
                 self.note_truncation(first);
                 self.log.truncate_fully(first, Self::clock())?;
                 self.log.append_as_follower(batches, Self::clock()).map(|_| ())
@@ -271,7 +285,8 @@ impl Process {
         Ok(())
     }
 
-    /// Cuts by the leader's answer. The log's end, and whether that was all.
+    /// Truncates according to the leader's epoch end offset. Returns the next fetch offset, and true if no further
+    /// request is needed.
     fn truncate_by(&mut self, entry: FetchEntry, end: EpochEnd) -> Result<(Offset, bool), LogError> {
         let rules = self.setup.rules;
         let own =
@@ -284,10 +299,11 @@ impl Process {
         Ok((offset, target.finished))
     }
 
-    /// Cuts the log at an offset; where it ends then, and fetching goes on.
+    /// Truncates the log and returns the next fetch offset.
     pub(super) fn truncate(&mut self, to: Offset) -> Result<Offset, LogError> {
         self.note_truncation(to);
         let to = match self.setup.rules.batch_cut {
+            // Kafka keeps the requested offset, even if the whole batch around it is removed.
             BatchCut::Target => to,
             BatchCut::ActualCut => self.log.batch_start_of(to)?.unwrap_or(to),
         };
@@ -299,6 +315,7 @@ impl Process {
         let own_end = self.log.end_offset();
         if asked == Asked::Latest {
             match after_latest(own_end, listed.offset) {
+                // Mutant: `EndBeyondLeaderKept` keeps the records beyond the leader's log end.
                 AfterLatest::TruncateTo(end) if !self.slips(Slip::EndBeyondLeaderKept) => {
                     let offset = self.truncate(end)?;
                     self.future.on_truncated(offset);
@@ -313,6 +330,7 @@ impl Process {
             let before = self.log.high_watermark();
             self.log.truncate_fully(start, Self::clock())?;
             if self.slips(Slip::FullTruncationKeepsHighWatermark) {
+                // Mutant: leaves the high watermark below the new log start offset (KAFKA-9491).
                 self.log.force_high_watermark(before);
             }
             self.future.on_truncated(start);

@@ -1,9 +1,12 @@
-//! The future replica: the copy on another disk of the same broker that is to replace this one (docs/replication.md 2.10;
-//! Kafka's `ReplicaAlterLogDirsThread`, `LocalLeaderEndPoint`, `Partition#maybeReplaceCurrentWithFutureReplica`).
+//! The future replica: a copy of the log on the broker's other disk, which will replace the current replica
+//! (docs/replication.md 2.10; Kafka's `ReplicaAlterLogDirsThread`, `LocalLeaderEndPoint` and
+//! `Partition#maybeReplaceCurrentWithFutureReplica`).
 //!
-//! It copies from the current replica through the same exchange as a follower from its leader, but on the same broker, so
-//! that every answer has an epoch, and nobody has to lead. When the current replica cuts its log, the future one is told,
-//! which is not enough alone: its disk may be away at that moment. So it always begins with the epochs.
+//! It copies from the current replica as a follower does from its leader. Both are on one broker, so every response has
+//! an epoch, and the broker need not be the leader.
+//!
+//! When the current replica truncates, it marks the future replica for truncation too. That mark is lost if the future
+//! replica's disk is offline, so the future replica always starts by comparing epochs.
 
 use super::broker::{BrokerSetup, LogDirectory};
 use super::epoch_check::{LocalReplica, check_leader_epoch};
@@ -20,10 +23,10 @@ use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::log_read::Isolation;
 
-/// What the broker has of a future replica.
+/// The state of a move between the two log directories. `replica` is `None` unless one is in progress.
 #[derive(Debug)]
 pub(super) struct Future {
-    /// Where the current replica is.
+    /// The directory of the current replica.
     current: LogDirectory,
     replica: Option<Replica>,
     offline: bool,
@@ -35,7 +38,7 @@ struct Replica {
     entry: Entry,
 }
 
-/// Its place in the fetcher.
+/// The local fetcher's state for the future replica.
 #[derive(Debug, Clone, Copy)]
 struct Entry {
     offset: Offset,
@@ -48,7 +51,7 @@ struct Entry {
 impl Entry {
     fn new(log: &Log, leader_epoch: LeaderEpoch, rule: FutureReplica) -> Self {
         match rule {
-            // Its own high watermark, not the current replica's (KAFKA-9087).
+            // The fallback is the future log's own high watermark, not the current replica's (KAFKA-9087).
             FutureReplica::EpochExchange | FutureReplica::LeaderOffset => {
                 Self { offset: log.high_watermark(), leader_epoch, state: FetchState::Truncating, failed: false }
             }
@@ -60,7 +63,7 @@ impl Entry {
 }
 
 impl Future {
-    /// A future replica that was there before the start goes on.
+    /// Resumes a move that was in progress before the restart, if any.
     pub(super) fn open(setup: &BrokerSetup, current: LogDirectory, fs: &SharedFs) -> Result<Self, LogError> {
         let directory = setup.directory(current.other());
         fs.create_dir(&directory)?;
@@ -89,7 +92,7 @@ impl Future {
         self.replica.as_mut().filter(|_| !self.offline).map_or(Ok(()), |replica| replica.log.flush_epochs())
     }
 
-    /// Another leader epoch: the entry is of that one from now on (KAFKA-9654).
+    /// Renews the fetcher's entry for a new leader epoch, because the old entry would be fenced (KAFKA-9654).
     pub(super) fn follow_epoch(&mut self, epoch: LeaderEpoch, rule: FutureReplica) {
         let Some(replica) = self.replica.as_mut().filter(|_| !self.offline) else { return };
         replica.entry = match rule {
@@ -98,7 +101,8 @@ impl Future {
         };
     }
 
-    /// The current replica has cut its log. Nobody is told while the disk is away.
+    /// Marks the future replica for truncation after the current replica has truncated. The mark is lost while the disk
+    /// is offline.
     pub(super) fn on_truncated(&mut self, to: Offset) {
         let Some(replica) = self.replica.as_mut().filter(|replica| !self.offline && !replica.entry.failed) else {
             return;
@@ -109,7 +113,7 @@ impl Future {
 }
 
 impl Process {
-    /// The replica is to be moved.
+    /// Creates the future replica, unless there already is one.
     pub(super) fn alter_log_dirs(&mut self) -> Result<(), LogError> {
         if self.future.replica.is_some() {
             return Ok(());
@@ -120,12 +124,12 @@ impl Process {
         Ok(())
     }
 
-    /// The other disk goes away, and with it the future replica's place in the fetcher.
+    /// Takes the future replica's disk offline, which stops its fetcher.
     pub(super) fn disk_offline(&mut self) {
         self.future.offline = true;
     }
 
-    /// It is back, with what was on it.
+    /// Brings the disk back with its contents, and creates a new fetcher entry.
     pub(super) fn disk_online(&mut self) {
         self.future.offline = false;
         let (epoch, rule) = (self.leader_epoch, self.setup.rules.future);
@@ -134,7 +138,7 @@ impl Process {
         }
     }
 
-    /// One round: a truncation, or a batch, and the swap if both end at the same offset.
+    /// Runs one iteration, which truncates or copies one batch. Swaps the replicas if the copy has caught up.
     pub(super) fn copy(&mut self) -> Result<(), LogError> {
         if self.future.offline {
             return Ok(());
@@ -149,9 +153,9 @@ impl Process {
         if is_equal { self.swap() } else { Ok(()) }
     }
 
-    /// Whether it has fetched.
+    /// Returns true if this iteration fetched from the current replica.
     fn copy_round(&mut self, replica: &mut Replica) -> Result<bool, LogError> {
-        // Nobody has to lead, but both have to be in the same epoch (KAFKA-9750).
+        // The broker need not be the leader, but the entry must have its current leader epoch (KAFKA-9750).
         let local = LocalReplica { leader_epoch: self.leader_epoch, is_leader: true, has_log: true };
         if replica.entry.failed || check_leader_epoch(local, Some(replica.entry.leader_epoch), false).is_err() {
             return Ok(false);
@@ -188,7 +192,7 @@ impl Process {
         Ok(())
     }
 
-    /// Whether it has fetched: a round that finds out where to go on ends without, and so without a swap.
+    /// Copies one batch. Returns false if the offset was out of range, so that correcting it does not trigger a swap.
     fn fetch_future(&mut self, replica: &mut Replica) -> Result<bool, LogError> {
         let Replica { log, entry } = replica;
         let (start, end) = (self.log.log_start(), self.log.end_offset());
@@ -204,7 +208,7 @@ impl Process {
             entry.offset = log.end_offset();
             return Ok(false);
         }
-        // At most one batch.
+        // A size limit of 0 reads at most one batch.
         let read = self.log.read(entry.offset, 0, Isolation::LogEnd)?;
         match log.append_as_follower(&read.batches, Self::clock()) {
             Err(LogError::Refused(_)) => {
@@ -216,6 +220,7 @@ impl Process {
         entry.offset = log.end_offset();
         log.set_high_watermark(self.log.high_watermark());
         if self.slips(Slip::FutureHighWatermarkUnbounded) {
+            // Mutant: does not limit the high watermark to the future log's end offset.
             log.force_high_watermark(self.log.high_watermark());
         }
         if start <= log.high_watermark() {
@@ -224,13 +229,16 @@ impl Process {
         Ok(true)
     }
 
-    /// The future replica takes the place of the current one, with its high watermark. One file tells which one is current,
-    /// so that a crash leaves the one or the other; what is left of the other is a future replica like any.
+    /// Makes the future replica the current one, with the same high watermark.
+    ///
+    /// Replacing one file switches the directories, so a crash leaves exactly one current replica. Any files left in
+    /// the other directory are opened as a future replica.
     fn swap(&mut self) -> Result<(), LogError> {
         let Some(Replica { mut log, .. }) = self.future.replica.take() else { return Ok(()) };
         let fs = self.log.fs().clone();
         log.flush(log.end_offset())?;
-        // An epoch that has no record yet is copied by no batch (KAFKA-15608).
+        // Copying batches does not carry over an epoch that has no records yet.
+        // Mutant: `SwapLosesEmptyEpoch` loses it (KAFKA-15608).
         let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
         if let Some(empty) = empty.filter(|_| !self.slips(Slip::SwapLosesEmptyEpoch)) {
             log.assign_epoch(empty.epoch)?;

@@ -1,8 +1,9 @@
-//! The replicas in sync, as the leader sees them (docs/replication.md 4.5; Kafka's `Partition#maybeExpandIsr`,
-//! `#maybeShrinkIsr`, `#handleAlterPartitionUpdate`; KIP-497, KIP-841).
+//! The leader's view of the ISR, and its decisions to change it (docs/replication.md 4.5; Kafka's
+//! `Partition#maybeExpandIsr`, `#maybeShrinkIsr` and `#handleAlterPartitionUpdate`; KIP-497 and KIP-841). A *proposal*
+//! is an `AlterPartition` request.
 //!
 //! ```text
-//! Committed ──proposal sent──▶ Pending ──applied, or surely not applied──▶ Committed
+//! Committed ──proposal sent──▶ Pending ──applied, or certainly not applied──▶ Committed
 //! ```
 
 use super::error::ErrorCode;
@@ -11,39 +12,40 @@ use super::metadata::BrokerRecord;
 use super::names::{BrokerEpoch, BrokerId, Correlation, LeaderEpoch, Offset, PartitionEpoch};
 use super::slip::Slip;
 
-/// The leader's view.
+/// The leader's view of the ISR.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum IsrState {
-    /// What the controller has.
+    /// The ISR that the controller has confirmed. No change is pending.
     Committed(Vec<BrokerId>),
-    /// A proposal is at the controller.
+    /// The leader has proposed a change, and does not yet know its outcome.
     Pending(PendingIsr),
 }
 
-/// A proposal that is not answered.
+/// An ISR change whose outcome is unknown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PendingIsr {
-    /// What the controller had.
+    /// The last ISR that the controller confirmed.
     pub committed: Vec<BrokerId>,
-    /// The proposal.
+    /// The request with the proposed ISR.
     pub request: AlterPartitionRequest,
-    /// Its number, while it is the one that is on its way.
+    /// The correlation id of the latest attempt.
     pub correlation: Correlation,
 }
 
-/// The proposal that is on its way. It is the broker's, and not the leadership's: a record that settles the proposal, or ends
-/// the leadership, does not call it back, and until it is answered there is no other (Kafka's
-/// `DefaultAlterPartitionManager#submit`).
+/// The `AlterPartition` request in flight (Kafka's `DefaultAlterPartitionManager#submit`).
+///
+/// It belongs to the broker, so it stays in flight even if metadata settles the change or ends the leadership. No other
+/// request is sent until its response arrives.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SentProposal {
-    /// The proposal, which is sent again as it is.
+    /// The request. A retry sends it unchanged.
     pub request: AlterPartitionRequest,
-    /// Its number.
+    /// The request's correlation id.
     pub correlation: Correlation,
 }
 
 impl PendingIsr {
-    /// The members that are proposed.
+    /// Returns the members of the proposed ISR.
     #[must_use]
     pub fn proposed(&self) -> Vec<BrokerId> {
         self.request.isr.keys().copied().collect()
@@ -51,7 +53,7 @@ impl PendingIsr {
 }
 
 impl IsrState {
-    /// What the controller has confirmed.
+    /// Returns the ISR that the controller has confirmed.
     #[must_use]
     pub fn committed(&self) -> &[BrokerId] {
         match self {
@@ -60,7 +62,8 @@ impl IsrState {
         }
     }
 
-    /// What the controller may have already: who is about to join counts, and who is about to leave still counts.
+    /// Returns the union of the confirmed and the proposed ISR. The controller may have either one, so it could elect
+    /// any of these replicas.
     #[must_use]
     pub fn maximal(&self) -> Vec<BrokerId> {
         let mut isr = self.committed().to_vec();
@@ -70,17 +73,19 @@ impl IsrState {
         isr
     }
 
-    /// The members that count for the high watermark, under a slip of the maximal ISR or none.
+    /// Returns the replicas that the high watermark waits for. Without a mutant, this is the maximal ISR.
     #[must_use]
     pub(super) fn awaited(&self, slip: Option<Slip>) -> Vec<BrokerId> {
         match (self, slip) {
+            // Mutant: ignores a proposed member, which the controller may already have added.
             (_, Some(Slip::CommittedIsrOnly)) => self.committed().to_vec(),
+            // Mutant: ignores a departing member, which the controller may not have removed yet.
             (Self::Pending(pending), Some(Slip::ShrinkNotAwaited)) => pending.proposed(),
             _ => self.maximal(),
         }
     }
 
-    /// The proposal, if there is one.
+    /// Returns the pending change, if any.
     #[must_use]
     pub const fn pending(&self) -> Option<&PendingIsr> {
         match self {
@@ -90,62 +95,75 @@ impl IsrState {
     }
 }
 
-/// Whether a replica may be in the ISR as far as its broker is concerned: alive, staying, and of the incarnation that has
-/// fetched. Who has not fetched in this leadership may not.
+/// Returns true if a follower's broker may join the ISR. `fetched_with` is the broker epoch of its last fetch, or
+/// `None` if it has not fetched from this leader.
 #[must_use]
 pub fn is_eligible(broker: Option<&BrokerRecord>, fetched_with: Option<BrokerEpoch>, slip: Option<Slip>) -> bool {
     let Some((broker, fetched_with)) = broker.zip(fetched_with) else { return false };
+    // A broker that restarted after its fetch may have lost those records (KIP-903). Old versions send no epoch.
+    // Mutant: `BrokerEpochIgnored` skips this check.
     let same_incarnation = fetched_with == BrokerEpoch::UNKNOWN
         || fetched_with == broker.broker_epoch
         || slip == Some(Slip::BrokerEpochIgnored);
+    // The controller removes fenced and stopping brokers from the ISR, and the leader must not add them back.
+    // Mutant: `FencedReplicaJoins` does (KAFKA-13916).
     let active = (!broker.fenced && !broker.shutting_down) || slip == Some(Slip::FencedReplicaJoins);
     active && same_incarnation
 }
 
-/// A replica outside of the ISR.
+/// The inputs for deciding if a follower may join the ISR.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Candidate {
-    /// Whether a proposal is on its way.
+    /// True if another ISR change is pending.
     pub proposal_pending: bool,
-    /// Whether it is a member already.
+    /// True if the follower is already in the ISR.
     pub in_isr: bool,
-    /// Whether its broker may be a member.
+    /// The result of [`is_eligible`] for the follower.
     pub eligible: bool,
-    /// Its end.
+    /// The follower's log end offset.
     pub end: Offset,
     /// The leader's high watermark.
     pub high_watermark: Offset,
-    /// Where the leader's epoch began: what its predecessor may have committed lies below.
+    /// The leader's log end offset when its epoch began. The previous leader may have committed any record below it.
     pub epoch_start: Offset,
 }
 
-/// Whether the leader proposes it.
+/// Returns true if the leader should propose adding the follower to the ISR.
+///
+/// ```text
+/// offset      0 1 2 3 4 5
+/// new leader  x x x x x x    high watermark 3, epoch start 6; the old leader had committed all six
+/// follower    x x x          at the high watermark, but must not join yet
+/// ```
 #[must_use]
 pub fn may_expand(candidate: Candidate) -> bool {
     match () {
+        // Each proposal builds on a confirmed ISR, so only one can be pending.
         () if candidate.proposal_pending => false,
         () if candidate.in_isr => false,
         () if !candidate.eligible => false,
+        // A member can be elected, so it needs every committed record. A new leader's high watermark can lag behind its
+        // predecessor's, so the follower must also reach the epoch start (KAFKA-7128).
         () => candidate.end >= candidate.high_watermark && candidate.end >= candidate.epoch_start,
     }
 }
 
-/// What a leader does with the answer to its proposal.
+/// The leader's reaction to an `AlterPartition` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AlterReaction {
-    /// Nothing: the answer is of another time. What is pending stays so until metadata come.
+    /// The response is outdated. A pending change stays pending until metadata arrives.
     Ignore,
-    /// The answer's ISR is the committed one.
+    /// The response's ISR becomes the confirmed one.
     Commit,
-    /// It was surely not applied: as before.
+    /// The change was certainly not applied, so the leader returns to the confirmed ISR.
     RollBack,
-    /// It may have been applied: metadata will tell.
+    /// The change may have been applied, so it stays pending until metadata arrives.
     AwaitMetadata,
-    /// It is sent again.
+    /// The leader resends the request.
     SendAgain,
 }
 
-/// The table, in its order, for the answer to what is still pending.
+/// Decides how to handle the response to the pending ISR change, given the leader's current epochs.
 #[must_use]
 pub fn on_alter_partition_reply(
     leader_epoch: LeaderEpoch,
@@ -153,10 +171,15 @@ pub fn on_alter_partition_reply(
     reply: &Result<AlteredPartition, ErrorCode>,
 ) -> AlterReaction {
     match reply {
+        // The response belongs to another leader epoch.
         Ok(altered) if altered.leader_epoch != leader_epoch => AlterReaction::Ignore,
+        // We already have a newer state from metadata.
         Ok(altered) if altered.partition_epoch < partition_epoch => AlterReaction::Ignore,
         Ok(_) => AlterReaction::Commit,
+        // The controller's ISR is unchanged, so it is safe to stop waiting for a proposed member.
         Err(ErrorCode::IneligibleReplica | ErrorCode::OperationNotAttempted) => AlterReaction::RollBack,
+        // The controller's state differs from ours, perhaps because an earlier attempt succeeded. Keep the maximal ISR
+        // until metadata shows the outcome.
         Err(
             ErrorCode::UnknownTopicOrPartition
             | ErrorCode::UnknownTopicId
@@ -165,6 +188,7 @@ pub fn on_alter_partition_reply(
             | ErrorCode::InvalidRequest
             | ErrorCode::NewLeaderElected,
         ) => AlterReaction::AwaitMetadata,
+        // The outcome is unknown, and the partition epoch makes a retry safe.
         Err(_) => AlterReaction::SendAgain,
     }
 }

@@ -1,5 +1,6 @@
-//! What a leader does with what it learns of the others: high watermark and ISR (docs/replication.md 4.3 to 4.6; Kafka's
-//! `Partition#updateFollowerFetchState`, `#maybeExpandIsr`, `#maybeShrinkIsr`, `#submitAlterPartition`).
+//! The leader's tracking of its followers, which drives the high watermark and ISR changes (docs/replication.md 4.3 to
+//! 4.6; Kafka's `Partition#updateFollowerFetchState`, `#maybeExpandIsr`, `#maybeShrinkIsr` and
+//! `#submitAlterPartition`).
 
 use std::collections::BTreeMap;
 
@@ -16,12 +17,13 @@ use super::remote_replica::CountedFetch;
 use super::slip::Slip;
 
 impl Process {
-    /// Raises the high watermark as far as it may rise, and answers who waited for it.
+    /// Raises the high watermark if possible, and completes the produce requests that it passes.
     pub(super) fn raise_high_watermark(&mut self) {
         let Role::Leader(leading) = &self.role else { return };
         let slip = self.setup.rules.slip;
         let (now, log_end) = (self.now, self.log.end_offset());
         let maximal = leading.isr.awaited(slip);
+        // Mutant: `CaughtUpNotAwaited` ignores caught-up followers outside the ISR.
         let awaited = leading.remotes.iter().map(|(broker, remote)| Awaited {
             end: remote.end,
             in_maximal_isr: maximal.contains(broker),
@@ -29,6 +31,7 @@ impl Process {
                 && remote.is_caught_up(log_end, now)
                 && is_eligible(self.brokers.get(*broker), remote.broker_epoch, slip),
         });
+        // Mutant: `RisesUnderMinIsr` ignores the minimum ISR (KAFKA-15583).
         let leader = LeaderEnd {
             high_watermark: self.log.high_watermark(),
             log_end,
@@ -43,7 +46,7 @@ impl Process {
         }
     }
 
-    /// Answers the produce requests that the high watermark has passed.
+    /// Responds to the produce requests that the high watermark has passed.
     fn complete_produces(&mut self) {
         let Role::Leader(leading) = &self.role else { return };
         let (maximal, min_isr) = (leading.isr.maximal().len(), self.min_isr());
@@ -58,18 +61,20 @@ impl Process {
         self.produces = waiting;
     }
 
-    /// Counts a follower's fetch: its end, then the ISR, then the high watermark. A fetch of an earlier incarnation is
-    /// refused while the later one is alive.
+    /// Records a follower's position from its fetch, then tries to expand the ISR and raise the high watermark. Rejects
+    /// a fetch that the follower sent before its last restart.
     pub(super) fn count_fetch(
         &mut self,
         follower: BrokerId,
         request: &FetchRequest,
         leader_end: Offset,
     ) -> Result<(), ErrorCode> {
-        // Of a broker that is fenced the epoch is not asked (`MetadataCache#getAliveBrokerEpoch`); eligibility looks again.
+        // A restarted follower may have lost the records that its old fetch claims (KIP-903). Kafka skips this check
+        // for a fenced broker (`MetadataCache#getAliveBrokerEpoch`), but `is_eligible` compares the epochs again.
         let stale = self.brokers.get(follower).is_some_and(|broker| {
             !broker.fenced && request.broker_epoch != BrokerEpoch::UNKNOWN && broker.broker_epoch > request.broker_epoch
         });
+        // Mutant: `BrokerEpochIgnored` accepts the stale fetch.
         if stale && !self.slips(Slip::BrokerEpochIgnored) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
@@ -96,6 +101,7 @@ impl Process {
         let slip = self.setup.rules.slip;
         let Role::Leader(leading) = &self.role else { return };
         let Some(remote) = leading.remotes.get(&follower) else { return };
+        // Mutant: `JoinsBelowEpochStart` requires only the high watermark (KAFKA-7128).
         let epoch_start = if slip == Some(Slip::JoinsBelowEpochStart) { Offset(0) } else { leading.epoch_start };
         let joins = may_expand(Candidate {
             proposal_pending: leading.isr.pending().is_some(),
@@ -112,10 +118,11 @@ impl Process {
         }
     }
 
-    /// `replica.lag.time.max.ms` pass; who has not caught up within them is to leave.
+    /// Advances time by `replica.lag.time.max.ms`, and proposes to remove the followers that are no longer caught up.
     pub(super) fn shrink_isr(&mut self) {
         self.now.0 = self.now.0.saturating_add(1);
         let Role::Leader(leading) = &self.role else { return };
+        // Only one ISR change can be pending.
         if leading.isr.pending().is_some() {
             return;
         }
@@ -124,6 +131,7 @@ impl Process {
             let remote = leading.remotes.get(member);
             remote.is_some_and(|remote| {
                 if self.slips(Slip::EqualEndLags) {
+                    // Mutant: a follower that has every record still lags if it has not fetched recently (KAFKA-7152).
                     remote.last_caught_up == Some(self.now)
                 } else {
                     remote.is_caught_up(log_end, self.now)
@@ -138,7 +146,8 @@ impl Process {
         }
     }
 
-    /// Proposes an ISR: it is pending before it is sent.
+    /// Proposes a new ISR. The change becomes pending before the request is sent, so the high watermark already waits
+    /// for a new member.
     fn propose(&mut self, isr: &[BrokerId]) {
         let Role::Leader(leading) = &self.role else { return };
         let epoch_of = |member: BrokerId| {
@@ -157,7 +166,8 @@ impl Process {
         };
         let committed = leading.isr.committed().to_vec();
         if self.proposal.is_some() && !self.slips(Slip::ProposalNotAwaited) {
-            // Not attempted, and so surely not applied: the ISR is the committed one, as before.
+            // An obsolete request is still in flight, so this change is not attempted and the confirmed ISR stays.
+            // Mutant: `ProposalNotAwaited` sends a second request.
             return;
         }
         let correlation = self.next_correlation;
@@ -172,16 +182,17 @@ impl Process {
         self.proposal = Some(SentProposal { request, correlation });
     }
 
-    /// The answer to a proposal: it is on its way no longer, whatever the leader makes of the answer.
+    /// Handles an `AlterPartition` response. Even an outdated one allows the next request to be sent.
     pub(super) fn on_alter_partition_reply(&mut self, message: Message) {
         let Content::AlterPartitionReply(reply) = message.content else { return };
         let sent = self.proposal.take_if(|sent| sent.correlation == message.correlation);
         let pending = self.leading().and_then(|leading| leading.isr.pending());
         let pending = pending.filter(|pending| pending.correlation == message.correlation).cloned();
         let reaction = match &pending {
-            // Of the whole request, and not of the partition: that is between the sender and the controller.
+            // This error concerns the whole request, so Kafka resends it without consulting the partition.
             _ if reply == Err(ErrorCode::StaleBrokerEpoch) => AlterReaction::SendAgain,
             Some(_) => on_alter_partition_reply(self.leader_epoch, self.partition_epoch, &reply),
+            // Mutant: applies a response although metadata has already settled the change (KAFKA-12686).
             None if self.slips(Slip::LateIsrReplyUsed) && reply.is_ok() => AlterReaction::Commit,
             None => AlterReaction::Ignore,
         };
@@ -189,6 +200,8 @@ impl Process {
             (AlterReaction::Commit, Ok(altered), ..) => {
                 self.partition_epoch = self.partition_epoch.max(altered.partition_epoch);
                 self.set_committed(altered.isr);
+                // A smaller ISR can let the high watermark rise without any further fetch.
+                // Mutant: `IsrReplyRaisesNothing` does not recompute it (KAFKA-13091).
                 if !self.slips(Slip::IsrReplyRaisesNothing) {
                     self.raise_high_watermark();
                 }
@@ -199,9 +212,10 @@ impl Process {
         }
     }
 
-    /// Sends a proposal again, as it is.
+    /// Resends a proposal unchanged, with a new correlation id.
     pub(super) fn send_again(&mut self, sent: SentProposal) {
         if self.slips(Slip::IsrChangeNotRetried) {
+            // Mutant: never retries, so the change stays pending (KAFKA-14010).
             self.proposal = Some(sent);
             return;
         }

@@ -1,5 +1,4 @@
-//! Where the log begins or ends, by who asks (docs/replication.md 3.5; Kafka's `Partition#fetchOffsetForTimestamp`,
-//! KIP-207).
+//! Handles `ListOffsets` on the leader (docs/replication.md 3.5; Kafka's `Partition#fetchOffsetForTimestamp`; KIP-207).
 
 use super::error::ErrorCode;
 use super::message::{ListedOffset, OffsetSpec};
@@ -9,18 +8,19 @@ use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::log_read::Isolation;
 
-/// Who asks, and how the leader stands.
+/// The sender's isolation level and the leader's epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OffsetQuestion {
-    /// How far the requester sees; a replica sees all.
+    /// Selects the offset up to which the sender may read. A replica reads to the log end.
     pub isolation: Isolation,
-    /// The leader's epoch.
+    /// The current leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// Where it began.
+    /// The leader's log end offset when its epoch began.
     pub epoch_start: Offset,
 }
 
-/// Answers from the leader's log.
+/// Looks up an offset in the leader's log. The outer error is a storage failure, and the inner one goes into the
+/// response.
 pub fn list_offset(
     log: &Log,
     spec: OffsetSpec,
@@ -30,7 +30,8 @@ pub fn list_offset(
     let OffsetQuestion { isolation, leader_epoch, epoch_start } = question;
     let epochs = log.epochs().cache();
     let last_fetchable = log.upper_bound(isolation);
-    // Until then the end that the last leader told may have been larger.
+    // Until our high watermark reaches the epoch start, the previous leader may have reported a higher offset.
+    // Mutant: `LatestBeforeEpochStart` responds anyway, so a client's latest offset can fall.
     let may_go_back = isolation != Isolation::LogEnd
         && log.high_watermark() < epoch_start
         && slip != Some(Slip::LatestBeforeEpochStart);
@@ -38,6 +39,7 @@ pub fn list_offset(
         OffsetSpec::Earliest => {
             let offset = log.log_start();
             let epoch = match slip {
+                // Mutant: reports the current leader epoch instead of the first record's.
                 Some(Slip::EarliestHasCurrentEpoch) => Some(leader_epoch),
                 _ => epochs.epoch_for_offset(offset),
             };

@@ -1,4 +1,5 @@
-//! What brokers and the controller send each other (docs/replication.md 3.9). A reply has its request's correlation.
+//! The messages between brokers and the controller (docs/replication.md 3.9). A response has the correlation id of its
+//! request.
 
 use std::collections::BTreeMap;
 
@@ -7,162 +8,162 @@ use super::names::{BrokerEpoch, BrokerId, Correlation, LeaderEpoch, Node, Offset
 use crate::storage::epoch_cache::EpochEnd;
 use crate::storage::names::Millis;
 
-/// A message on its way.
+/// A request or response in flight.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// Who sent it.
+    /// The sender.
     pub from: Node,
-    /// Who is to get it.
+    /// The destination.
     pub to: Node,
-    /// The request's number at the one who asks.
+    /// The correlation id, which the sender of the request chose.
     pub correlation: Correlation,
-    /// What it says.
+    /// The message's body.
     pub content: Content,
 }
 
 impl Message {
-    /// The reply to this request.
+    /// Creates the response to this request.
     #[must_use]
     pub const fn reply(&self, content: Content) -> Self {
         Self { from: self.to, to: self.from, correlation: self.correlation, content }
     }
 }
 
-/// What a message says.
+/// The body of a message.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// A follower asks for records.
+    /// A follower requests records.
     Fetch(FetchRequest),
-    /// The leader's answer.
+    /// The response to `Fetch`.
     FetchReply(Result<FetchReply, ErrorCode>),
-    /// A follower asks where an epoch ends.
+    /// A follower requests the end offset of an epoch.
     OffsetForLeaderEpoch(EpochRequest),
-    /// The leader's answer.
+    /// The response to `OffsetsForLeaderEpoch`.
     OffsetForLeaderEpochReply(Result<EpochEnd, ErrorCode>),
-    /// A follower asks where the log begins or ends.
+    /// A follower requests the leader's log start or log end offset.
     ListOffsets(ListOffsetsRequest),
-    /// The leader's answer.
+    /// The response to `ListOffsets`.
     ListOffsetsReply(Result<ListedOffset, ErrorCode>),
-    /// A leader proposes another ISR.
+    /// A leader proposes a new ISR to the controller.
     AlterPartition(AlterPartitionRequest),
-    /// The controller's answer.
+    /// The response to `AlterPartition`.
     AlterPartitionReply(Result<AlteredPartition, ErrorCode>),
 }
 
-/// A follower asks for records from `offset` on.
+/// A follower's `Fetch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct FetchRequest {
-    /// The next offset of the follower's log.
+    /// The fetch offset, which is the follower's log end offset.
     pub offset: Offset,
-    /// The epoch of what the follower has before it (KIP-595).
+    /// The latest epoch in the follower's log (KIP-595).
     pub last_fetched_epoch: Option<LeaderEpoch>,
-    /// The epoch that the follower is in (KIP-320).
+    /// The leader epoch in the follower's metadata (KIP-320).
     pub current_leader_epoch: Option<LeaderEpoch>,
-    /// The follower's incarnation (KIP-903).
+    /// The follower's broker epoch (KIP-903).
     pub broker_epoch: BrokerEpoch,
-    /// The first offset of the follower's log.
+    /// The follower's log start offset.
     pub log_start: Offset,
 }
 
-/// What a leader found for a fetch.
+/// A successful fetch response.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct FetchReply {
-    /// Batches, or where the follower's log leaves the leader's.
+    /// The records, or a diverging epoch.
     pub found: Fetched,
-    /// The leader's high watermark before the request was counted.
+    /// The leader's high watermark, read before it recorded this fetch's position.
     pub high_watermark: Offset,
-    /// The first offset of the leader's log.
+    /// The leader's log start offset.
     pub log_start: Offset,
 }
 
-/// The content of a fetch reply.
+/// The data in a fetch response.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Fetched {
-    /// Whole batches in Kafka's bytes, none if there is nothing.
+    /// Whole record batches in Kafka's format. Empty if there are no new records.
     Records(Vec<u8>),
-    /// The follower's last epoch ends there on the leader.
+    /// The logs diverge. This is the leader's largest epoch up to the last fetched epoch, and its end offset.
     Diverging(EpochEnd),
 }
 
 /// The version of `OffsetsForLeaderEpoch` that a broker sends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum EpochRequestVersion {
-    /// The answer is an offset alone: KIP-101.
+    /// The response has only an offset (KIP-101).
     V0,
-    /// The answer has the epoch too: KIP-279.
+    /// The response also has an epoch (KIP-279).
     V1,
-    /// The request has the current leader epoch: KIP-320.
+    /// The request has the current leader epoch (KIP-320).
     V2,
-    /// The request has the replica's id.
+    /// The request has the replica id.
     V3,
-    /// The flexible format.
+    /// The messages use the flexible encoding.
     V4,
 }
 
-/// A follower asks where an epoch ends.
+/// A follower's `OffsetsForLeaderEpoch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct EpochRequest {
-    /// The epoch.
+    /// The epoch whose end offset is requested.
     pub epoch: LeaderEpoch,
-    /// The epoch that the follower is in (KIP-320).
+    /// The leader epoch in the follower's metadata (KIP-320).
     pub current_leader_epoch: Option<LeaderEpoch>,
-    /// The version.
+    /// The request version.
     pub version: EpochRequestVersion,
 }
 
-/// Which offset.
+/// The offset that a `ListOffsets` request looks up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OffsetSpec {
-    /// The first one.
+    /// The log start offset.
     Earliest,
-    /// The end.
+    /// The offset up to which the sender may read.
     Latest,
-    /// That of the first record that is not older.
+    /// The offset of the first record with this timestamp or a later one.
     Timestamp(Millis),
 }
 
-/// A replica asks where the log begins or ends.
+/// A follower's `ListOffsets` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ListOffsetsRequest {
-    /// Which offset.
+    /// The offset to look up.
     pub spec: OffsetSpec,
-    /// The epoch that the requester is in (KIP-320).
+    /// The leader epoch in the follower's metadata (KIP-320).
     pub current_leader_epoch: Option<LeaderEpoch>,
 }
 
-/// An offset, and the epoch that goes with it.
+/// A successful `ListOffsets` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ListedOffset {
-    /// The offset; -1 if there is no such record.
+    /// The offset, or -1 if no record matches the timestamp.
     pub offset: Offset,
-    /// The epoch of the record there, or the leader's for the end.
+    /// The epoch of the record at that offset, or the leader's epoch for the latest offset.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// A leader proposes an ISR.
+/// An `AlterPartition` request, in which a leader proposes a new ISR.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct AlterPartitionRequest {
-    /// The epoch in which the sender leads.
+    /// The sender's leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// The version of the record that is to be changed.
+    /// The partition epoch on which the change is based. The controller uses it for a compare-and-set.
     pub partition_epoch: PartitionEpoch,
-    /// All members of the proposed ISR, each with the incarnation that has fetched.
+    /// The proposed ISR, with the broker epoch of each member's last fetch.
     pub isr: BTreeMap<BrokerId, BrokerEpoch>,
-    /// The sender's incarnation.
+    /// The sender's broker epoch.
     pub broker_epoch: BrokerEpoch,
-    /// The recovery state `RECOVERED`, which every leader says, also one that was elected uncleanly.
+    /// True for the leader recovery state `RECOVERED`. Every leader sends it, even after an unclean election.
     pub recovered: bool,
 }
 
-/// The record after a change.
+/// The partition's state in a successful `AlterPartition` response.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct AlteredPartition {
-    /// The leader.
+    /// The current leader, if any.
     pub leader: Option<BrokerId>,
-    /// Its epoch.
+    /// The current leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// The ISR.
+    /// The confirmed ISR.
     pub isr: Vec<BrokerId>,
-    /// The version.
+    /// The partition epoch after the change.
     pub partition_epoch: PartitionEpoch,
 }

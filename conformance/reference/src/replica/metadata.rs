@@ -1,57 +1,57 @@
-//! The controller's records, as brokers apply them (docs/replication.md 4.2, 4.7; Kafka's `PartitionRecord`,
-//! `BrokerRegistrationChangeRecord`).
+//! The metadata records that the controller writes and brokers apply (docs/replication.md 4.2 and 4.7; Kafka's
+//! `PartitionRecord` and `BrokerRegistrationChangeRecord`).
 
 use std::collections::BTreeMap;
 
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, PartitionEpoch};
 
-/// One record.
+/// One record of the metadata log.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum MetadataRecord {
-    /// The partition.
+    /// The partition's new state.
     Partition(PartitionRecord),
-    /// A broker.
+    /// A broker's new registration.
     Broker(BrokerRecord),
 }
 
-/// What is known of the partition.
+/// The partition's state after a change.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PartitionRecord {
     /// The leader, if there is one.
     pub leader: Option<BrokerId>,
-    /// Its epoch.
+    /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// The replicas in sync.
+    /// The in-sync replicas.
     pub isr: Vec<BrokerId>,
-    /// The version; without it, the one after the last that the broker knows.
+    /// The partition epoch. `None` means one above the broker's previous partition epoch.
     pub partition_epoch: Option<PartitionEpoch>,
     /// The eligible leader replicas (KIP-966).
     pub elr: Vec<BrokerId>,
-    /// Whether the leader was elected uncleanly and has not recovered.
+    /// True if the leader was elected uncleanly and has not yet recovered.
     pub recovering: bool,
 }
 
-/// What is known of a broker.
+/// A broker's registration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct BrokerRecord {
-    /// The broker.
+    /// The broker's id.
     pub broker: BrokerId,
-    /// Its incarnation.
+    /// The broker epoch, which rises with each restart.
     pub broker_epoch: BrokerEpoch,
-    /// Whether its heartbeats are missing.
+    /// True if the broker is fenced, because it has just registered or its session has expired.
     pub fenced: bool,
-    /// Whether it is in controlled shutdown.
+    /// True if the broker is in controlled shutdown.
     pub shutting_down: bool,
 }
 
-/// The brokers as they are registered.
+/// The registrations of all brokers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Registrations {
     brokers: BTreeMap<BrokerId, BrokerRecord>,
 }
 
 impl Registrations {
-    /// All of them registered for the first time, with broker epoch 1, and alive.
+    /// Registers the given brokers as unfenced, with broker epoch 1.
     #[must_use]
     pub fn first(brokers: &[BrokerId]) -> Self {
         let alive = |broker: &BrokerId| {
@@ -62,24 +62,24 @@ impl Registrations {
         Self { brokers: brokers.iter().map(alive).collect() }
     }
 
-    /// Takes a record over.
+    /// Adds or replaces a broker's registration.
     pub fn apply(&mut self, record: BrokerRecord) {
         self.brokers.insert(record.broker, record);
     }
 
-    /// One broker.
+    /// Returns a broker's registration, if it has one.
     #[must_use]
     pub fn get(&self, broker: BrokerId) -> Option<&BrokerRecord> {
         self.brokers.get(&broker)
     }
 
-    /// All.
+    /// Returns all registrations, by broker id.
     #[must_use]
     pub const fn all(&self) -> &BTreeMap<BrokerId, BrokerRecord> {
         &self.brokers
     }
 
-    /// Whether it is neither fenced nor shutting down.
+    /// Returns true if the broker is registered, unfenced and not shutting down.
     #[must_use]
     pub fn is_active(&self, broker: BrokerId) -> bool {
         self.get(broker).is_some_and(|record| !record.fenced && !record.shutting_down)

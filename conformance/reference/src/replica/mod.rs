@@ -1,36 +1,36 @@
-//! Leader-epoch replication of one partition, written from the protocol's specification (docs/replication.md) to be read
-//! beside it: what each generation of Kafka decides, and what a repair would decide.
+//! The replication of one partition, as specified in docs/replication.md. It implements each version of Kafka's
+//! protocol, from truncation to the high watermark up to Kafka 4.4.0, and proposed fixes.
 //!
 //! ```text
-//!  Input ──▶ Broker ──▶ Effects: messages, answers, what was truncated below the high watermark
+//!  Input ──▶ Broker ──▶ Effects: messages, client responses, truncations below the high watermark
 //!               │
 //!               ├── decisions: pure functions
 //!               └── Log, on files (crate::storage)
 //! ```
 //!
-//! The decisions stand alone, each in the file that has the name of its subject:
+//! Each decision has its own module:
 //!
-//! | Section | File |
+//! | Section | Module |
 //! | --- | --- |
-//! | 1.3 epochs of a log | [`epoch_cache`] |
-//! | 2.2 beginning to follow | [`fetcher`] |
-//! | 2.4, 2.5 where to cut | [`truncation`] |
+//! | 1.3 the epoch cache | [`epoch_cache`] |
+//! | 2.2 becoming a follower | [`fetcher`] |
+//! | 2.4, 2.5 truncation | [`truncation`] |
 //! | 2.7 offset out of range | [`out_of_range`] |
 //! | 3.1 epoch check | [`epoch_check`] |
 //! | 3.3 divergence | [`divergence`] |
 //! | 3.5 `ListOffsets` | [`list_offsets`] |
-//! | 4.1, 4.4 what is known of another replica | [`remote_replica`] |
+//! | 4.1, 4.4 the leader's view of a follower | [`remote_replica`] |
 //! | 4.3 high watermark | [`high_watermark`] |
 //! | 4.5 ISR | [`isr`] |
 //! | 4.6 produce | [`produce`] |
 //! | 4.7 controller | [`election`], [`alter_partition`], [`controller`] |
 //!
-//! The broker around them: [`broker`] (its disk, start and stop), `process` (one life of it), and the parts of that
-//! (`role_change`, `leading`, `serving`, `following`, `future`), with [`effects`] as its interface and [`message`] and
-//! [`metadata`] as what goes between brokers and controller.
+//! [`broker`] owns the files, and starts and stops the process. `process` holds a running broker's state, and
+//! `role_change`, `leading`, `serving`, `following` and `future` handle its inputs. [`effects`] defines those inputs
+//! and the outputs. [`message`] and [`metadata`] define what brokers and the controller exchange.
 //!
-//! There is no clock, no randomness and no thread in here. What differs between generations is a value in [`rules`]; what a
-//! fix undoes is a [`slip`].
+//! There is no clock, randomness or thread here. [`rules`] holds the differences between variants, and [`slip`] lists
+//! the mutants.
 
 pub mod alter_partition;
 pub mod broker;

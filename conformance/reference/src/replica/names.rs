@@ -1,5 +1,4 @@
-//! The numbers and names of replication that must not be mixed up. Offsets and leader epochs are
-//! the log's.
+//! Distinct types for replication's ids and counters. Offsets and leader epochs come from the `storage` module.
 
 use std::fmt;
 
@@ -7,40 +6,41 @@ use crate::storage::names::numbers;
 pub use crate::storage::names::{LeaderEpoch, Offset};
 
 numbers! {
-    /// A broker.
+    /// A broker's id (`node.id`).
     BrokerId(i32);
-    /// The incarnation of a broker's process, given when it registers. [`BrokerEpoch::UNKNOWN`] is of an old version.
+    /// Identifies one run of a broker, and is assigned when it registers. Old request versions have
+    /// [`BrokerEpoch::UNKNOWN`].
     BrokerEpoch(i64);
-    /// The version of a partition's record at the controller.
+    /// The version of the partition's state at the controller. It rises with every change.
     PartitionEpoch(i32);
-    /// The number by which a sender knows the reply to its request.
+    /// A correlation id, which matches a response to its request.
     Correlation(u64);
-    /// A produce request, as its sender calls it.
+    /// Identifies a produce request. The sender chooses it.
     ProduceId(u64);
-    /// A span of `replica.lag.time.max.ms`. Time passes nowhere else.
+    /// The current time, counted in periods of `replica.lag.time.max.ms`. Replication has no other clock.
     LagPeriod(u64);
 }
 
 impl BrokerEpoch {
-    /// The request is of a version that has no broker epoch.
+    /// The request's version has no broker epoch.
     pub const UNKNOWN: Self = Self(-1);
 }
 
 impl PartitionEpoch {
-    /// No record yet.
+    /// The value before the partition's first record.
     pub const NONE: Self = Self(-1);
 
-    /// The next version.
+    /// Returns the next partition epoch.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
     }
 }
 
-/// Who sends or receives a message.
+/// The sender or destination of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Node {
-    /// A broker.
+    /// The broker with this id.
     Broker(BrokerId),
     /// The active controller.
     Controller,

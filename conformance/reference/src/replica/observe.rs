@@ -1,4 +1,4 @@
-//! What a broker that runs shows of itself.
+//! Snapshots of a running broker's state, which traces compare.
 
 use std::collections::BTreeMap;
 
@@ -13,75 +13,75 @@ use crate::storage::log_read::Isolation;
 /// A replica's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ReplicaRole {
-    /// No metadata have come since the start.
+    /// The broker has received no metadata for the partition since it started.
     None,
-    /// It leads.
+    /// The broker leads the partition.
     Leader,
-    /// It follows, or would if there were a leader.
+    /// Another broker leads the partition, or there is no leader.
     Follower,
 }
 
-/// The state of a broker that runs.
+/// A snapshot of a running broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BrokerState {
-    /// Its role.
+    /// The broker's role for the partition.
     pub role: ReplicaRole,
-    /// The leader epoch that it has applied; [`LeaderEpoch::NONE`] before the first.
+    /// The latest applied leader epoch, or [`LeaderEpoch::NONE`] before the first.
     pub leader_epoch: LeaderEpoch,
-    /// The partition epoch that it has applied, or has from a reply.
+    /// The latest partition epoch from metadata or an `AlterPartition` response.
     pub partition_epoch: PartitionEpoch,
-    /// Its log.
+    /// The records from the log start offset on.
     pub log: Vec<LogRecord>,
-    /// The first offset of it.
+    /// The log start offset.
     pub log_start: Offset,
-    /// The end of it.
+    /// The log end offset.
     pub log_end: Offset,
-    /// Its high watermark.
+    /// The broker's own high watermark.
     pub high_watermark: Offset,
-    /// Its epochs.
+    /// The entries of the leader epoch cache.
     pub epochs: Vec<EpochEntry>,
-    /// What it knows as the leader.
+    /// The leader's state, or `None` unless the broker leads.
     pub leading: Option<LeadingState>,
-    /// Whether its fetcher has dropped the partition after an error.
+    /// True if the fetcher has marked the partition as failed.
     pub failed: bool,
-    /// The replica that is to replace it on another disk.
+    /// The future replica, while a move to the other disk is in progress.
     pub future: Option<FutureState>,
 }
 
-/// What a leader knows.
+/// The state that only a leader has.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LeadingState {
     /// The ISR that the controller has confirmed.
     pub isr: Vec<BrokerId>,
-    /// The ISR that it has proposed.
+    /// The proposed ISR, while a change is pending.
     pub pending_isr: Option<Vec<BrokerId>>,
-    /// The end of each other replica; -1 if that is not known.
+    /// Each follower's log end offset, or -1 if unknown.
     pub remotes: BTreeMap<BrokerId, Offset>,
-    /// Where its epoch began.
+    /// The leader's log end offset when its epoch began.
     pub epoch_start: Offset,
 }
 
-/// A future replica.
+/// A snapshot of a future replica.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FutureState {
-    /// Its log.
+    /// The records copied so far.
     pub log: Vec<LogRecord>,
-    /// Its high watermark.
+    /// The future log's own high watermark.
     pub high_watermark: Offset,
-    /// Its epochs.
+    /// The entries of its leader epoch cache.
     pub epochs: Vec<EpochEntry>,
-    /// Whether its disk is away.
+    /// True if its disk is offline.
     pub offline: bool,
 }
 
-/// All records of a log, from its start.
+/// Returns all records from the log start offset on.
 pub(super) fn log_records(log: &Log) -> Result<Vec<LogRecord>, LogError> {
     let bytes = read_to(log, log.log_start(), Isolation::LogEnd)?;
     let records = records::decode(&bytes).map_err(|e| LogError::corrupt(log.directory(), 0, e.fault))?;
     Ok(records.into_iter().filter(|record| record.offset >= log.log_start()).collect())
 }
 
-/// All batches from the one that holds `from` to the end of what may be read.
+/// Reads whole batches, from the one that contains `from` up to the limit of `isolation`.
 pub(super) fn read_to(log: &Log, from: Offset, isolation: Isolation) -> Result<Vec<u8>, LogError> {
     let mut bytes = Vec::new();
     let mut next = from;

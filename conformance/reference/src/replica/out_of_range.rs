@@ -1,33 +1,35 @@
-//! What a follower does whose offset its leader does not have (docs/replication.md 2.7; Kafka's
+//! A follower's recovery from `OFFSET_OUT_OF_RANGE` (docs/replication.md 2.7; Kafka's
 //! `AbstractFetcherThread#fetchOffsetAndTruncate`; KAFKA-7414).
 
 use super::names::Offset;
 
-/// What follows from where the leader's log ends.
+/// The follower's next action once it has the leader's log end offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AfterLatest {
-    /// The follower is ahead: it cuts there and goes on.
+    /// The follower is ahead of the leader. It truncates to this offset and resumes fetching.
     TruncateTo(Offset),
-    /// The leader's start is to be asked for.
+    /// The follower may be behind the leader's log start offset, so it requests that next.
     AskEarliest,
 }
 
-/// The leader's end is known.
+/// Compares the two log end offsets. A follower can be ahead, for example after an unclean election.
 #[must_use]
 pub fn after_latest(own_end: Offset, leader_end: Offset) -> AfterLatest {
     if leader_end < own_end { AfterLatest::TruncateTo(leader_end) } else { AfterLatest::AskEarliest }
 }
 
-/// What follows from where the leader's log begins.
+/// The follower's next action once it has the leader's log start offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AfterEarliest {
-    /// Where the follower's log begins anew, if it lies wholly before the leader's.
+    /// Set if the follower's log ends before the leader's starts. The follower then empties its log and restarts it at
+    /// this offset.
     pub restart_at: Option<Offset>,
-    /// Where it fetches on.
+    /// The next fetch offset.
     pub fetch_from: Offset,
 }
 
-/// The leader's start is known.
+/// Compares the follower's log end offset with the leader's log start offset. If the leader has not deleted the next
+/// record, the follower just retries.
 #[must_use]
 pub fn after_earliest(own_end: Offset, leader_start: Offset) -> AfterEarliest {
     AfterEarliest {

@@ -1,11 +1,11 @@
-//! A broker's process: one replica of the partition, from its start to its end (docs/replication.md 10.1, 10.4).
+//! The in-memory state of a running broker, and the dispatch of its inputs (docs/replication.md 10.1 and 10.4).
 //!
-//! | Part | File |
+//! | Inputs | Module |
 //! | --- | --- |
 //! | metadata, and becoming leader or follower | `role_change` |
-//! | as the leader: high watermark, ISR | `leading` |
-//! | as the leader: requests of followers and clients | `serving` |
-//! | as a follower: replies, truncation | `following` |
+//! | as the leader: high watermark and ISR | `leading` |
+//! | as the leader: requests from followers and clients | `serving` |
+//! | as a follower: responses and truncation | `following` |
 //! | the future replica | `future` |
 
 use std::collections::BTreeMap;
@@ -28,27 +28,26 @@ use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::names::Millis;
 
-/// What a replica is.
+/// The broker's role for the partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Role {
-    /// Nothing yet: no metadata have come since the start.
+    /// No metadata for the partition has arrived since the start.
     None,
-    /// The leader.
     Leader(Leading),
-    /// A follower, of nobody while there is no leader.
+    /// A follower of this broker, or `None` while there is no leader.
     Follower(Option<BrokerId>),
 }
 
-/// What a leader knows.
+/// The state that only a leader has.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Leading {
-    /// Where its epoch began.
+    /// The log end offset when this leader epoch began.
     pub(super) epoch_start: Offset,
     pub(super) isr: IsrState,
     pub(super) remotes: BTreeMap<BrokerId, RemoteReplica>,
 }
 
-/// A produce request that waits.
+/// An `acks=all` request that waits until the high watermark reaches `required`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct PendingProduce {
     pub(super) id: ProduceId,
@@ -56,7 +55,7 @@ pub(super) struct PendingProduce {
     pub(super) required: Offset,
 }
 
-/// A broker that runs. See the module.
+/// A running broker. A crash loses everything here except the log's files.
 #[derive(Debug)]
 pub(super) struct Process {
     pub(super) setup: BrokerSetup,
@@ -67,24 +66,24 @@ pub(super) struct Process {
     pub(super) partition_epoch: PartitionEpoch,
     pub(super) brokers: Registrations,
     pub(super) now: LagPeriod,
-    /// Fetches with nothing to answer yet.
+    /// The fetches that are waiting for new records.
     pub(super) parked: Vec<Message>,
     pub(super) produces: Vec<PendingProduce>,
     pub(super) entry: Option<FetchEntry>,
-    /// Whether the partition was dropped from its fetcher after an error.
+    /// True if the fetcher dropped the partition after an error.
     pub(super) failed: bool,
     pub(super) outstanding: BTreeMap<BrokerId, Outstanding>,
-    /// The proposal at the controller, which outlives the leadership that made it.
+    /// The `AlterPartition` request in flight. It can outlive the leadership in which it was sent.
     pub(super) proposal: Option<SentProposal>,
     pub(super) next_correlation: Correlation,
     pub(super) future: Future,
-    /// Whether the high watermark has risen in this step.
+    /// True if the high watermark has risen in this step.
     pub(super) has_risen: bool,
     pub(super) effects: Effects,
 }
 
 impl Process {
-    /// Handles one input. After an error of the file system the process is dead.
+    /// Handles one input. After a storage error, the caller must discard the process.
     pub(super) fn handle(&mut self, input: Input) -> Result<Effects, LogError> {
         self.effects = Effects::default();
         match input {
@@ -113,7 +112,7 @@ impl Process {
             Input::DiskOnline => self.disk_online(),
         }
         if std::mem::take(&mut self.has_risen) {
-            // Their checks run again, though a risen high watermark alone answers no follower.
+            // Kafka rechecks parked fetches here, although a higher high watermark alone does not complete them.
             self.complete_parked()?;
         }
         self.run_fetcher()?;
@@ -144,7 +143,7 @@ impl Process {
                 self.on_alter_partition_reply(message);
                 Ok(())
             }
-            // Only the controller takes it.
+            // Only the controller handles this request.
             Content::AlterPartition(_) => Ok(()),
         }
     }
@@ -165,7 +164,7 @@ impl Process {
         effective_min_isr(self.setup.min_isr, self.setup.replicas.len())
     }
 
-    /// The log's time: nothing here is decided by it.
+    /// Returns the time for log operations. It is constant, because replication does not depend on it.
     pub(super) const fn clock() -> Millis {
         Millis(0)
     }

@@ -1,21 +1,22 @@
-//! What becomes of a produce request (docs/replication.md 4.6; Kafka's `Partition#appendRecordsToLeader`,
-//! `#checkEnoughReplicasReachOffset`, `DelayedProduce`).
+//! The checks of a produce request before and after the append (docs/replication.md 4.6; Kafka's
+//! `Partition#appendRecordsToLeader`, `#checkEnoughReplicasReachOffset` and `DelayedProduce`).
 
 use super::error::ErrorCode;
 use super::names::Offset;
 
-/// How many replicas are to have the records before the answer.
+/// The producer's `acks` setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Acks {
-    /// 0: nobody waits.
+    /// `acks=0`: there is no response.
     None,
-    /// 1: the leader.
+    /// `acks=1`: the leader responds after its own append.
     Leader,
-    /// -1: all in sync.
+    /// `acks=all`: the leader responds once the whole ISR has the records.
     All,
 }
 
-/// Whether the records may be appended.
+/// Checks that the broker may append. It must be the leader, and `acks=all` needs a confirmed ISR of at least
+/// `min_isr`.
 pub fn check_produce(is_leader: bool, acks: Acks, committed_isr: usize, min_isr: usize) -> Result<(), ErrorCode> {
     match acks {
         _ if !is_leader => Err(ErrorCode::NotLeaderOrFollower),
@@ -24,7 +25,7 @@ pub fn check_produce(is_leader: bool, acks: Acks, committed_isr: usize, min_isr:
     }
 }
 
-/// The answer to a request that waits for all in sync; `None` while it waits.
+/// Returns the response to an `acks=all` request, or `None` while the high watermark is below `required`.
 #[must_use]
 pub fn check_replicated(
     required: Offset,

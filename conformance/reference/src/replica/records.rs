@@ -1,4 +1,4 @@
-//! Records as traces see them, from and to Kafka's bytes.
+//! Converts between the simple records in traces and Kafka's record batches.
 
 use crate::storage::batch_builder::{BatchBuilder, BatchHeader};
 use crate::storage::batch_reader::{BatchReader, LogBatch};
@@ -8,18 +8,18 @@ use crate::storage::legacy;
 use crate::storage::names::{LeaderEpoch, Millis, Offset};
 use crate::storage::record::Record;
 
-/// A record of a log.
+/// A record with only the fields that replication traces compare.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct LogRecord {
-    /// Its place.
+    /// The record's offset in the log.
     pub offset: Offset,
-    /// The epoch of the leader that appended it; [`LeaderEpoch::NONE`] in a format older than 2.
+    /// The leader epoch in which it was written, or [`LeaderEpoch::NONE`] in message formats before 2.
     pub epoch: LeaderEpoch,
-    /// Its value.
+    /// The record's value. A null value is read as empty.
     pub value: Vec<u8>,
 }
 
-/// The epoch of a batch; none in a format older than 2.
+/// Returns a batch's leader epoch, or [`LeaderEpoch::NONE`] in message formats before 2.
 #[must_use]
 pub fn epoch_of(batch: &LogBatch<'_>) -> LeaderEpoch {
     match batch {
@@ -28,7 +28,7 @@ pub fn epoch_of(batch: &LogBatch<'_>) -> LeaderEpoch {
     }
 }
 
-/// The records of whole batches.
+/// Decodes a sequence of whole batches into records.
 pub fn decode(batches: &[u8]) -> Result<Vec<LogRecord>, BatchError> {
     let mut records = Vec::new();
     for batch in BatchReader::new(batches) {
@@ -44,7 +44,7 @@ pub fn decode(batches: &[u8]) -> Result<Vec<LogRecord>, BatchError> {
     Ok(records)
 }
 
-/// Batches of these records, a new one wherever the epoch changes.
+/// Encodes records, starting a new batch wherever the epoch changes.
 pub fn encode(records: &[LogRecord]) -> Result<Vec<u8>, BatchError> {
     let mut bytes = Vec::new();
     for batch in records.chunk_by(|a, b| a.epoch == b.epoch) {
@@ -53,7 +53,8 @@ pub fn encode(records: &[LogRecord]) -> Result<Vec<u8>, BatchError> {
     Ok(bytes)
 }
 
-/// One batch of these records, with the epoch of the first: without one, in the message format 1.
+/// Encodes records as one batch with the first record's epoch. If that record has no epoch, the batch uses message
+/// format 1.
 pub fn encode_batch(records: &[LogRecord]) -> Result<Vec<u8>, BatchError> {
     let Some(first) = records.first() else { return Ok(Vec::new()) };
     if first.epoch == LeaderEpoch::NONE {
@@ -67,7 +68,7 @@ pub fn encode_batch(records: &[LogRecord]) -> Result<Vec<u8>, BatchError> {
     BatchBuilder::new(header).records(records.iter().map(of)).build()
 }
 
-/// A record whose time is its offset: time passes with the log, and with nothing else.
+/// Creates a record whose timestamp equals its offset, so that lookups by time need no clock.
 pub(super) fn timed(offset: Offset, value: &[u8]) -> Record {
     Record::new(offset, Millis(offset.0), None, Some(value))
 }

@@ -1,46 +1,47 @@
-//! What a leader remembers of another replica (docs/replication.md 4.1, 4.2, 4.4; Kafka's `Replica`).
+//! The leader's view of one follower (docs/replication.md 4.1, 4.2 and 4.4; Kafka's `Replica`).
 
 use super::names::{BrokerEpoch, LagPeriod, Offset};
 
-/// What is known of another replica. See the module.
+/// A follower's progress, as the leader derives it from fetch requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct RemoteReplica {
-    /// Its end: the offset of its last fetch.
+    /// The follower's log end offset, which is the offset of its last fetch.
     pub end: Option<Offset>,
-    /// The first offset of its log.
+    /// The follower's log start offset.
     pub log_start: Option<Offset>,
-    /// The leader's end when it last fetched.
+    /// The leader's log end offset at the follower's last fetch.
     pub leader_end_at_last_fetch: Offset,
-    /// When it last fetched.
+    /// The time of the last fetch.
     pub last_fetch: Option<LagPeriod>,
-    /// When it last had all that the leader had.
+    /// The last time at which the follower had all of the leader's records.
     pub last_caught_up: Option<LagPeriod>,
-    /// The incarnation that fetched.
+    /// The broker epoch in the last fetch.
     pub broker_epoch: Option<BrokerEpoch>,
 }
 
-/// A fetch, as far as the leader counts it.
+/// A successful fetch, from which the leader updates the follower's progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CountedFetch {
-    /// The follower's end.
+    /// The fetch offset, which is the follower's log end offset.
     pub offset: Offset,
-    /// The first offset of its log.
+    /// The follower's log start offset.
     pub log_start: Offset,
-    /// The leader's end before the read.
+    /// The leader's log end offset before the read.
     pub leader_end: Offset,
-    /// The time.
+    /// The time of the fetch.
     pub now: LagPeriod,
-    /// The incarnation that fetched.
+    /// The broker epoch in the request.
     pub broker_epoch: BrokerEpoch,
 }
 
 impl RemoteReplica {
-    /// Counts a fetch. Its end may go down.
+    /// Returns the state after a fetch. The log end offset can fall, because the follower may have truncated.
     #[must_use]
     pub fn fetched(self, fetch: CountedFetch) -> Self {
         let caught_up = match () {
             () if fetch.offset >= fetch.leader_end => self.last_caught_up.max(Some(fetch.now)),
-            // It has what there was when it fetched before: it had caught up then.
+            // Under steady writes a follower may never reach our current log end. It now has everything that we had at
+            // its previous fetch, so it counts as caught up at that time.
             () if fetch.offset >= self.leader_end_at_last_fetch => self.last_caught_up.max(self.last_fetch),
             () => self.last_caught_up,
         };
@@ -54,13 +55,15 @@ impl RemoteReplica {
         }
     }
 
-    /// A leadership begins in which nothing is known of it.
+    /// Returns the state for a new leader, which does not know the follower's position. An ISR member gets a full lag
+    /// period to fetch.
     #[must_use]
     pub fn new_leadership(in_isr: bool, now: LagPeriod) -> Self {
         Self { last_caught_up: in_isr.then_some(now), ..Self::default() }
     }
 
-    /// The leader goes on in a later epoch, and what it knows stays.
+    /// Returns the state for a leader that continues in a new epoch. It keeps the follower's position and restarts the
+    /// lag period.
     #[must_use]
     pub fn same_leader(self, in_isr: bool, now: LagPeriod, epoch_start: Offset) -> Self {
         Self {
@@ -71,7 +74,7 @@ impl RemoteReplica {
         }
     }
 
-    /// Whether it has all, or had it within `replica.lag.time.max.ms`.
+    /// Returns true if the follower has all of the leader's records, or had them within `replica.lag.time.max.ms`.
     #[must_use]
     pub fn is_caught_up(&self, leader_end: Offset, now: LagPeriod) -> bool {
         self.end == Some(leader_end) || self.last_caught_up == Some(now)

@@ -1,8 +1,8 @@
-//! Applying the controller's records: becoming leader or follower (docs/replication.md 4.2, 2.2; Kafka's
-//! `Partition#makeLeader`, `#makeFollower`, `ReplicaManager#applyDelta`, `TopicDelta`).
+//! Applies metadata records, which make the broker a leader or a follower (docs/replication.md 4.2 and 2.2; Kafka's
+//! `Partition#makeLeader`, `#makeFollower`, `ReplicaManager#applyDelta` and `TopicDelta`).
 //!
-//! All records of a delta are applied as one step, of which only the last state of the partition is seen: an epoch in
-//! between, in which another broker led, leaves no trace.
+//! A delta is applied in one step, and only its last partition state counts. A broker can therefore miss an epoch in
+//! which another broker was the leader.
 
 use std::collections::BTreeMap;
 
@@ -32,6 +32,7 @@ impl Process {
             }
         }
         let Some((record, partition_epoch)) = last else { return Ok(()) };
+        // An `AlterPartition` response can overtake metadata, so this state may already be outdated.
         if partition_epoch < self.partition_epoch {
             return Ok(());
         }
@@ -58,6 +59,8 @@ impl Process {
             Role::None | Role::Follower(_) => (false, None),
         };
         let later_epoch = epoch > self.leader_epoch;
+        // A record that we already have from an `AlterPartition` response says nothing about a later proposal. Kafka
+        // still drops that proposal, and the fixed variant keeps it.
         let is_known = !later_epoch && partition_epoch == self.partition_epoch;
         let keeps_proposal = is_known && self.setup.rules.pending_proposal == PendingProposal::Kept;
         let (epoch_start, known, proposal) = match before {
@@ -65,10 +68,12 @@ impl Process {
             None => (self.log.end_offset(), BTreeMap::new(), None),
         };
         let epoch_start = if later_epoch { self.log.end_offset() } else { epoch_start };
+        // Cache the epoch before any append, so that we can tell followers where the previous epoch ends.
         if later_epoch && self.marks_epoch() {
             self.log.assign_epoch(epoch)?;
         }
         let keeps = was_leader && self.keeps_remote_state(epoch);
+        // Mutant: `SameEpochResetsRemotes` forgets the followers' positions without a new epoch (KAFKA-13790).
         let keeps = keeps && (later_epoch || !self.slips(Slip::SameEpochResetsRemotes));
         let resets = later_epoch || self.slips(Slip::SameEpochResetsRemotes);
         let others = self.setup.replicas.iter().copied().filter(|replica| *replica != self.setup.broker);
@@ -94,14 +99,16 @@ impl Process {
     }
 
     fn marks_epoch(&self) -> bool {
+        // Mutant: `EpochNotMarked` caches the epoch only with its first record (KAFKA-7415).
         self.setup.rules.epoch_mark == EpochMark::AtElection && !self.slips(Slip::EpochNotMarked)
     }
 
-    /// Whether a broker that led when it last looked, and leads now, knows the others still.
+    /// Returns true if a broker that was already the leader keeps its followers' positions in `epoch`.
     fn keeps_remote_state(&self, epoch: LeaderEpoch) -> bool {
         match self.setup.rules.remote_state {
+            // Kafka keeps them even across a skipped epoch, which can lose acknowledged records.
             RemoteState::Kept => true,
-            // Two steps or more may hide a leader to which the others have cut their logs.
+            // Another broker may have led in a skipped epoch, and the followers may have truncated to its log.
             RemoteState::KeptIfNext => epoch.0 == self.leader_epoch.0.saturating_add(1) || epoch == self.leader_epoch,
             RemoteState::Forgotten => false,
         }
@@ -120,6 +127,8 @@ impl Process {
         if !later_epoch {
             return Ok(());
         }
+        // The new leader may lack these records, so a later high watermark must not acknowledge them.
+        // Mutant: `PendingSurvivesDemotion` keeps the requests waiting.
         if !self.slips(Slip::PendingSurvivesDemotion) {
             for pending in std::mem::take(&mut self.produces) {
                 self.effects.completed_produces.push((pending.id, Err(ErrorCode::NotLeaderOrFollower)));
@@ -127,22 +136,25 @@ impl Process {
         }
         let same_leader = record.leader.is_some() && record.leader == old_leader;
         match record.leader {
-            // Off every fetcher, and off the list of those that were given up (`AbstractFetcherManager`).
+            // Without a leader, remove the partition from its fetcher and from the failed set
+            // (`AbstractFetcherManager`).
             None => {
                 self.entry = None;
                 self.failed = false;
             }
             Some(leader) if same_leader && self.follows_only_new_leader() => self.stay_with(leader),
+            // Even the same leader may have truncated in an epoch that we missed, so start over.
             Some(leader) => self.follow(leader)?,
         }
         Ok(())
     }
 
     fn follows_only_new_leader(&self) -> bool {
+        // Mutant: `FollowsOnlyNewLeader` restores this rule from before KIP-101 (KAFKA-7164).
         self.setup.rules.truncation == Truncation::HighWatermark || self.slips(Slip::FollowsOnlyNewLeader)
     }
 
-    /// The leader's name is the same, and nothing begins anew: before KAFKA-7164.
+    /// Keeps fetching from the same leader in its new epoch without truncating, as before KAFKA-7164.
     fn stay_with(&mut self, leader: BrokerId) {
         if let Some(entry) = &mut self.entry {
             entry.leader = leader;
@@ -168,7 +180,7 @@ impl Process {
         Ok(())
     }
 
-    /// Tells of a truncation that goes below the own high watermark, before it happens.
+    /// Reports a truncation below the high watermark. Call it before truncating.
     pub(super) fn note_truncation(&mut self, to: super::names::Offset) {
         let high_watermark = self.log.high_watermark();
         if to < high_watermark {

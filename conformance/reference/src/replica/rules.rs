@@ -1,5 +1,5 @@
-//! What differs between generations of Kafka's replication, and what a repair changes (docs/replication.md 0.1, 2.3 to
-//! 2.6, 10.3). A broker has its own rules, so that a cluster may be in the middle of an upgrade.
+//! The rules that differ between versions of Kafka's replication and its proposed fixes (docs/replication.md 0.1, 2.3
+//! to 2.6 and 10.3). Each broker has its own rules, so a cluster can be in the middle of a rolling upgrade.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -8,165 +8,168 @@ use strum::{IntoStaticStr, VariantArray};
 use super::message::EpochRequestVersion;
 use super::slip::Slip;
 
-/// How a follower finds where its log leaves the leader's.
+/// The way in which a follower finds where its log diverges from the leader's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Truncation {
-    /// It cuts at its own high watermark, without asking: before KIP-101.
+    /// It truncates to its own high watermark without a request, as before KIP-101.
     HighWatermark,
-    /// It asks once, and cuts at the leader's offset: KIP-101.
+    /// It sends one `OffsetsForLeaderEpoch` request, and truncates to the returned offset (KIP-101).
     LeaderOffset,
-    /// It asks until the epochs agree: KIP-279.
+    /// It repeats the request until the response has an epoch that both logs contain (KIP-279).
     EpochExchange,
-    /// The leader tells it in the reply to a fetch: KIP-595, Kafka 2.7 and later.
+    /// The leader reports the divergence in its fetch response (KIP-595, since Kafka 2.7).
     OnFetch,
 }
 
-/// When a leader's epoch gets its entry.
+/// The moment at which a leader adds its epoch to the epoch cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum EpochMark {
-    /// With the first batch: KIP-101.
+    /// With the epoch's first batch (KIP-101).
     AtFirstAppend,
-    /// With the election: KAFKA-7415.
+    /// As soon as it becomes the leader (KAFKA-7415).
     AtElection,
 }
 
-/// Which epoch a request is compared by.
+/// The epoch with which a leader checks a follower's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Fencing {
-    /// None: before KIP-320.
+    /// Requests have no epoch, as before KIP-320.
     None,
-    /// The one before the offset, in the leader's log: KIP-320's first try.
+    /// The epoch of the follower's last record is compared with the leader's log, as in the first draft of KIP-320.
     ExpectedEpoch,
-    /// The one that the requester is in: KIP-320.
+    /// The sender's current leader epoch must equal the leader's (KIP-320).
     CurrentEpoch,
 }
 
-/// What a reply must have in common with the follower's entry to be used.
+/// The fields of a fetch request that must still match the fetcher's entry when the response arrives.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ReplyMatch {
-    /// The offset: Kafka 2.7 to 3.9.0, and 4.0.0 (KAFKA-18991).
+    /// Only the offset, as in Kafka 2.7 to 3.9.0, and 4.0.0 (KAFKA-18991).
     Offset,
-    /// The offset and the leader epoch: Kafka 4.1 and later.
+    /// The offset and the leader epoch, since Kafka 3.9.1, 4.0.1 and 4.1.
     OffsetAndEpoch,
 }
 
-/// What of a fetch reply a follower appends.
+/// The batches of a fetch response that a follower appends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Appended {
-    /// All.
+    /// All batches.
     All,
-    /// What comes before the first batch of a later epoch than the follower's own: KAFKA-18723, since 3.9.1 and 4.0.1.
+    /// The batches before the first one with an epoch above the follower's leader epoch (KAFKA-18723, since 3.9.1 and
+    /// 4.0.1).
     UpToOwnEpoch,
 }
 
-/// What a leader that is elected again keeps of what it knows of the others.
+/// The handling of the followers' positions when a leader stays the leader in a new epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum RemoteState {
-    /// All, if it led when it last looked: Kafka 3.3 and later.
+    /// They are kept, as in Kafka 3.3 and later.
     Kept,
-    /// All, if no epoch lies in between, in which another could have led.
+    /// They are kept only if the epoch rose by one, so that no other broker can have led in between.
     KeptIfNext,
-    /// Nothing.
+    /// They are always reset.
     Forgotten,
 }
 
-/// What becomes of a leader's proposal when a record comes that it knows already, from the reply to an earlier one.
+/// The handling of a pending ISR change when metadata repeats a state that the leader already has from an
+/// `AlterPartition` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum PendingProposal {
-    /// It is forgotten, as with any record, though the controller may have it already: Kafka 3.0 and later.
+    /// The leader discards the change although the controller may apply it, as in Kafka 3.0 and later.
     Forgotten,
-    /// It stays: the record says nothing new.
+    /// The change stays pending.
     Kept,
 }
 
-/// Where a follower fetches on from after a cut inside of a batch.
+/// The fetch offset after a truncation in the middle of a batch, which removes the whole batch (docs/replication.md
+/// 2.8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum BatchCut {
-    /// From the offset that was asked for, which the log cannot take: Kafka.
+    /// The requested truncation offset, as in Kafka. The leader's batch then starts below it, and cannot be appended.
     Target,
-    /// From the start of the batch that went.
+    /// The base offset of the removed batch.
     ActualCut,
 }
 
-/// How the replica that replaces another on a disk of the same broker begins (docs/replication.md 2.10).
+/// The way in which a future replica finds where it diverges from the current replica (docs/replication.md 2.10).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FutureReplica {
-    /// It asks until the epochs agree: KIP-279.
+    /// It compares epochs until both logs agree (KIP-279).
     EpochExchange,
-    /// It is told where the current replica cuts, and asks nothing.
+    /// It truncates only when the current replica marks it for truncation.
     MarkOnly,
-    /// It asks once, and cuts at the current replica's offset.
+    /// It requests one epoch end offset, and truncates to that.
     LeaderOffset,
 }
 
 /// The rules of one broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// How a follower cuts.
+    /// The follower's truncation protocol.
     pub truncation: Truncation,
-    /// When a leader marks its epoch.
+    /// The moment at which a leader caches its epoch.
     pub epoch_mark: EpochMark,
-    /// Which epoch a request has, and is compared by.
+    /// The epoch that requests carry and the leader checks.
     pub fencing: Fencing,
-    /// The largest version of `OffsetsForLeaderEpoch` that is understood.
+    /// The highest version of `OffsetsForLeaderEpoch` that the broker supports.
     pub understands: EpochRequestVersion,
-    /// The version that is sent, by the inter-broker protocol.
+    /// The version that it sends, which the inter-broker protocol selects.
     pub sends: EpochRequestVersion,
-    /// Which replies are used.
+    /// The check that discards late fetch responses.
     pub reply_match: ReplyMatch,
-    /// What of a reply is appended.
+    /// The fetched batches that a follower appends.
     pub appended: Appended,
-    /// What a re-elected leader remembers.
+    /// A re-elected leader's handling of its followers' positions.
     pub remote_state: RemoteState,
-    /// What a record that is known already does to a proposal.
+    /// The handling of a pending ISR change when metadata repeats a known state.
     pub pending_proposal: PendingProposal,
-    /// Where a follower goes on.
+    /// The fetch offset after a truncation inside a batch.
     pub batch_cut: BatchCut,
-    /// How a future replica begins.
+    /// The future replica's truncation protocol.
     pub future: FutureReplica,
-    /// One slip.
+    /// The active mutant, if any.
     pub slip: Option<Slip>,
 }
 
-/// A set of rules with a name.
+/// The named variants of replication.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum ReplicationRules {
-    /// Before KIP-101.
+    /// Followers truncate to their high watermark, as before KIP-101.
     HighWatermark,
-    /// KIP-101: Kafka 0.11.
+    /// Followers ask once where their latest epoch ends (KIP-101, Kafka 0.11).
     #[strum(serialize = "kip-101")]
     Kip101,
-    /// KIP-279 with KAFKA-7415.
+    /// Followers ask until both logs have the epoch (KIP-279). It includes the fix for KAFKA-7415.
     #[strum(serialize = "kip-279")]
     Kip279,
-    /// A draft of KIP-320.
+    /// The first draft of KIP-320, in which a fetch has the epoch of the follower's last record.
     #[strum(serialize = "kip-320-first-try")]
     Kip320FirstTry,
-    /// KIP-320's code while the inter-broker protocol is below 2.0.
+    /// A broker with KIP-320, in a cluster whose inter-broker protocol is still below 2.0.
     #[strum(serialize = "kip-320-below-ibp-2.0")]
     Kip320BelowIbp20,
-    /// KIP-320: Kafka 2.1.
+    /// Requests have the current leader epoch (KIP-320, Kafka 2.1).
     #[strum(serialize = "kip-320")]
     Kip320,
-    /// Truncation on fetch as Kafka 2.8 to 4.0 have it: a late reply is used if the offset is the same.
+    /// Truncation on fetch as in Kafka 2.8 to 4.0.0, where a late response is used if its offset matches.
     #[strum(serialize = "kafka-4.0")]
     Kafka40,
     /// Kafka 4.4.0.
     #[strum(serialize = "kafka-4.4")]
     Kafka44,
-    /// The same, where a leader forgets what it knows if it may have missed another's epoch.
+    /// Kafka 4.4, but a re-elected leader resets its followers' positions if it skipped an epoch.
     RemoteStateRenewed,
-    /// The same, where a leader forgets with every epoch.
+    /// Kafka 4.4, but a leader resets its followers' positions in every new epoch.
     RemoteStateForgotten,
-    /// The same as `remote-state-renewed`, where a record that a leader knows already does not make it forget what it has
-    /// proposed since.
+    /// The fixed variant. It is `remote-state-renewed`, and a leader also keeps its pending ISR change when metadata
+    /// repeats a known state.
     ProposalKept,
-    /// The same, where a follower goes on from where its log really ends.
+    /// The fixed variant, but after truncating inside a batch, a follower fetches from that batch's base offset.
     BatchBaseAfterCut,
-    /// The same, where a future replica asks nothing.
+    /// The fixed variant, but a future replica never compares epochs.
     FutureReplicaMarked,
-    /// The same, where a future replica asks once.
+    /// The fixed variant, but a future replica requests only one epoch end offset.
     FutureReplicaAsksOnce,
 }
 
@@ -186,7 +189,8 @@ impl ReplicationRules {
         Self::ALL.iter().copied().find(|rules| rules.name() == name)
     }
 
-    /// What they are. Those before Kafka 4.0 have the repaired rules of a leader, so that each shows its own fault alone.
+    /// Returns the variant's rules. Variants older than `kafka-4.0` have the fixed variant's leader, so that each shows
+    /// only its own bug.
     #[must_use]
     pub const fn rules(self) -> Rules {
         use EpochRequestVersion::{V0, V1, V2, V3, V4};
@@ -227,7 +231,7 @@ impl ReplicationRules {
             Self::Kip320FirstTry => Rules { fencing: Fencing::ExpectedEpoch, ..kip_279 },
             Self::Kip320BelowIbp20 => Rules { fencing: Fencing::None, sends: V0, ..kip_320 },
             Self::Kip320 => kip_320,
-            // KAFKA-18723 came with KAFKA-18991.
+            // The fixes for KAFKA-18723 and KAFKA-18991 were released together, so this variant has neither.
             Self::Kafka40 => Rules {
                 reply_match: ReplyMatch::Offset,
                 appended: Appended::All,
@@ -246,7 +250,7 @@ impl ReplicationRules {
 }
 
 impl Rules {
-    /// These rules with one slip.
+    /// Returns these rules with one mutant active.
     #[must_use]
     pub const fn with(self, slip: Slip) -> Self {
         Self { slip: Some(slip), ..self }
@@ -262,9 +266,9 @@ impl Rules {
     }
 }
 
-/// The version of `OffsetsForLeaderEpoch` that a broker sends under an inter-broker protocol `MAJOR.MINOR-IVSTEP`
-/// (docs/replication.md 0.1; Kafka's `MetadataVersion#offsetForLeaderEpochRequestVersion`): version 1 from 2.0-IV0 on, 2 from
-/// 2.1-IV1, 3 from 2.3-IV1, 4 from 2.8-IV0.
+/// Returns the `OffsetsForLeaderEpoch` version for the inter-broker protocol `MAJOR.MINOR-IVSTEP` (docs/replication.md
+/// 0.1; Kafka's `MetadataVersion#offsetForLeaderEpochRequestVersion`). It is 1 from 2.0-IV0, 2 from 2.1-IV1, 3 from
+/// 2.3-IV1 and 4 from 2.8-IV0.
 #[must_use]
 pub const fn offset_for_leader_epoch_version(major: u16, minor: u16, step: u16) -> EpochRequestVersion {
     match (major, minor, step) {

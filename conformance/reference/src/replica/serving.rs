@@ -1,5 +1,5 @@
-//! What a leader answers followers and clients (docs/replication.md 3.1 to 3.5, 4.6; Kafka's `Partition#fetchRecords`,
-//! `ReplicaManager#fetchMessages`, `#appendRecords`, `DelayedFetch`).
+//! Serves the requests of followers and clients (docs/replication.md 3.1 to 3.5 and 4.6; Kafka's
+//! `Partition#fetchRecords`, `ReplicaManager#fetchMessages`, `#appendRecords` and `DelayedFetch`).
 
 use super::divergence::{FetchPosition, check_divergence};
 use super::effects::Answer;
@@ -26,11 +26,13 @@ use crate::storage::producer_append::AppendOrigin;
 use crate::storage::record::Record;
 
 impl Process {
-    /// The checks that come before every answer.
+    /// Checks the partition, leader epoch and role before any read.
     fn check_request(&self, requested: Option<LeaderEpoch>, leader_required: bool) -> Result<(), ErrorCode> {
         if self.role == Role::None {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
+        // Mutant: `RequestsNotFenced` skips the epoch check (KAFKA-6880), and `ZombieLeaderServes` accepts newer
+        // epochs.
         let compares = self.setup.rules.fencing == Fencing::CurrentEpoch && !self.slips(Slip::RequestsNotFenced);
         let is_later = requested.is_some_and(|requested| requested > self.leader_epoch);
         let requested = requested.filter(|_| compares && !(is_later && self.slips(Slip::ZombieLeaderServes)));
@@ -39,14 +41,18 @@ impl Process {
         check_leader_epoch(local, requested, leader_required)
     }
 
-    /// A follower's fetch is answered, counted, and kept if there is nothing to answer.
+    /// Handles a follower's fetch: reads the log, records the follower's position, and parks the request if there are
+    /// no new records.
     pub(super) fn serve_fetch(&mut self, message: Message) -> Result<(), LogError> {
         let Content::Fetch(request) = message.content else { return Ok(()) };
         let leader_end = self.log.end_offset();
         let mut answer = self.read_for(message.from, &request)?;
+        // The fetch offset shows that the follower has our records only if its log is a prefix of ours.
         let counted = match &answer {
             Ok(FetchReply { found: Fetched::Records(_), .. }) => true,
+            // Mutant: `DivergingFetchCounted` commits records that the follower lacks (KAFKA-13141).
             Ok(_) => self.slips(Slip::DivergingFetchCounted),
+            // Mutant: `FailedFetchCounted` records the offset of a rejected fetch (KAFKA-8400).
             Err(_) => self.slips(Slip::FailedFetchCounted),
         };
         if let (true, Node::Broker(follower)) = (counted, message.from)
@@ -55,6 +61,7 @@ impl Process {
             answer = Err(error);
         }
         if let (Ok(reply), true) = (&mut answer, self.slips(Slip::ReplyHasRaisedHighWatermark)) {
+            // Mutant: sends the high watermark from after the position was recorded.
             reply.high_watermark = self.log.high_watermark();
         }
         match &answer {
@@ -64,14 +71,15 @@ impl Process {
         Ok(())
     }
 
-    /// What there is for a fetch, without counting it: all checks, every time.
+    /// Runs all checks and builds a fetch response, without recording the follower's position. A parked fetch repeats
+    /// this.
     fn read_for(&self, from: Node, request: &FetchRequest) -> Result<Result<FetchReply, ErrorCode>, LogError> {
         if let Err(error) = self.check_request(request.current_leader_epoch, true) {
             return Ok(Err(error));
         }
         let is_replica = matches!(from, Node::Broker(broker) if self.setup.replicas.contains(&broker));
         if !is_replica {
-            // The follower may know of a reassignment before its leader does (KAFKA-13837, KAFKA-14078).
+            // The follower may have learned of a reassignment before us (KAFKA-13837, KAFKA-14078).
             let with_epoch = request.current_leader_epoch.is_some();
             let error = if with_epoch { ErrorCode::UnknownLeaderEpoch } else { ErrorCode::NotLeaderOrFollower };
             return Ok(Err(error));
@@ -95,7 +103,7 @@ impl Process {
         reply(Fetched::Records(read_to(&self.log, request.offset, Isolation::LogEnd)?))
     }
 
-    /// Looks again at the fetches that wait, and answers those for which there is something to say.
+    /// Rechecks the parked fetches, and completes those that now have records, a divergence or an error.
     pub(super) fn complete_parked(&mut self) -> Result<(), LogError> {
         for message in std::mem::take(&mut self.parked) {
             let Content::Fetch(request) = message.content else { continue };
@@ -122,17 +130,19 @@ impl Process {
         Ok(())
     }
 
-    /// Where an epoch ends in this log.
+    /// Returns this log's largest epoch up to `epoch`, and the offset at which it ends.
     pub(super) fn end_of_epoch(&self, epoch: LeaderEpoch) -> EpochEnd {
         let cache = self.log.epochs().cache();
         let log_end = self.log.end_offset();
         let is_future = cache.latest().is_some_and(|latest| epoch > latest);
         let end = match self.setup.rules.truncation {
+            // Mutant: an epoch that we have not reached ends at our log end, instead of being undefined.
             _ if is_future && self.slips(Slip::FutureEpochEndsAtLogEnd) => EpochEnd { epoch, end_offset: log_end },
             Truncation::HighWatermark | Truncation::LeaderOffset => cache.end_offset_before_7415(epoch, log_end),
             Truncation::EpochExchange | Truncation::OnFetch => cache.end_offset_for(epoch, log_end),
         };
         if self.slips(Slip::AnswerHasCurrentEpoch) && end.is_defined() {
+            // Mutant: reports the current leader epoch instead of the epoch that ends.
             return EpochEnd { epoch: self.leader_epoch, ..end };
         }
         end
@@ -144,6 +154,7 @@ impl Process {
             return Err(ErrorCode::UnsupportedVersion);
         }
         match self.check_request(request.current_leader_epoch, true) {
+            // Mutant: responds although this broker is not the leader.
             Err(ErrorCode::NotLeaderOrFollower) if self.slips(Slip::NonLeaderAnswersEpochEnd) => {}
             checked => checked?,
         }
@@ -217,6 +228,7 @@ impl Process {
 
     pub(super) fn produce(&mut self, id: ProduceId, values: &[Vec<u8>], acks: Acks) -> Result<(), LogError> {
         let committed = self.leading().map(|leading| leading.isr.committed().len());
+        // Mutant: `MinIsrNotChecked` appends although the ISR is too small.
         let min_isr = if self.slips(Slip::MinIsrNotChecked) { 0 } else { self.min_isr() };
         if let Err(error) = check_produce(committed.is_some(), acks, committed.unwrap_or(0), min_isr) {
             self.effects.answer = Some(Answer::Refused(error)).filter(|_| acks != Acks::None);
@@ -226,13 +238,13 @@ impl Process {
         let base = self.log.end_offset();
         let appended = self.append_as_leader(values)?;
         match acks {
-            // Nothing is ever said.
+            // `acks=0` gets no response.
             Acks::None => {}
             Acks::Leader => self.effects.answer = Some(Answer::Produced(base)),
             Acks::All => self.produces.push(PendingProduce { id, base, required: appended.last_offset.next() }),
         }
         self.raise_high_watermark();
-        // One that need not wait is answered like any request.
+        // If the append itself raised the high watermark, the `acks=all` response is immediate.
         let own = |completed: &(ProduceId, Result<Offset, ErrorCode>)| completed.0 == id;
         if let Some(at) = self.effects.completed_produces.iter().position(own) {
             let (_, answer) = self.effects.completed_produces.remove(at);

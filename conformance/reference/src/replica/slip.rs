@@ -1,8 +1,8 @@
-//! Single slips of replication, each the undoing of one guard or one fix: what a test suite for replicas has to catch
-//! (docs/replication.md 8, 10.3; the review of PR #4882).
+//! The mutants of replication. Each disables one check or reverts one fix, and a good test suite must detect it
+//! (docs/replication.md 8 and 10.3). Several come from the review of Kafka PR 4882, which implemented KIP-279.
 //!
-//! A slip is used at one place in the code. Where a fix is also a rule of some generation, the older value of that rule in
-//! [`Rules`](super::rules::Rules) is the slip.
+//! If a fix also distinguishes two variants, the older value in [`Rules`](super::rules::Rules) has the same effect as
+//! its mutant.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -13,115 +13,117 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Slip {
-    // 1.3, 1.4: the epoch cache
-    /// KAFKA-7415: a leader does not mark its epoch before it writes.
+    // The epoch cache (docs/replication.md 1.3 and 1.4).
+    /// A new leader does not cache its epoch until its first append (KAFKA-7415).
     EpochNotMarked,
-    /// KAFKA-10706: a truncation that cuts nothing leaves an empty epoch at the end.
+    /// A truncation that removes no record leaves an empty epoch in the cache (KAFKA-10706).
     EmptyEpochKept,
-    /// Redpanda #11864: an epoch that nobody had yet ends at the log's end.
+    /// An epoch above the leader's latest ends at the log end, instead of being undefined (Redpanda issue 11864).
     FutureEpochEndsAtLogEnd,
-    /// Redpanda #12063: an answer has the current epoch instead of the one that ends.
+    /// An epoch end offset is returned with the current leader epoch instead of the one that ends (Redpanda issue
+    /// 12063).
     AnswerHasCurrentEpoch,
-    // 2.2, 2.5 to 2.7: the follower
-    /// KAFKA-7164: only another leader makes a follower begin anew, not a later epoch of the same.
+    // The follower (docs/replication.md 2.2 and 2.5 to 2.7).
+    /// A follower does not check for divergence when the same broker leads in a new epoch (KAFKA-7164).
     FollowsOnlyNewLeader,
-    /// 2.11: the follower cuts at the leader's offset, whatever its own epochs say.
+    /// A follower truncates to the leader's end offset without consulting its own epoch cache.
     OwnEpochsIgnored,
-    /// PR #4882: an answer without an epoch sends the follower to its high watermark.
+    /// A follower truncates to its high watermark if the response has no epoch (PR 4882).
     NoEpochMeansHighWatermark,
-    /// PR #4882: the same if the follower knows no epoch.
+    /// A follower truncates to its high watermark if its own cache has no end for the response's epoch (PR 4882).
     NoOwnEpochMeansHighWatermark,
-    /// PR #4882: the offset of an answer without an epoch is bounded by the high watermark.
+    /// A follower truncates at least to its high watermark if the response has no epoch (PR 4882).
     NoEpochBoundedByHighWatermark,
-    /// PR #4882: a truncation that is not the last one is not bounded by the log's end.
+    /// An intermediate truncation is not limited by the follower's log end offset (PR 4882).
     IntermediateUnbounded,
-    /// PR #4882: the exchange ends after its first round.
+    /// A follower starts fetching after one response, even if its log lacks that response's epoch (PR 4882).
     OneRound,
-    /// PR #4882: a broker asks in the new version before the protocol is raised.
+    /// A follower sends its newest `OffsetsForLeaderEpoch` version regardless of the inter-broker protocol (PR 4882).
     AlwaysAsksInNewVersion,
-    /// KAFKA-7786: the answer to a question of an earlier epoch is used.
+    /// A follower uses an `OffsetsForLeaderEpoch` response from an earlier leader epoch (KAFKA-7786).
     LateEpochAnswerUsed,
-    /// KAFKA-18991: a late fetch reply is used if the offset is the same.
+    /// A follower uses a fetch response from an earlier leader epoch if the offset matches (KAFKA-18991).
     LateFetchReplyUsed,
-    /// KAFKA-14704: the high watermark of a diverging reply is used.
+    /// A follower takes the high watermark from a diverging response (KAFKA-14704).
     DivergingHighWatermarkUsed,
-    /// KAFKA-15510: an empty reply makes the follower forget its last epoch.
+    /// An empty fetch response clears the follower's last fetched epoch (KAFKA-15510).
     EmptyReplyForgetsEpoch,
-    /// KAFKA-18723: batches of a later epoch than the follower's own are appended.
+    /// A follower appends batches with an epoch above its current leader epoch (KAFKA-18723).
     LaterEpochAppended,
-    /// KAFKA-9491: the high watermark stays where it was when the whole log goes.
+    /// A follower keeps its old high watermark when it resets its log (KAFKA-9491).
     FullTruncationKeepsHighWatermark,
-    /// 2.7: a follower ahead of its leader's end does not cut.
+    /// After `OFFSET_OUT_OF_RANGE`, a follower that is ahead of the leader does not truncate.
     EndBeyondLeaderKept,
-    /// 3.6: a fenced follower asks again and again.
+    /// A follower retries after `FENCED_LEADER_EPOCH` instead of waiting for metadata.
     FencedRetries,
-    // 3: requests
-    /// KAFKA-6880: the leader epoch of a request is not compared.
+    // Requests (docs/replication.md 3).
+    /// A broker does not check a request's leader epoch (KAFKA-6880).
     RequestsNotFenced,
-    /// 3.1 row 2: a leader serves a requester that is in a later epoch.
+    /// A stale leader serves a request with a newer leader epoch.
     ZombieLeaderServes,
-    /// Redpanda #5435: a broker that does not lead answers where an epoch ends.
+    /// A follower responds to `OffsetsForLeaderEpoch` (Redpanda issue 5435).
     NonLeaderAnswersEpochEnd,
-    /// KAFKA-12996: divergence is told before the offset is compared with the log's start.
+    /// A fetch below the log start offset gets a diverging epoch instead of `OFFSET_OUT_OF_RANGE` (KAFKA-12996).
     DivergenceBelowLogStart,
-    /// 3.3 row 3: the offset alone is compared, not the epoch.
+    /// The divergence check compares only offsets, and misses an epoch that the leader never had.
     DivergenceByOffsetAlone,
-    /// 3.2: the reply has the high watermark after the request was counted.
+    /// A fetch response has the high watermark from after the follower's position was recorded.
     ReplyHasRaisedHighWatermark,
-    /// KIP-207: the end is told before the high watermark is in the current epoch.
+    /// A leader returns the latest offset before its high watermark has reached the epoch start (KIP-207).
     LatestBeforeEpochStart,
-    /// Redpanda #30101: the start of the log is told with the current epoch.
+    /// `ListOffsets` returns the current leader epoch for the earliest offset (Redpanda issue 30101).
     EarliestHasCurrentEpoch,
-    // 4.3 to 4.6: the leader
-    /// KAFKA-13141: a fetch that diverges counts as progress.
+    // The leader (docs/replication.md 4.2 to 4.6).
+    /// The leader records the position of a diverging fetch (KAFKA-13141).
     DivergingFetchCounted,
-    /// KAFKA-8400: a fetch that fails counts as progress.
+    /// The leader records the position of a failed fetch (KAFKA-8400).
     FailedFetchCounted,
-    /// KAFKA-15583: the high watermark rises with too few replicas in sync.
+    /// The high watermark rises while the ISR is below `min.insync.replicas` (KAFKA-15583).
     RisesUnderMinIsr,
-    /// KIP-497: the high watermark does not wait for a replica that is about to join.
+    /// The high watermark does not wait for a follower whose addition to the ISR is pending (KIP-497).
     CommittedIsrOnly,
-    /// KIP-497: the high watermark does not wait for a replica that is about to be removed.
+    /// The high watermark does not wait for a follower whose removal from the ISR is pending (KIP-497).
     ShrinkNotAwaited,
-    /// 4.3: the high watermark does not wait for a replica that has caught up.
+    /// The high watermark does not wait for a caught-up follower outside the ISR.
     CaughtUpNotAwaited,
-    /// KAFKA-7128: a replica joins at the high watermark, below the start of the epoch.
+    /// A follower joins the ISR at the high watermark, before it has reached the epoch start (KAFKA-7128).
     JoinsBelowEpochStart,
-    /// KAFKA-7152: a replica at the leader's end lags if it has not fetched for long.
+    /// A follower with all of the leader's records counts as lagging if it has not fetched recently (KAFKA-7152).
     EqualEndLags,
-    /// KIP-903: the incarnation of a replica is compared nowhere.
+    /// Neither the leader nor the controller checks broker epochs (KIP-903).
     BrokerEpochIgnored,
-    /// KAFKA-13916: a fenced replica joins.
+    /// A fenced broker can join the ISR (KAFKA-13916).
     FencedReplicaJoins,
-    /// KAFKA-13091: an answer to `AlterPartition` does not raise the high watermark.
+    /// The high watermark is not recomputed after an `AlterPartition` response (KAFKA-13091).
     IsrReplyRaisesNothing,
-    /// KAFKA-14010: what may be tried again is not.
+    /// An `AlterPartition` request is not retried after a retriable error (KAFKA-14010).
     IsrChangeNotRetried,
-    /// KAFKA-12686: an answer is applied though the state it answers is gone.
+    /// An `AlterPartition` response is applied although its change is no longer pending (KAFKA-12686).
     LateIsrReplyUsed,
-    /// 4.5: a proposal goes out while an earlier one, which a record has settled, is not answered.
+    /// A second `AlterPartition` request is sent while an obsolete one is still in flight.
     ProposalNotAwaited,
-    /// KAFKA-13790: the state of remote replicas is reset though the epoch is the same.
+    /// The leader resets its followers' positions although the leader epoch is unchanged (KAFKA-13790).
     SameEpochResetsRemotes,
-    /// 4.6: acks=all is not refused under `min.insync.replicas`.
+    /// An `acks=all` request is appended while the ISR is below `min.insync.replicas`.
     MinIsrNotChecked,
-    /// 4.6: a pending produce request survives the loss of leadership.
+    /// A produce request keeps waiting after the broker loses leadership.
     PendingSurvivesDemotion,
-    // 4.7: the controller
-    /// KAFKA-14154: a controller that is behind fences a leader that is ahead.
+    // The controller (docs/replication.md 4.7).
+    /// A stale controller fences a leader with newer epochs instead of returning `NOT_CONTROLLER` (KAFKA-14154).
     StaleControllerFences,
-    /// 4.7 row 6: the partition epoch of a proposal is not compared.
+    /// The controller accepts an ISR change with an outdated partition epoch.
     PartitionEpochIgnored,
-    /// 4.7 rule 2: a current leader that is valid is replaced.
+    /// An election replaces the current leader although it is still a valid candidate.
     ValidLeaderReplaced,
-    /// KAFKA-19522: a last known leader is elected while it is fenced.
+    /// The last known leader is elected while it is fenced (KAFKA-19522).
     FencedLastKnownElected,
-    // 2.10: the future replica
-    /// PR #4882: the high watermark of a future replica is not bounded by its end.
+    // The future replica (docs/replication.md 2.10).
+    /// A future replica's high watermark is not limited by its log end offset (PR 4882).
     FutureHighWatermarkUnbounded,
-    /// KAFKA-15608: an epoch without records is lost with the swap.
+    /// Swapping in a future replica loses an epoch that has no records yet (KAFKA-15608).
     SwapLosesEmptyEpoch,
-    /// 4.7: a restarted broker may register while its previous incarnation is still unfenced.
+    // Broker registration (docs/replication.md 4.7).
+    /// The controller lets a restarted broker register while its previous process is still unfenced.
     RegistersUnfenced,
 }
 

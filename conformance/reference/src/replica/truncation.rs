@@ -1,32 +1,45 @@
-//! Where a follower cuts its log, given where the leader's log ends its epoch (docs/replication.md 2.4, 2.5; Kafka's
-//! `AbstractFetcherThread#getOffsetTruncationState`).
+//! Computes the offset to which a follower truncates, from the leader's end offset for an epoch (docs/replication.md
+//! 2.4 and 2.5; Kafka's `AbstractFetcherThread#getOffsetTruncationState`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::rules::Truncation;
 use super::slip::Slip;
 use crate::storage::epoch_cache::{EpochCache, EpochEnd};
 
-/// The follower's side.
+/// The follower's log before the truncation.
 #[derive(Debug, Clone, Copy)]
 pub struct OwnLog<'a> {
-    /// Its epochs, before the cut.
+    /// The follower's leader epoch cache.
     pub epochs: &'a EpochCache,
-    /// Its end.
+    /// The follower's log end offset.
     pub log_end: Offset,
-    /// The offset of its fetcher's entry: its high watermark, where nothing else was said.
+    /// The offset in the fetcher's entry, which is the fallback target. While truncating, it is the high watermark or a
+    /// future replica's mark.
     pub entry_offset: Offset,
 }
 
-/// Where to cut.
+/// The result of one truncation step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TruncationTarget {
-    /// The offset at which the log is to end.
+    /// The offset to truncate to.
     pub offset: Offset,
-    /// Whether the leader need not be asked again.
+    /// True if the follower can start fetching. Otherwise it must ask the leader about its new latest epoch.
     pub finished: bool,
 }
 
-/// The table, in its order.
+/// Returns where the follower must truncate. `reply` is the leader's largest epoch up to the follower's latest one, and
+/// the offset at which it ends in the leader's log.
+///
+/// In this example the follower needs two requests (KIP-279):
+///
+/// ```text
+/// offset    0  1  2  3  4
+/// leader    e0 e2 e2 e2 e4
+/// follower  e0 e1 e3        asks about e3: "e2 ends at 4". It has no e2, so it truncates to the end of e1.
+/// follower  e0 e1           asks about e1: "e0 ends at 1". Both have e0, so it truncates to 1 and is done.
+/// ```
+///
+/// Under KIP-101, the follower uses only the first offset, 4, and keeps both divergent records.
 #[must_use]
 pub fn truncation_target(
     own: OwnLog<'_>,
@@ -39,22 +52,37 @@ pub fn truncation_target(
     let own_end = own.epochs.end_offset_for(reply.epoch, own.log_end);
     let done = |offset| TruncationTarget { offset, finished: true };
     match () {
+        // The leader cannot say where our epoch ends, so only the committed records are known to match.
         () if !reply.is_defined() => done(own.entry_offset),
+        // KIP-101: a follower without epochs has nothing to compare, and also falls back.
         () if one_answer && own.epochs.latest().is_none() => done(own.entry_offset),
+        // KIP-101: trust the leader's offset, although it may be the end of an epoch that we do not have.
+        // Mutant: `OwnEpochsIgnored` does this in every variant.
         () if one_answer || slips(Slip::OwnEpochsIgnored) => done(reply.end_offset.min(own.log_end)),
+        // An old leader (version 0) returns only an offset.
         () if reply.epoch == LeaderEpoch::NONE => match slip {
+            // Mutant: falls back to the high watermark, which lags and can remove committed records.
             Some(Slip::NoEpochMeansHighWatermark) => done(own.entry_offset),
+            // Mutant: limits the leader's offset by the high watermark, with the same risk.
             Some(Slip::NoEpochBoundedByHighWatermark) => done(reply.end_offset.min(own.log_end).min(own.entry_offset)),
+            // Use the offset as KIP-101 does.
             _ => done(reply.end_offset.min(own.log_end)),
         },
+        // Mutant: falls back to the high watermark although the leader returned an offset.
         () if !own_end.is_defined() && slips(Slip::NoOwnEpochMeansHighWatermark) => done(own.entry_offset),
+        // Our cache has no end for the leader's epoch, so the leader's offset is the best bound.
         () if !own_end.is_defined() => done(reply.end_offset.min(own.log_end)),
+        // Mutant: takes the higher of the two ends, which can be beyond our log end.
         () if own_end.epoch != reply.epoch && slips(Slip::IntermediateUnbounded) => {
             TruncationTarget { offset: reply.end_offset.max(own_end.end_offset), finished: false }
         }
+        // We never had the leader's epoch, and the leader has none of our later ones. Remove those, and ask about the
+        // epoch that remains. Each round removes an epoch, so this ends.
         () if own_end.epoch != reply.epoch => {
+            // Mutant: `OneRound` does not ask again.
             TruncationTarget { offset: own_end.end_offset.min(own.log_end), finished: slips(Slip::OneRound) }
         }
+        // Both logs have this epoch, and one leader wrote all of it, so they agree up to the lower of its two ends.
         () => done(own_end.end_offset.min(reply.end_offset).min(own.log_end)),
     }
 }

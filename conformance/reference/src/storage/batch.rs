@@ -1,14 +1,14 @@
-//! A batch of format 2, as it lies in a segment: 61 bytes of header, then records, plain or compressed
-//! (docs/compaction.md 1.1 to 1.6; Kafka's `DefaultRecordBatch`).
+//! A record batch in message format v2, as stored in a segment: a 61-byte header followed by the records, which may be
+//! compressed (docs/compaction.md 1.1 to 1.6; Kafka's `DefaultRecordBatch`).
 //!
 //! ```text
-//!  0 base offset     8 length       12 leader epoch    16 magic          17 CRC-32C of what follows
-//! 21 attributes     23 last delta   27 base timestamp  35 max timestamp
-//! 43 producer id    51 its epoch    53 base sequence   57 count          61 records
+//!  0 base offset     8 length             12 leader epoch    16 magic          17 CRC-32C of the rest
+//! 21 attributes     23 last offset delta  27 base timestamp  35 max timestamp
+//! 43 producer id    51 producer epoch     53 base sequence   57 record count   61 records
 //! ```
 //!
-//! [`RecordBatch`] is a view of bytes that are known to hold a whole header and nothing more: neither the checksum nor the
-//! records have been looked at. The cleaner never looks at the checksum (docs/compaction.md 1.5).
+//! Creating a [`RecordBatch`] validates only the header. The CRC and the records are checked on demand, because the
+//! cleaner never verifies CRCs (docs/compaction.md 1.5).
 
 use std::borrow::Cow;
 
@@ -21,12 +21,12 @@ use super::varint::Cursor;
 
 pub use super::batch_builder::{BatchBuilder, BatchHeader};
 
-/// The bytes of a batch without records.
+/// The size of the batch header, which is also the size of an empty batch.
 pub const HEADER_BYTES: usize = 61;
-/// The bytes that the length field does not count: the base offset and the length field.
+/// The size of the base offset and length fields, which a batch's length does not include.
 pub const LOG_OVERHEAD: usize = 12;
 
-/// A length, attributes, two deltas, no key, no value, no headers.
+/// The smallest record has one byte each for length, attributes, two deltas, null key, null value and header count.
 const LEAST_RECORD_BYTES: usize = 7;
 
 pub(super) const LENGTH_AT: usize = 8;
@@ -47,25 +47,28 @@ pub(super) const TRANSACTIONAL_BIT: i16 = 0x10;
 pub(super) const CONTROL_BIT: i16 = 0x20;
 pub(super) const DELETE_HORIZON_BIT: i16 = 0x40;
 
-/// What the timestamps of a batch's records tell.
+/// The meaning of a batch's timestamps (`message.timestamp.type`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum TimestampType {
-    /// When the producer made the record.
+    /// Each record has the timestamp that the producer gave it.
     #[default]
     CreateTime,
-    /// When the log took the batch: one time for all records, which is the batch's max timestamp.
+    /// All records have the time of the leader's append, which is stored as the batch's max timestamp.
     LogAppendTime,
 }
 
-/// A view of the bytes of one batch.
+/// A borrowed view of one v2 batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RecordBatch<'a> {
     bytes: &'a [u8],
 }
 
 impl<'a> RecordBatch<'a> {
-    /// The batch that these bytes are, all of them: framing is the reader's
-    /// ([`BatchReader`](super::batch_reader::BatchReader)). The header must be whole, and its offsets must be offsets.
+    /// Wraps the bytes of exactly one batch. [`BatchReader`](super::batch_reader::BatchReader) splits a buffer into
+    /// batches.
+    ///
+    /// Fails if the header is incomplete, the magic is not 2, the length field does not match, or the offsets are out
+    /// of range.
     pub fn new(bytes: &'a [u8]) -> Result<Self, BatchError> {
         let mut header = Cursor::new(bytes);
         let base = header.i64()?;
@@ -92,53 +95,53 @@ impl<'a> RecordBatch<'a> {
     }
 
     fn array<const N: usize>(&self, at: usize) -> [u8; N] {
-        // `new` saw a whole header, so every field is there.
+        // `new` checked that the header is complete, so the fallback is never used.
         self.bytes.get(at..).and_then(|rest| rest.first_chunk()).copied().unwrap_or([0; N])
     }
 
-    /// All of its bytes.
+    /// The encoded batch, including its header.
     #[must_use]
     pub const fn bytes(&self) -> &'a [u8] {
         self.bytes
     }
 
-    /// How many bytes it has.
+    /// The size in bytes, including the header.
     #[must_use]
     pub const fn size(&self) -> usize {
         self.bytes.len()
     }
 
-    /// The offset that its first record had when it was written.
+    /// The offset of the original first record. Compaction does not change it.
     #[must_use]
     pub fn base_offset(&self) -> Offset {
         Offset(i64::from_be_bytes(self.array(0)))
     }
 
-    /// The last offset of the batch as it was written, whether that record is still there or not.
+    /// The offset of the original last record, even if compaction has removed that record.
     #[must_use]
     pub fn last_offset(&self) -> Offset {
         Offset(self.base_offset().0.saturating_add(i64::from(self.last_offset_delta())))
     }
 
-    /// The offset after the last one.
+    /// The last offset plus one.
     #[must_use]
     pub fn next_offset(&self) -> Offset {
         self.last_offset().next()
     }
 
-    /// How far the last offset is from the base.
+    /// The last offset minus the base offset.
     #[must_use]
     pub fn last_offset_delta(&self) -> i32 {
         i32::from_be_bytes(self.array(LAST_OFFSET_DELTA_AT))
     }
 
-    /// The epoch of the leader that took it.
+    /// The epoch of the leader that appended the batch.
     #[must_use]
     pub fn leader_epoch(&self) -> LeaderEpoch {
         LeaderEpoch(i32::from_be_bytes(self.array(LEADER_EPOCH_AT)))
     }
 
-    /// The two bytes of attributes. Readers look at the lower one only.
+    /// The attribute bits. Only the low byte is used.
     #[must_use]
     pub fn attributes(&self) -> i16 {
         i16::from_be_bytes(self.array(ATTRIBUTES_AT))
@@ -148,49 +151,51 @@ impl<'a> RecordBatch<'a> {
         self.attributes() & bit != 0
     }
 
-    /// How its records are compressed. The error is a number that no codec has.
+    /// The compression codec. Fails if the attributes contain an unknown codec id.
     pub fn compression(&self) -> Result<Compression, BatchError> {
         let number = self.array::<2>(ATTRIBUTES_AT)[1] & 0x07;
         Compression::from_number(number).ok_or(BatchError::new(ATTRIBUTES_AT, Fault::Codec(number)))
     }
 
-    /// What its timestamps tell.
+    /// The timestamp type, from attribute bit 3.
     #[must_use]
     pub fn timestamp_type(&self) -> TimestampType {
         if self.has(TIMESTAMP_TYPE_BIT) { TimestampType::LogAppendTime } else { TimestampType::CreateTime }
     }
 
-    /// Whether it belongs to a transaction.
+    /// True if the batch is part of a transaction.
     #[must_use]
     pub fn is_transactional(&self) -> bool {
         self.has(TRANSACTIONAL_BIT)
     }
 
-    /// Whether it holds control records, not a producer's.
+    /// True if the batch holds control records, such as a transaction marker.
     #[must_use]
     pub fn is_control(&self) -> bool {
         self.has(CONTROL_BIT)
     }
 
-    /// What is added to every record's timestamp delta: the first record's time when it was written, or the horizon.
+    /// The base for the records' timestamp deltas: the delete horizon if there is one, else the first record's
+    /// timestamp.
     #[must_use]
     pub fn base_timestamp(&self) -> Millis {
         Millis(i64::from_be_bytes(self.array(BASE_TIMESTAMP_AT)))
     }
 
-    /// When its tombstones, or its marker, may go (KIP-534): the base timestamp, if bit 6 says so.
+    /// The time from which the cleaner may remove the batch's tombstones or marker (KIP-534). It is stored as the base
+    /// timestamp, and is present only if attribute bit 6 is set.
     #[must_use]
     pub fn delete_horizon(&self) -> Option<Millis> {
         self.has(DELETE_HORIZON_BIT).then(|| self.base_timestamp())
     }
 
-    /// The largest time of its records, or the time of all of them ([`TimestampType::LogAppendTime`]).
+    /// The largest record timestamp, or the append time under [`TimestampType::LogAppendTime`].
     #[must_use]
     pub fn max_timestamp(&self) -> Millis {
         Millis(i64::from_be_bytes(self.array(MAX_TIMESTAMP_AT)))
     }
 
-    /// Who wrote it, or [`ProducerId::NONE`].
+    /// The id of the producer that wrote the batch, or [`ProducerId::NONE`].
     #[must_use]
     pub fn producer_id(&self) -> ProducerId {
         ProducerId(i64::from_be_bytes(self.array(PRODUCER_ID_AT)))
@@ -202,13 +207,13 @@ impl<'a> RecordBatch<'a> {
         ProducerEpoch(i16::from_be_bytes(self.array(PRODUCER_EPOCH_AT)))
     }
 
-    /// The sequence of the first record as it was written, or [`Sequence::NONE`].
+    /// The sequence number of the original first record, or [`Sequence::NONE`].
     #[must_use]
     pub fn base_sequence(&self) -> Sequence {
         Sequence(i32::from_be_bytes(self.array(BASE_SEQUENCE_AT)))
     }
 
-    /// The sequence of the last record as it was written, or [`Sequence::NONE`].
+    /// The sequence number of the original last record, or [`Sequence::NONE`].
     #[must_use]
     pub fn last_sequence(&self) -> Sequence {
         match self.base_sequence() {
@@ -217,31 +222,31 @@ impl<'a> RecordBatch<'a> {
         }
     }
 
-    /// How many records it has now. The number is what the header says; 0 is an empty batch.
+    /// The record count in the header, which is not validated. It is 0 if compaction has emptied the batch.
     #[must_use]
     pub fn count(&self) -> i32 {
         i32::from_be_bytes(self.array(COUNT_AT))
     }
 
-    /// The checksum that the batch says it has.
+    /// The CRC stored in the header.
     #[must_use]
     pub fn crc(&self) -> u32 {
         u32::from_be_bytes(self.array(CRC_AT))
     }
 
-    /// The checksum of its bytes from the attributes on.
+    /// Computes the CRC-32C of the bytes from the attributes to the end.
     #[must_use]
     pub fn computed_crc(&self) -> u32 {
         crc32c::crc32c(self.bytes.get(ATTRIBUTES_AT..).unwrap_or_default())
     }
 
-    /// Whether the checksum is right: what a broker asks of a batch that it is sent or that it recovers.
+    /// Fails if the stored CRC is wrong. A broker checks it on append and during log recovery.
     pub fn check_crc(&self) -> Result<(), BatchError> {
         let (stored, computed) = (self.crc(), self.computed_crc());
         if stored == computed { Ok(()) } else { Err(BatchError::new(CRC_AT, Fault::Crc { stored, computed })) }
     }
 
-    /// Its header, to write another batch with.
+    /// The header fields needed to rebuild the batch. Fails if the codec is unknown.
     pub fn header(&self) -> Result<BatchHeader, BatchError> {
         Ok(BatchHeader {
             base_offset: self.base_offset(),
@@ -256,19 +261,20 @@ impl<'a> RecordBatch<'a> {
         })
     }
 
-    /// Its records, decompressed into at most [`compression::DEFAULT_LIMIT`] bytes.
+    /// Decodes the records. Fails if they decompress to more than [`compression::DEFAULT_LIMIT`] bytes.
     pub fn records(&self) -> Result<Vec<Record>, BatchError> {
         self.records_within(compression::DEFAULT_LIMIT)
     }
 
-    /// Its records, decompressed into at most `limit` bytes.
+    /// Decodes the records. Fails if they decompress to more than `limit` bytes.
     pub fn records_within(&self, limit: usize) -> Result<Vec<Record>, BatchError> {
         let plain = self.unpacked(limit)?;
         Ok(self.views(&plain)?.iter().map(RecordView::to_record).collect())
     }
 
-    /// The bytes of its records, decompressed into at most `limit` bytes. A batch of count 0 has none, whatever follows its
-    /// header.
+    /// Returns the uncompressed record bytes. Fails if they decompress to more than `limit` bytes.
+    ///
+    /// The result is empty if the record count is 0, even if bytes follow the header.
     pub fn unpacked(&self, limit: usize) -> Result<Cow<'a, [u8]>, BatchError> {
         if self.count() <= 0 {
             return Ok(Cow::Borrowed(&[]));
@@ -282,13 +288,15 @@ impl<'a> RecordBatch<'a> {
         }
     }
 
-    /// Its records in what [`Self::unpacked`] gave. Under [`TimestampType::LogAppendTime`] they all have the max timestamp.
+    /// Parses the records in `plain`, the result of [`Self::unpacked`]. Under [`TimestampType::LogAppendTime`], every
+    /// record gets the batch's max timestamp.
     pub fn views<'b>(&self, plain: &'b [u8]) -> Result<Vec<RecordView<'b>>, BatchError> {
         let count = self.count();
         if count < 0 {
             return Err(BatchError::new(COUNT_AT, Fault::RecordCount(count)));
         }
-        // A position in what was compressed says nothing of the file. Without records the codec may be one that nobody knows.
+        // A position in decompressed data has no equivalent in the file, so it is not adjusted. The count is tested
+        // first because an empty batch may have an unknown codec.
         let start = if count > 0 && self.compression()? == Compression::None { HEADER_BYTES } else { 0 };
         self.read_records(plain, count).map_err(|error| error.within(start))
     }
@@ -297,7 +305,7 @@ impl<'a> RecordBatch<'a> {
         let (base_offset, base_timestamp) = (self.base_offset(), self.base_timestamp());
         let appended_at = (self.timestamp_type() == TimestampType::LogAppendTime).then(|| self.max_timestamp());
         let mut cursor = Cursor::new(bytes);
-        // The count is a claim; the bytes that are there bound what is taken.
+        // The count may be corrupt, so limit the allocation to the number of records that could fit.
         let most = bytes.len() / LEAST_RECORD_BYTES;
         let mut records = Vec::with_capacity(usize::try_from(count).unwrap_or(0).min(most));
         for _ in 0..count {

@@ -1,5 +1,5 @@
-//! Writing a batch of format 2, and changing in place what a leader assigns (docs/compaction.md 1.1, 1.7; Kafka's
-//! `MemoryRecordsBuilder`, `DefaultRecordBatch#writeHeader`, `#setLastOffset`, `#setMaxTimestamp`).
+//! Writes v2 record batches, and updates in place the header fields that a leader assigns (docs/compaction.md 1.1, 1.7;
+//! Kafka's `MemoryRecordsBuilder`, `DefaultRecordBatch#writeHeader`, `#setLastOffset`, `#setMaxTimestamp`).
 
 use super::batch::{
     ATTRIBUTES_AT, BASE_SEQUENCE_AT, BASE_TIMESTAMP_AT, CONTROL_BIT, COUNT_AT, CRC_AT, DELETE_HORIZON_BIT,
@@ -12,31 +12,31 @@ use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Seque
 use super::record::Record;
 use super::record_view::RecordView;
 
-/// What a batch says of itself before its records are known.
+/// The header fields of a batch that do not depend on its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BatchHeader {
-    /// The base offset.
+    /// The offset to which the records' offset deltas are added.
     pub base_offset: Offset,
-    /// The leader's epoch.
+    /// The partition leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// How the records are compressed.
+    /// The codec that compresses the records.
     pub compression: Compression,
-    /// What the timestamps tell.
+    /// The meaning of the records' timestamps.
     pub timestamp_type: TimestampType,
-    /// Whether it belongs to a transaction.
+    /// True if the batch is part of a transaction.
     pub transactional: bool,
-    /// Whether it holds control records.
+    /// True if the batch holds control records.
     pub control: bool,
-    /// Who wrote it.
+    /// The producer's id, or [`ProducerId::NONE`].
     pub producer_id: ProducerId,
     /// The producer's epoch.
     pub producer_epoch: ProducerEpoch,
-    /// The sequence of the first record.
+    /// The sequence number of the first record.
     pub base_sequence: Sequence,
 }
 
 impl BatchHeader {
-    /// A plain batch of no producer, at this offset.
+    /// A header for an uncompressed data batch with no producer id and no leader epoch.
     #[must_use]
     pub const fn plain(base_offset: Offset) -> Self {
         Self {
@@ -53,7 +53,7 @@ impl BatchHeader {
     }
 }
 
-/// A batch that is being written.
+/// Builds the bytes of a v2 batch.
 #[derive(Debug, Clone)]
 pub struct BatchBuilder {
     header: BatchHeader,
@@ -64,28 +64,29 @@ pub struct BatchBuilder {
 }
 
 impl BatchBuilder {
-    /// A batch with this header and no records yet.
+    /// Starts a batch with this header and no records.
     #[must_use]
     pub const fn new(header: BatchHeader) -> Self {
         Self { header, delete_horizon: None, last_offset: None, max_timestamp: None, records: Vec::new() }
     }
 
-    /// Sets the delete horizon: bit 6, and the base timestamp (KIP-534). One below 0 is none.
+    /// Sets the delete horizon, which is stored in attribute bit 6 and the base timestamp (KIP-534). A negative horizon
+    /// counts as `None`.
     #[must_use]
     pub fn delete_horizon(mut self, horizon: Option<Millis>) -> Self {
         self.delete_horizon = horizon.filter(|horizon| *horizon >= Millis(0));
         self
     }
 
-    /// Sets the last offset of the batch, which is else the last record's.
+    /// Sets the batch's last offset. The default is the offset of the last record.
     #[must_use]
     pub const fn last_offset(mut self, offset: Offset) -> Self {
         self.last_offset = Some(offset);
         self
     }
 
-    /// Sets the max timestamp, which is else the largest of the records'. A batch of
-    /// [`TimestampType::LogAppendTime`] has the time of the append here.
+    /// Sets the max timestamp. The default is the largest record timestamp. Under [`TimestampType::LogAppendTime`],
+    /// pass the append time.
     #[must_use]
     pub const fn max_timestamp(mut self, timestamp: Millis) -> Self {
         self.max_timestamp = Some(timestamp);
@@ -106,14 +107,13 @@ impl BatchBuilder {
         self
     }
 
-    /// The bytes. The errors are the records' offsets: each must be above the one before, and none below the base or
-    /// more than 2^31-1 above it.
+    /// Encodes the batch. Fails unless the record offsets strictly increase and are 0 to 2^31-1 above the base offset.
     pub fn build(&self) -> Result<Vec<u8>, BatchError> {
         let records: Vec<_> = self.records.iter().map(Record::view).collect();
         self.build_with(&records)
     }
 
-    /// The bytes of a batch with these records in place of those that were added.
+    /// Encodes the batch with `records`, ignoring any records that were added to the builder.
     pub fn build_with(&self, records: &[RecordView<'_>]) -> Result<Vec<u8>, BatchError> {
         let header = &self.header;
         let base = header.base_offset;
@@ -154,7 +154,7 @@ impl BatchBuilder {
         let count = i32::try_from(records.len()).map_err(|_| too_large())?;
         put(&mut bytes, COUNT_AT, count.to_be_bytes());
         bytes.extend_from_slice(&packed);
-        // What reads it back refuses a base below 0, so this does too.
+        // Reject any header that the reader would reject, such as one with a negative base offset.
         RecordBatch::new(&bytes)?;
         put_crc(&mut bytes);
         Ok(bytes)
@@ -178,8 +178,7 @@ impl BatchBuilder {
 
 const LIMIT: usize = i32::MAX as usize;
 
-/// Moves a batch so that its base has this offset: what a leader does with a batch that it takes. The checksum does not
-/// cover it.
+/// Sets the base offset, as a leader does when it appends the batch. The CRC does not cover this field.
 pub fn set_base_offset(batch: &mut [u8], base: Offset) -> Result<(), BatchError> {
     let delta = RecordBatch::new(batch)?.last_offset_delta();
     let last = base.0.checked_add(i64::from(delta));
@@ -190,15 +189,17 @@ pub fn set_base_offset(batch: &mut [u8], base: Offset) -> Result<(), BatchError>
     Ok(())
 }
 
-/// Sets the leader's epoch. The checksum does not cover it.
+/// Sets the partition leader epoch. The CRC does not cover this field.
 pub fn set_leader_epoch(batch: &mut [u8], epoch: LeaderEpoch) -> Result<(), BatchError> {
     RecordBatch::new(batch)?;
     put(batch, LEADER_EPOCH_AT, epoch.0.to_be_bytes());
     Ok(())
 }
 
-/// Sets the max timestamp and what it tells, and the checksum if that changed something. Bit 6 stays: a client that set
-/// it keeps its horizon (N6 of docs/compaction.md 5.3); the unused upper byte of the attributes becomes 0.
+/// Sets the timestamp type and max timestamp. If either changes, this also clears the unused high byte of the
+/// attributes and updates the CRC.
+///
+/// Bit 6 is preserved, so a delete horizon that a client set survives (N6 in docs/compaction.md 5.3).
 pub fn set_max_timestamp(batch: &mut [u8], kind: TimestampType, timestamp: Millis) -> Result<(), BatchError> {
     let view = RecordBatch::new(batch)?;
     if view.timestamp_type() == kind && view.max_timestamp() == timestamp {
@@ -214,8 +215,9 @@ pub fn set_max_timestamp(batch: &mut [u8], kind: TimestampType, timestamp: Milli
     Ok(())
 }
 
-/// Clears bit 6, and sets the checksum if it was set: what a leader that trusts no client's horizon does with a batch
-/// (the repair of N6). The base timestamp stays, so no record's time changes.
+/// Clears the delete horizon bit and updates the CRC, so that a client cannot choose a horizon (the fix for N6).
+///
+/// The base timestamp is left alone, so record timestamps do not change.
 pub fn clear_delete_horizon(batch: &mut [u8]) -> Result<(), BatchError> {
     let attributes = RecordBatch::new(batch)?.attributes();
     if attributes & DELETE_HORIZON_BIT != 0 {
@@ -231,7 +233,7 @@ fn put_crc(bytes: &mut [u8]) {
 }
 
 fn put<const N: usize>(bytes: &mut [u8], at: usize, field: [u8; N]) {
-    // Every caller made the header, or had it checked.
+    // Every caller has built or validated the header, so the field is always in range.
     if let Some(place) = bytes.get_mut(at..).and_then(|rest| rest.first_chunk_mut()) {
         *place = field;
     }

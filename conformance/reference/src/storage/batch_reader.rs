@@ -1,8 +1,8 @@
-//! The batches of a buffer, one after the other (Kafka's `ByteBufferLogInputStream`).
+//! Splits a buffer into record batches (Kafka's `ByteBufferLogInputStream`).
 //!
-//! Every format begins with an offset of eight bytes and a length of four, and has its magic at byte 16. A buffer may end
-//! inside of a batch, as a chunk of a segment does: that is its end, not an error, and [`BatchReader::tail`] tells what is
-//! left over.
+//! In every message format, a batch starts with an 8-byte offset and a 4-byte length, and has its magic at byte 16. A
+//! chunk of a segment can end in the middle of a batch, so that is not an error. Iteration stops there, and
+//! [`BatchReader::tail`] describes the remaining bytes.
 
 use std::borrow::Cow;
 
@@ -14,29 +14,29 @@ use super::record::Record;
 use super::record_view::RecordView;
 use super::varint::Cursor;
 
-/// The least size of an entry of the oldest format.
+/// The size of the smallest message in format v0.
 const LEGACY_LEAST_BYTES: usize = LOG_OVERHEAD + 14;
 
-/// A batch of any format.
+/// A batch in any message format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogBatch<'a> {
-    /// Format 2.
+    /// Message format v2.
     V2(RecordBatch<'a>),
-    /// Format 0 or 1: one record, or a wrapper around compressed ones.
+    /// Message format v0 or v1: a single record, or a wrapper around compressed records.
     Legacy(LegacyBatch<'a>),
 }
 
-/// What a batch has inside.
+/// The decompressed contents of a batch.
 #[derive(Debug, Clone)]
 pub enum Unpacked<'a> {
-    /// Of a batch of format 2, the bytes.
+    /// A v2 batch and its uncompressed record bytes.
     V2(RecordBatch<'a>, Cow<'a, [u8]>),
-    /// Of an old format, the records.
+    /// The decoded records of a v0 or v1 batch.
     Legacy(Vec<Record>),
 }
 
 impl Unpacked<'_> {
-    /// The records.
+    /// Returns views of the records. Fails if a record is malformed.
     pub fn records(&self) -> Result<Vec<RecordView<'_>>, BatchError> {
         match self {
             Self::V2(batch, plain) => batch.views(plain),
@@ -45,7 +45,7 @@ impl Unpacked<'_> {
     }
 }
 
-/// Walks a buffer.
+/// An iterator over the complete batches in a buffer.
 #[derive(Debug, Clone)]
 pub struct BatchReader<'a> {
     bytes: &'a [u8],
@@ -54,43 +54,43 @@ pub struct BatchReader<'a> {
     failed: bool,
 }
 
-/// What a buffer has after its last whole batch.
+/// The bytes after the last complete batch in a buffer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tail {
-    /// How many bytes there are.
+    /// The number of remaining bytes.
     pub bytes: usize,
-    /// How many the batch that begins there has, if that much of it is there.
+    /// The full size of the incomplete batch, if its length field is present and valid.
     pub batch_bytes: Option<usize>,
 }
 
 impl<'a> BatchReader<'a> {
-    /// From the first byte on, whatever the size of a batch.
+    /// Creates a reader at the start of `bytes`, with no limit on the batch size.
     #[must_use]
     pub const fn new(bytes: &'a [u8]) -> Self {
         Self { bytes, position: 0, max_batch_bytes: usize::MAX, failed: false }
     }
 
-    /// Refuses batches of more bytes.
+    /// Makes the reader reject batches larger than `bytes`.
     #[must_use]
     pub const fn max_batch_bytes(mut self, bytes: usize) -> Self {
         self.max_batch_bytes = bytes;
         self
     }
 
-    /// Where the next batch begins: the end of the last one that was whole.
+    /// The byte position after the last batch that was returned.
     #[must_use]
     pub const fn position(&self) -> usize {
         self.position
     }
 
-    /// What is left from [`BatchReader::position`] on.
+    /// Describes the bytes from [`BatchReader::position`] to the end of the buffer.
     #[must_use]
     pub fn tail(&self) -> Tail {
         let rest = self.bytes.get(self.position..).unwrap_or_default();
         Tail { bytes: rest.len(), batch_bytes: Self::size(rest).ok().flatten() }
     }
 
-    /// The size of the batch that begins here, if its length field is there.
+    /// Returns the size of the batch at the start of `rest`, or `None` if its length field is incomplete.
     fn size(rest: &[u8]) -> Result<Option<usize>, BatchError> {
         let mut cursor = Cursor::new(rest);
         if rest.len() < LOG_OVERHEAD {
@@ -125,7 +125,8 @@ impl<'a> BatchReader<'a> {
 }
 
 impl<'a> Iterator for BatchReader<'a> {
-    /// An error is the last item: without a length there is no next batch. Its position counts from the buffer's start.
+    /// Iteration ends after an error, because the next batch cannot be located. Error positions are relative to the
+    /// start of the buffer.
     type Item = Result<LogBatch<'a>, BatchError>;
 
     fn next(&mut self) -> Option<Self::Item> {
@@ -164,36 +165,37 @@ macro_rules! of_either {
 }
 
 of_either! {
-    /// All of its bytes.
+    /// The encoded batch, including its header.
     bytes -> &'a [u8];
-    /// How many bytes it has.
+    /// The size in bytes, including the header.
     size -> usize;
-    /// The first offset that the batch covers, as far as its outside tells.
+    /// The base offset. For a v0 or v1 wrapper this is the last offset, because the wrapper stores no other.
     base_offset -> Offset;
     /// The last offset that the batch covers.
     last_offset -> Offset;
-    /// The offset after it.
+    /// The last offset plus one.
     next_offset -> Offset;
-    /// Whether it holds control records.
+    /// True if the batch holds control records.
     is_control -> bool;
-    /// Whether it belongs to a transaction.
+    /// True if the batch is part of a transaction.
     is_transactional -> bool;
-    /// When its tombstones, or its marker, may go.
+    /// The time from which the cleaner may remove the batch's tombstones or marker, if it is set.
     delete_horizon -> Option<Millis>;
-    /// The largest time in it.
+    /// The largest timestamp in the batch.
     max_timestamp -> Millis;
-    /// Who wrote it.
+    /// The producer's id, or [`ProducerId::NONE`].
     producer_id -> ProducerId;
     /// The producer's epoch.
     producer_epoch -> ProducerEpoch;
-    /// Whether the checksum is right.
+    /// Fails if the stored CRC is wrong.
     check_crc -> Result<(), BatchError>;
-    /// Its records, decompressed into at most [`DEFAULT_LIMIT`](super::compression::DEFAULT_LIMIT) bytes.
+    /// Decodes the records. Fails if they decompress to more than [`DEFAULT_LIMIT`](super::compression::DEFAULT_LIMIT)
+    /// bytes.
     records -> Result<Vec<Record>, BatchError>;
 }
 
 impl LogBatch<'_> {
-    /// Its records, decompressed into at most `limit` bytes.
+    /// Decodes the records. Fails if they decompress to more than `limit` bytes.
     pub fn records_within(&self, limit: usize) -> Result<Vec<Record>, BatchError> {
         match self {
             Self::V2(batch) => batch.records_within(limit),
@@ -201,7 +203,7 @@ impl LogBatch<'_> {
         }
     }
 
-    /// Its records' bytes, decompressed into at most `limit` bytes: what [`Unpacked::records`] looks into.
+    /// Decompresses the batch for [`Unpacked::records`]. Fails if it decompresses to more than `limit` bytes.
     pub fn unpacked(&self, limit: usize) -> Result<Unpacked<'_>, BatchError> {
         match self {
             Self::V2(batch) => Ok(Unpacked::V2(*batch, batch.unpacked(limit)?)),
@@ -209,13 +211,13 @@ impl LogBatch<'_> {
         }
     }
 
-    /// Whether it is of format 0 or 1.
+    /// True if the batch is in message format v0 or v1.
     #[must_use]
     pub const fn is_legacy(&self) -> bool {
         matches!(self, Self::Legacy(_))
     }
 
-    /// Whether its header says that no record is left in it.
+    /// True if the header's record count is 0. Only v2 batches can be empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         match self {

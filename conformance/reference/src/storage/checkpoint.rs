@@ -1,7 +1,8 @@
-//! The checkpoint files of a log directory (Kafka's `OffsetCheckpointFile`): an offset for each partition.
+//! The checkpoint files of a log directory, which store one offset per partition (Kafka's `OffsetCheckpointFile`).
 //!
-//! Text, in lines: the version (`0`), how many entries, then `topic partition offset`. Written whole, under another name,
-//! and renamed (docs/compaction.md 2.7), so that a crash leaves the one or the other.
+//! A checkpoint is a text file: a version line (`0`), the number of entries, and one `topic partition offset` line per
+//! entry. It is written to a temporary file and renamed, so a crash leaves either the old or the new version
+//! (docs/compaction.md 2.7).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,14 +15,14 @@ use super::names::Offset;
 /// A partition of a topic.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct TopicPartition {
-    /// The topic. Kafka's names have no white space.
+    /// The topic name. Kafka does not allow whitespace in it.
     pub topic: String,
-    /// The partition.
+    /// The partition index.
     pub partition: i32,
 }
 
 impl TopicPartition {
-    /// A partition.
+    /// Identifies a partition by topic name and index.
     #[must_use]
     pub fn new(topic: impl Into<String>, partition: i32) -> Self {
         Self { topic: topic.into(), partition }
@@ -34,14 +35,14 @@ impl fmt::Display for TopicPartition {
     }
 }
 
-/// Which checkpoint.
+/// The checkpoint files that a log directory has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CheckpointKind {
-    /// F, the first dirty offset of each log that was cleaned.
+    /// The first dirty offset of each log that has been cleaned.
     Cleaner,
-    /// Below it everything is durable; recovery starts there.
+    /// The offset below which each log is flushed. Log recovery starts there.
     RecoveryPoint,
-    /// The first offset of each log.
+    /// The log start offset of each log.
     LogStart,
     /// The high watermark of each log.
     HighWatermark,
@@ -60,20 +61,20 @@ impl CheckpointKind {
     }
 }
 
-/// A checkpoint of a log directory.
+/// One checkpoint file in a log directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CheckpointFile {
     path: PathBuf,
 }
 
 impl CheckpointFile {
-    /// The checkpoint of this kind in this directory.
+    /// Locates the checkpoint of this kind in `log_dir`, without accessing the file.
     #[must_use]
     pub fn new(log_dir: &Path, kind: CheckpointKind) -> Self {
         Self { path: log_dir.join(kind.file_name()) }
     }
 
-    /// What it says; nothing if there is no file.
+    /// Reads all entries. A missing file has none.
     pub fn read(&self, fs: &dyn FileSystem) -> Result<BTreeMap<TopicPartition, Offset>, LogError> {
         let lines = read_lines(fs, &self.path)?;
         let mut offsets = BTreeMap::new();
@@ -94,20 +95,20 @@ impl CheckpointFile {
         Ok(offsets)
     }
 
-    /// Puts these entries in place of the ones before.
+    /// Atomically replaces the file's entries with `offsets`.
     pub fn write(&self, fs: &dyn FileSystem, offsets: &BTreeMap<TopicPartition, Offset>) -> Result<(), LogError> {
         let lines = offsets.iter().map(|(tp, offset)| format!("{} {} {offset}", tp.topic, tp.partition));
         write_lines(fs, &self.path, lines)
     }
 }
 
-/// A line of a checkpoint, and where it starts.
+/// The fields of one checkpoint line, and the line's byte position for error messages.
 pub(crate) struct Line {
     pub(crate) position: u64,
     pub(crate) fields: Vec<String>,
 }
 
-/// The entries of a checkpoint of version 0 (Kafka's `CheckpointFile#read`); none if there is no file.
+/// Reads the entries of a version 0 checkpoint (Kafka's `CheckpointFile#read`). A missing file has none.
 pub(crate) fn read_lines(fs: &dyn FileSystem, path: &Path) -> Result<Vec<Line>, LogError> {
     if !fs.exists(path)? {
         return Ok(Vec::new());
@@ -137,7 +138,7 @@ pub(crate) fn read_lines(fs: &dyn FileSystem, path: &Path) -> Result<Vec<Line>, 
     Ok(entries)
 }
 
-/// Writes a checkpoint of version 0.
+/// Atomically writes a version 0 checkpoint.
 pub(crate) fn write_lines(
     fs: &dyn FileSystem,
     path: &Path,

@@ -1,5 +1,5 @@
-//! Reading a segment in chunks of whole batches, with a buffer that grows for a batch that is too large for it
-//! (docs/compaction.md 2.5; Kafka's `Cleaner#growBuffersOrFail`; KAFKA-4019, KAFKA-6834).
+//! Reads a segment in chunks of complete batches. The buffer grows if a batch does not fit (docs/compaction.md 2.5;
+//! Kafka's `Cleaner#growBuffersOrFail`; KAFKA-4019, KAFKA-6834).
 
 use super::batch_reader::BatchReader;
 use super::error::{BatchError, Fault};
@@ -8,7 +8,7 @@ use super::mutation::Mutation;
 use super::names::Offset;
 use super::round::{RoundError, RoundInput, RoundStorage};
 
-/// How far a segment was read.
+/// The cleaner's read position and buffer size in one segment.
 pub(super) struct Chunks {
     segment: Offset,
     bytes: u64,
@@ -30,22 +30,23 @@ impl Chunks {
         }
     }
 
-    /// Where the next chunk begins.
+    /// The byte position of the next chunk.
     pub(super) const fn position(&self) -> u64 {
         self.position
     }
 
-    /// Whether there is a next chunk.
+    /// True if the segment has unread bytes.
     pub(super) const fn more(&self) -> bool {
         self.position < self.bytes
     }
 
-    /// The next whole batches, at least one.
+    /// Reads the next chunk, which has at least one complete batch.
     pub(super) fn read<S: RoundStorage>(&mut self, storage: &mut S) -> Result<Vec<u8>, RoundError<S::Error>> {
         loop {
             let mut chunk = storage.read(self.segment, self.position, self.buffer)?;
             let mut reader = BatchReader::new(&chunk);
-            // Framing alone; a fault is told when the batches before it have been dealt with.
+            // This checks only the framing. Valid batches before an error are returned first, and the next call reports
+            // the error.
             let fault = reader.by_ref().find_map(Result::err);
             let (whole, tail) = (reader.position(), reader.tail());
             if whole > 0 {
@@ -62,11 +63,12 @@ impl Chunks {
 
     fn grow<E>(&mut self, batch_bytes: Option<usize>, read: usize) -> Result<(), RoundError<E>> {
         let left = usize::try_from(self.bytes.saturating_sub(self.position)).unwrap_or(usize::MAX);
-        // Not even a length is there, or less than it says: the segment ends inside of a batch.
+        // If the batch needs more bytes than the segment has left, the segment ends in the middle of it.
         let needed = batch_bytes.unwrap_or(self.buffer.saturating_add(1));
         if needed > left || read < self.buffer.min(left) {
             return Err(self.fault(BatchError::new(0, Fault::Truncated { needed, left: left.min(read) })));
         }
+        // Mutant: fails on a batch above `max.message.bytes` instead of growing the buffer.
         if self.refuses_large && needed > self.max_batch_bytes {
             let limit = self.max_batch_bytes;
             return Err(self.fault(BatchError::new(0, Fault::TooLarge { size: needed, limit })));

@@ -1,8 +1,9 @@
-//! When the log became clean up to which offset: what the first design of KIP-534 would have kept of a partition
-//! (docs/compaction.md 4.4). Rejected, because it says nothing of markers, and is lost with its file and with the replica.
+//! Records when each offset range of a log was cleaned, as in the first design of KIP-534 (docs/compaction.md 4.4).
+//! That design was rejected because it does not cover markers, and because its file is not replicated and can be lost.
 //!
-//! A tombstone below the offset of a pair stays until `delete.retention.ms` after the pair's time. With one pair each
-//! round renews the time of all of them; with a list each keeps the time of the round that first went past it.
+//! Each entry is a pair of a first dirty offset and a time. A tombstone below the offset is kept until
+//! `delete.retention.ms` after the time. If only one pair is stored, every round restarts the retention of all
+//! tombstones. With a list, each tombstone keeps the time of the first round that passed it.
 
 use std::path::{Path, PathBuf};
 
@@ -12,26 +13,26 @@ use super::log_error::LogError;
 use super::names::{Millis, Offset};
 use super::rules::Removal;
 
-/// The file, beside the log's own.
+/// The file's name in the partition directory.
 const FILE: &str = "clean-times-checkpoint";
 
-/// First dirty offsets with the times of the rounds that ended there, ascending.
+/// The end offset and start time of past cleaning rounds, in offset order.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct CleanTimes {
     pairs: Vec<(Offset, Millis)>,
 }
 
-/// No round is known.
+/// The value for a log with no recorded rounds.
 pub static NOTHING_KNOWN: CleanTimes = CleanTimes { pairs: Vec::new() };
 
 impl CleanTimes {
-    /// When this offset became clean; `None` for one that no known round went past.
+    /// Returns when `offset` was cleaned, or `None` if no recorded round passed it.
     #[must_use]
     pub fn since(&self, offset: Offset) -> Option<Millis> {
         self.pairs.iter().find(|(end, _)| offset < *end).map(|(_, time)| *time)
     }
 
-    /// A round that began at `time` has made everything below `end` clean.
+    /// Records that a round that started at `time` cleaned everything below `end`.
     pub fn add(&mut self, end: Offset, time: Millis, removal: Removal) {
         match removal {
             Removal::CheckpointPair => self.pairs = vec![(end, time)],
@@ -47,13 +48,13 @@ impl CleanTimes {
         self.pairs.retain(|(end, _)| *end <= offset);
     }
 
-    /// Where it is written down, of the log in this directory.
+    /// The path of the file for the log in `directory`.
     #[must_use]
     pub fn path(directory: &Path) -> PathBuf {
         directory.join(FILE)
     }
 
-    /// What the file of a log says; nothing where it is lost.
+    /// Reads the file for the log in `directory`. A missing file has no entries.
     pub fn read(fs: &dyn FileSystem, directory: &Path) -> Result<Self, LogError> {
         let path = Self::path(directory);
         let mut pairs = Vec::new();
@@ -70,7 +71,7 @@ impl CleanTimes {
         Ok(Self { pairs })
     }
 
-    /// Puts this in the file of a log.
+    /// Atomically writes the file for the log in `directory`.
     pub fn write(&self, fs: &dyn FileSystem, directory: &Path) -> Result<(), LogError> {
         let lines = self.pairs.iter().map(|(end, time)| format!("{end} {time}"));
         write_lines(fs, &Self::path(directory), lines)
@@ -82,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_pair_is_renewed_and_a_list_is_not() {
+    fn a_single_pair_restarts_the_retention_and_a_list_keeps_the_first_time() {
         let mut pair = CleanTimes::default();
         let mut list = CleanTimes::default();
         for (end, time) in [(3, 10), (5, 20)] {

@@ -1,15 +1,15 @@
-//! A round of the cleaner on the files of a log (docs/compaction.md 2.3 to 2.7; Kafka's `Cleaner#cleanSegments`,
-//! `LogCleaner#cleanLog`): [`round`] decides, and this gives it bytes and puts away what it keeps.
+//! Runs a cleaning round on a log's files (docs/compaction.md 2.3 to 2.7; Kafka's `Cleaner#cleanSegments`,
+//! `LogCleaner#cleanLog`). [`round`] makes the decisions, and this module does the I/O.
 //!
-//! A chunk of a segment is in memory at a time, and of what is kept nothing but the indexes. [`CleaningHook`] is called
-//! before each piece of work: it may throttle, report, abort, and (in a test) read, append and move the clock in the
-//! middle of a round.
+//! Only one chunk of a segment and the new segment's indexes are in memory at a time. A [`CleaningHook`] runs before
+//! each unit of work. It can throttle, report progress or abort. Tests also use it to read, append and advance the
+//! clock in the middle of a round.
 //!
-//! | The round ends by | Files | Checkpoint |
+//! | Outcome | Files | First dirty offset |
 //! | --- | --- | --- |
-//! | its end | every group is swapped | F := E |
-//! | an abort | the current group's `.cleaned` are removed; earlier groups stay swapped | F as it was |
-//! | another error | the current group's `.cleaned` stay, as after a crash; the next round or start removes them | F as it was; the partition is uncleanable |
+//! | success | Every group is swapped in. | advances past the last mapped offset |
+//! | abort | The current group's `.cleaned` files are removed. Earlier groups stay swapped. | unchanged |
+//! | other error | The current group's `.cleaned` files stay until the next round or start, as after a crash. The partition is marked uncleanable. | unchanged |
 
 use super::clean_times::CleanTimes;
 use super::cleaner_manager::{CleanerManager, LogToClean};
@@ -30,12 +30,12 @@ use super::segment::Segment;
 use super::segment_files::{FileKind, FileStage};
 use super::transaction_tracker::AbortedTxn;
 
-/// Why a round on disk ended early.
+/// The error that ends a cleaning round on a [`Log`].
 pub type CleaningError = RoundError<LogError>;
 
-/// Is called before each piece of work of a round.
+/// A callback that runs before each unit of work in a cleaning round.
 pub trait CleaningHook {
-    /// An error ends the round: [`LogError::CleaningAborted`] as an abort, any other as a failure.
+    /// Returns an error to end the round. [`LogError::CleaningAborted`] aborts it, and any other error fails it.
     fn check(&mut self, log: &mut Log, progress: Progress) -> Result<(), LogError>;
 }
 
@@ -55,7 +55,8 @@ impl CleaningHook for NoHook {
     }
 }
 
-/// Cleans a log from F to at most U. What was swapped stays swapped, whatever happens; the checkpoint is not written here.
+/// Runs a whole round over the range in `to_clean`. Groups that were swapped in stay even if the round fails later. The
+/// caller must then call [`done`], which writes the checkpoint.
 pub fn clean(
     log: &mut Log,
     to_clean: &LogToClean,
@@ -68,7 +69,7 @@ pub fn clean(
     on_files(log, now, hook, |storage| round::run(storage, &input, map))
 }
 
-/// The first step of a round that is taken step by step: builds its offset map.
+/// Builds the offset map, which is the first step of a round that is run step by step.
 pub fn build_map(
     log: &mut Log,
     to_clean: &LogToClean,
@@ -81,8 +82,9 @@ pub fn build_map(
     on_files(log, now, hook, |storage| MappedRound::build(storage, input, map))
 }
 
-/// A further step: copies the next group of segments, and swaps it in. False if there was none. `now` is what the clock
-/// shows by then; the round's decisions rest on what it showed at the start.
+/// Cleans the next group of segments and swaps it in. Returns false if no group is left.
+///
+/// `now` is the current time, which is used only for the files. Retention decisions use the round's start time.
 pub fn clean_group(
     log: &mut Log,
     round: &mut MappedRound,
@@ -106,7 +108,7 @@ fn input(log: &Log, to_clean: &LogToClean, now: Millis, chunk_bytes: usize) -> R
     }
 }
 
-/// Runs a piece of a round on the files of a log; an abort takes what the current group has written with it.
+/// Runs part of a round on the log's files. If the round is aborted, this removes the current group's `.cleaned` files.
 fn on_files<T>(
     log: &mut Log,
     now: Millis,
@@ -121,8 +123,11 @@ fn on_files<T>(
     outcome
 }
 
-/// Ends a round that began at `now`: F moves to E after a whole one, and stays after any other, which makes the partition uncleanable unless
-/// it was an abort. An error of the file system is for the caller: the directory is offline.
+/// Finishes a round that started at `now`, and writes the checkpoint.
+///
+/// After a successful round, the first dirty offset advances past the last mapped offset. Otherwise it is unchanged,
+/// and any error other than an abort marks the partition uncleanable. A power cut is returned as an error, because the
+/// log directory is offline.
 pub fn done(
     manager: &mut CleanerManager,
     log: &Log,
@@ -131,6 +136,7 @@ pub fn done(
     outcome: &Result<RoundOutcome, CleaningError>,
 ) -> Result<(), LogError> {
     let end = match outcome {
+        // Mutant: a partial round also marks its unmapped range as clean.
         Ok(_) if log.rules().cleaner.slips(Mutation::DirtyFromTheBound) => to_clean.upper_bound,
         Ok(outcome) => outcome.cleaned_to,
         Err(_) => to_clean.first_dirty,
@@ -146,6 +152,7 @@ pub fn done(
         times.add(end, now, removal);
         times.write(&**log.fs(), log.directory())?;
     }
+    // Mutant: keeps the checkpoint that was advanced before the groups were swapped in.
     if outcome.is_err() && log.rules().cleaner.slips(Mutation::CheckpointFirst) {
         manager.forget(&to_clean.partition);
         return Ok(());
@@ -158,7 +165,7 @@ pub fn done(
     Ok(())
 }
 
-/// The files of a log, as a round sees them.
+/// Implements [`RoundStorage`] on the files of a [`Log`].
 struct LogStorage<'a> {
     log: &'a mut Log,
     now: Millis,
@@ -168,7 +175,7 @@ struct LogStorage<'a> {
 
 impl LogStorage<'_> {
     fn segment(&self, base: Offset) -> Result<&Segment, LogError> {
-        // A segment that retention has removed meanwhile ends the round like an abort: its next one begins anew.
+        // If retention has deleted the segment during the round, abort. The next round starts from scratch.
         self.log.segments.get(&base).ok_or(LogError::CleaningAborted)
     }
 

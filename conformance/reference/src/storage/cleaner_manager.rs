@@ -1,9 +1,9 @@
-//! Which log is cleaned next, from where and up to where (docs/compaction.md 2.1, 2.2; Kafka's `LogCleanerManager`,
-//! `LogToClean`), and what is written down after it (2.7).
+//! Selects the next log and offset range to clean (docs/compaction.md 2.1, 2.2; Kafka's `LogCleanerManager`,
+//! `LogToClean`), and maintains the cleaner's checkpoint (docs/compaction.md 2.7).
 //!
-//! The decisions are pure functions of what a log tells of itself. A log is worth cleaning because of its dirty bytes, or
-//! because its oldest dirty record is too old; never because a horizon has passed, so that on an idle partition an expired
-//! tombstone stays.
+//! The selection depends only on the log's state and the time. A log is eligible if its dirty ratio is high enough, or
+//! if its oldest dirty record is overdue. In Kafka, an expired delete horizon does not make a log eligible, so an idle
+//! partition keeps its expired tombstones.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -19,16 +19,16 @@ use super::rules::{CheckpointClamp, Removal, Worth};
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
-/// Where the next round begins, and whether the checkpoint is to be corrected for it.
+/// The validated start of the next round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FirstDirty {
-    /// F.
+    /// The first dirty offset.
     pub offset: Offset,
-    /// Whether the checkpoint said something impossible (KAFKA-6266).
+    /// True if the checkpoint is outside the log and must be rewritten (KAFKA-6266).
     pub correct_checkpoint: bool,
 }
 
-/// F: what the checkpoint says, if that lies within the log; else the log's start.
+/// Returns the first dirty offset: the checkpoint if it is within the log, else the log start offset.
 #[must_use]
 pub fn first_dirty(checkpoint: Option<Offset>, log_start: Offset, log_end: Offset) -> FirstDirty {
     match checkpoint {
@@ -39,8 +39,10 @@ pub fn first_dirty(checkpoint: Option<Offset>, log_start: Offset, log_end: Offse
     }
 }
 
-/// U: the base of the segment that holds `uncleanable`, the first offset that may not be cleaned; the segment that holds
-/// F, if that is above it. `bases` are those of all segments, ascending; the last one is active.
+/// Returns the round's exclusive upper bound: the base offset of the segment that contains `uncleanable`, the first
+/// offset that must not be cleaned. If `first_dirty` is higher, it is used instead (KAFKA-9826).
+///
+/// `bases` has the base offsets of all segments in ascending order, including the active segment.
 #[must_use]
 pub fn round_bound(first_dirty: Offset, uncleanable: Offset, bases: &[Offset]) -> Offset {
     let uncleanable = uncleanable.max(first_dirty);
@@ -48,29 +50,30 @@ pub fn round_bound(first_dirty: Offset, uncleanable: Offset, bases: &[Offset]) -
     holder.or(bases.first()).copied().unwrap_or(first_dirty)
 }
 
-/// A log as a candidate for a round.
+/// A log that is a candidate for cleaning, with the range that a round would cover.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogToClean {
-    /// Which.
+    /// The log's partition.
     pub partition: TopicPartition,
-    /// F.
+    /// The first dirty offset, where the round starts to map keys.
     pub first_dirty: Offset,
-    /// U, exclusive: the base of the segment that holds the first offset that may not be cleaned.
+    /// The round's exclusive upper bound: the base offset of the segment with the first uncleanable offset.
     pub upper_bound: Offset,
-    /// The bytes of the segments that begin below F.
+    /// The total size of the segments that start below the first dirty offset.
     pub clean_bytes: u64,
-    /// The bytes of the segments from the one that holds F to U. One that holds F within counts on both sides.
+    /// The total size of the segments from the first dirty offset to the upper bound. A segment with the first dirty
+    /// offset in its middle counts as both clean and cleanable.
     pub cleanable_bytes: u64,
-    /// Whether `max.compaction.lag.ms` has passed for a dirty record.
+    /// True if `max.compaction.lag.ms` has passed for a dirty segment.
     pub must_clean: bool,
-    /// Whether the checkpoint is to be corrected.
+    /// True if the checkpoint is outside the log and must be rewritten.
     pub correct_checkpoint: bool,
-    /// Whether a horizon has passed. Looked for under [`Worth::PassedHorizon`] alone.
+    /// True if a clean batch's delete horizon has expired. Always false unless the rule is [`Worth::PassedHorizon`].
     pub horizon_passed: bool,
 }
 
 impl LogToClean {
-    /// The dirty part of what would be read.
+    /// The dirty ratio: cleanable bytes divided by clean plus cleanable bytes.
     #[must_use]
     #[allow(clippy::cast_precision_loss, reason = "Kafka compares doubles too, and a log has fewer than 2^53 bytes")]
     pub fn ratio(&self) -> f64 {
@@ -78,25 +81,29 @@ impl LogToClean {
         if total == 0 { 0.0 } else { self.cleanable_bytes as f64 / total as f64 }
     }
 
-    /// Whether it may be cleaned. The ratio must be above the limit, not at it.
+    /// True if the log needs cleaning. A dirty ratio equal to `min_ratio` is not enough.
     #[must_use]
     pub fn is_eligible(&self, min_ratio: f64) -> bool {
         (self.must_clean && self.cleanable_bytes > 0) || self.horizon_passed || self.ratio() > min_ratio
     }
 }
 
-/// F and U of a log, and what there is between them.
+/// Computes a log's cleanable range and its dirty ratio.
 pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Result<LogToClean, LogError> {
     let fs = &**log.fs();
     let slips = |mutation| log.rules().cleaner.slips(mutation);
+    // Mutant: these two use a checkpoint that is outside the log.
     let first = if slips(Mutation::CheckpointNotReset) || slips(Mutation::CheckpointBelowStartFails) {
         FirstDirty { offset: checkpoint.unwrap_or(log.log_start()), correct_checkpoint: false }
     } else {
         first_dirty(checkpoint, log.log_start(), log.end_offset())
     };
     let stable = if slips(Mutation::CleansAboveHighWatermark) {
+        // Mutant: ignores the high watermark, so unreplicated records can supersede committed ones.
         log.producers().first_unstable_offset().unwrap_or(log.end_offset())
     } else {
+        // A record at or above the last stable offset can still be truncated or aborted, so it must not supersede
+        // others.
         log.last_stable_offset()
     };
     let mut uncleanable = stable.min(log.active_base());
@@ -110,9 +117,11 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
         }
     }
     let bases: Vec<_> = log.segments().map(Segment::base).collect();
+    // Mutant: `BoundBelowFirstDirty` lets the bound fall below the start of the round.
     let lowest = if slips(Mutation::BoundBelowFirstDirty) { uncleanable } else { first.offset };
     let upper_bound = round_bound(lowest, uncleanable, &bases);
     let bytes = |from: Offset, to: Offset| log.segments_between(from, to).map(Segment::size).sum();
+    // Mutant: counts the active segment as cleanable.
     let inside_active = slips(Mutation::EmptyRangeCleaned) && first.offset > log.active_base();
     let cleanable_end = if inside_active { first.offset } else { upper_bound };
     Ok(LogToClean {
@@ -127,7 +136,7 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
     })
 }
 
-/// Whether a clean batch has a horizon that has passed.
+/// True if a batch below the first dirty offset has an expired delete horizon.
 fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, LogError> {
     // The round would copy the active segment.
     if first_dirty > log.active_base() {
@@ -148,8 +157,8 @@ fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, L
     Ok(false)
 }
 
-/// Whether the first record of a dirty segment is older than `max.compaction.lag.ms` (KIP-354). The time of a segment is
-/// the max timestamp of its first batch; those without one do not count.
+/// True if a dirty inactive segment is older than `max.compaction.lag.ms` (KIP-354). A segment's age counts from the
+/// max timestamp of its first batch. Segments without a timestamp are ignored.
 fn max_lag_exceeded(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, LogError> {
     if log.rules().cleaner.slips(Mutation::MaxCompactionLagIgnored) {
         return Ok(false);
@@ -164,18 +173,18 @@ fn max_lag_exceeded(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool,
     Ok(false)
 }
 
-/// What a partition is held up by.
+/// A reason why the cleaner cannot select a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CleaningState {
-    /// A round, or a deletion, is under way.
+    /// A round or a segment deletion is running.
     InProgress,
-    /// The round was told to stop.
+    /// An abort was requested, and the round has not stopped yet.
     Aborted,
-    /// It may not be cleaned; how many ask for it.
+    /// Cleaning is paused. The value counts the pauses that have not been resumed.
     Paused(u32),
 }
 
-/// The cleaner's view of a log directory.
+/// The cleaner's checkpoint and per-partition state for one log directory.
 #[derive(Debug)]
 pub struct CleanerManager {
     checkpoint: CheckpointFile,
@@ -186,7 +195,7 @@ pub struct CleanerManager {
 }
 
 impl CleanerManager {
-    /// Of this log directory.
+    /// Creates a manager in which no partition is in progress, paused or uncleanable.
     #[must_use]
     pub fn new(log_dir: &Path, clamp: CheckpointClamp) -> Self {
         Self {
@@ -204,23 +213,23 @@ impl CleanerManager {
         &self.directory
     }
 
-    /// F of each log that was cleaned.
+    /// Reads the checkpointed first dirty offset of each log that has been cleaned.
     pub fn checkpoints(&self, fs: &dyn FileSystem) -> Result<BTreeMap<TopicPartition, Offset>, LogError> {
-        // A checkpoint that does not read is as good as none: everything is dirty.
+        // Treat a corrupt checkpoint as missing. That is safe, because every log then counts as entirely dirty.
         match self.checkpoint.read(fs) {
             Err(LogError::Corrupt { .. }) => Ok(BTreeMap::new()),
             other => other,
         }
     }
 
-    /// What holds a partition up.
+    /// The partition's cleaning state, or `None` if it is idle.
     #[must_use]
     pub fn state(&self, partition: &TopicPartition) -> Option<CleaningState> {
         self.states.get(partition).copied()
     }
 
-    /// Chooses the eligible log with the highest ratio and marks it as in progress. Impossible checkpoints are corrected
-    /// at once, of logs that are not chosen too.
+    /// Selects the eligible log with the highest dirty ratio and marks it as in progress. Invalid checkpoints are
+    /// rewritten immediately, even for logs that are not selected.
     pub fn grab_filthiest(
         &mut self,
         fs: &dyn FileSystem,
@@ -254,7 +263,8 @@ impl CleanerManager {
         Ok(filthiest)
     }
 
-    /// Ends a round: F is `end` from now on, unless the round was aborted, which leaves the partition paused.
+    /// Ends a round and checkpoints `end` as the first dirty offset. If the round was aborted, this pauses the
+    /// partition instead.
     pub fn done_cleaning(
         &mut self,
         fs: &dyn FileSystem,
@@ -275,12 +285,12 @@ impl CleanerManager {
         }
     }
 
-    /// Frees a partition whose round has ended without its end being written down.
+    /// Clears the partition's cleaning state without writing the checkpoint.
     pub(super) fn forget(&mut self, partition: &TopicPartition) {
         self.states.remove(partition);
     }
 
-    /// Tells a round to stop, and keeps the partition from being cleaned until [`Self::resume`].
+    /// Aborts any running round, and pauses cleaning of the partition until [`Self::resume`].
     pub fn abort_and_pause(&mut self, partition: &TopicPartition) {
         let state = match self.states.get(partition) {
             None => CleaningState::Paused(1),
@@ -290,7 +300,7 @@ impl CleanerManager {
         self.states.insert(partition.clone(), state);
     }
 
-    /// Takes one pause back.
+    /// Undoes one pause. Cleaning resumes when no pause is left.
     pub fn resume(&mut self, partition: &TopicPartition) {
         match self.states.get_mut(partition) {
             Some(CleaningState::Paused(times)) if *times > 1 => *times -= 1,
@@ -301,7 +311,7 @@ impl CleanerManager {
         }
     }
 
-    /// Whether a round of this partition is to go on.
+    /// Fails with [`LogError::CleaningAborted`] if the partition's round must stop.
     pub fn check_not_aborted(&self, partition: &TopicPartition) -> Result<(), LogError> {
         match self.states.get(partition) {
             Some(CleaningState::Aborted) => Err(LogError::CleaningAborted),
@@ -309,24 +319,26 @@ impl CleanerManager {
         }
     }
 
-    /// Keeps a partition whose round failed out of the choice, until the next start (KIP-346).
+    /// Excludes a partition from cleaning until the broker restarts, because its round failed (KIP-346).
     pub fn mark_uncleanable(&mut self, partition: &TopicPartition) {
         self.uncleanable.insert(partition.clone());
     }
 
-    /// Whether it is kept out.
+    /// True if the partition is marked uncleanable.
     #[must_use]
     pub fn is_uncleanable(&self, partition: &TopicPartition) -> bool {
         self.uncleanable.contains(partition)
     }
 
-    /// Forgets the marks of partitions that no longer exist.
+    /// Removes the uncleanable marks of partitions that are not in `logs`.
     pub fn maintain(&mut self, logs: &[&Log]) {
         self.uncleanable.retain(|partition| logs.iter().any(|log| log.partition() == partition));
     }
 
-    /// Takes F back to `offset` after a truncation. As Kafka has it only while the policy contains `compact`: records that
-    /// are appended while it does not then lie below F, and are never mapped (docs/compaction.md 5.3 N8).
+    /// Lowers the checkpointed first dirty offset to `offset` after a truncation.
+    ///
+    /// Kafka does this only while the cleanup policy includes `compact`. Otherwise the checkpoint stays above the
+    /// truncation, so records appended below it are never mapped (N8 in docs/compaction.md 5.3).
     pub fn truncate_checkpoint(&mut self, log: &Log, offset: Offset) -> Result<(), LogError> {
         if self.clamp == CheckpointClamp::WhileCompacting && !log.config().compact {
             return Ok(());
@@ -345,7 +357,7 @@ impl CleanerManager {
         self.checkpoint.write(fs, &checkpoints)
     }
 
-    /// Writes F of one log; entries of partitions that do not exist are dropped.
+    /// Checkpoints one log's first dirty offset, and drops the entries of partitions that are not in `logs`.
     pub(super) fn update_checkpoint(
         &self,
         fs: &dyn FileSystem,

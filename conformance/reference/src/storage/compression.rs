@@ -1,8 +1,8 @@
-//! The codecs of a batch's records (docs/compaction.md 1.2; Kafka's `CompressionType` and what its streams write).
+//! The compression codecs for a batch's records (docs/compaction.md 1.2; Kafka's `CompressionType` and its stream
+//! formats).
 //!
-//! Each is read as a stream into at most as many bytes as the caller allows, so that a few bytes cannot claim the
-//! machine's memory. What is written is read by Kafka; that it is byte for byte what Kafka's codec would write is
-//! promised by nobody, Kafka included.
+//! Decompression stops at a limit that the caller sets, so a small malformed batch cannot exhaust memory. Kafka can
+//! read the compressed output, but its own codecs may produce different bytes.
 
 use std::io::{self, Read, Write};
 
@@ -13,31 +13,31 @@ use lz4_flex::frame::{BlockMode, BlockSize, FrameDecoder, FrameEncoder, FrameInf
 use super::error::{BatchError, Fault};
 use super::varint::Cursor;
 
-/// The most bytes that records are decompressed into where the caller does not say: 128 MiB. Kafka's own limit
-/// (`max.decompressed.message.bytes`) is 2^31-9 by default, which is more than a test machine has.
+/// The default limit on the decompressed size of a batch: 128 MiB. Kafka's default for `max.decompressed.message.bytes`
+/// is 2^31-9, which is too much memory for a test machine.
 pub const DEFAULT_LIMIT: usize = 128 * 1024 * 1024;
 
-/// How records are compressed.
+/// A compression codec.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Compression {
-    /// Not at all.
+    /// No compression.
     #[default]
     None,
-    /// RFC 1952.
+    /// The gzip format (RFC 1952).
     Gzip,
     /// Snappy in the framing of Java's `SnappyOutputStream`.
     Snappy,
-    /// The LZ4 frame format, with independent blocks of 64 KiB and no checksum of the content.
+    /// The LZ4 frame format, with independent 64 KiB blocks and no content checksum.
     Lz4,
-    /// RFC 8878.
+    /// The Zstandard format (RFC 8878).
     Zstd,
 }
 
 impl Compression {
-    /// All of them, in the order of their numbers.
+    /// All codecs, ordered by id.
     pub const ALL: [Self; 5] = [Self::None, Self::Gzip, Self::Snappy, Self::Lz4, Self::Zstd];
 
-    /// The number in the attributes.
+    /// The codec's id in the batch attributes.
     #[must_use]
     pub const fn number(self) -> u8 {
         match self {
@@ -49,13 +49,13 @@ impl Compression {
         }
     }
 
-    /// The codec of this number.
+    /// The codec with this id, or `None` if the id is unknown.
     #[must_use]
     pub fn from_number(number: u8) -> Option<Self> {
         Self::ALL.into_iter().find(|codec| codec.number() == number)
     }
 
-    /// Kafka's name, as `compression.type` has it.
+    /// The codec's name in `compression.type`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -72,14 +72,14 @@ impl Compression {
     }
 }
 
-/// `packed`, decompressed, if that has at most `limit` bytes.
+/// Decompresses `packed`. Fails if the result would exceed `limit` bytes.
 pub fn decompress(codec: Compression, packed: &[u8], limit: usize) -> Result<Vec<u8>, BatchError> {
     match codec {
         Compression::None if packed.len() > limit => Err(BatchError::new(0, Fault::DecompressedTooLarge(limit))),
         Compression::None => Ok(packed.to_vec()),
         Compression::Gzip => read_all(codec, MultiGzDecoder::new(packed), limit),
         Compression::Snappy => snappy_decompress(packed, limit),
-        // The library reads older frames too, which Kafka refuses.
+        // The library also accepts the legacy LZ4 frame format, which Kafka rejects.
         Compression::Lz4 if !packed.starts_with(&LZ4_MAGIC) => Err(codec.error("not a frame of LZ4")),
         Compression::Lz4 => read_all(codec, FrameDecoder::new(packed), limit),
         Compression::Zstd => {
@@ -91,13 +91,13 @@ pub fn decompress(codec: Compression, packed: &[u8], limit: usize) -> Result<Vec
 
 fn read_all(codec: Compression, stream: impl Read, limit: usize) -> Result<Vec<u8>, BatchError> {
     let mut plain = Vec::new();
-    // One byte more than is allowed tells that there is more.
+    // Read one byte beyond the limit to detect output that is too large.
     let most = u64::try_from(limit).unwrap_or(u64::MAX).saturating_add(1);
     stream.take(most).read_to_end(&mut plain).map_err(|error| codec.error(error))?;
     if plain.len() > limit { Err(BatchError::new(0, Fault::DecompressedTooLarge(limit))) } else { Ok(plain) }
 }
 
-/// `plain`, compressed at the codec's default level.
+/// Compresses `plain` at the codec's default level.
 pub fn compress(codec: Compression, plain: Vec<u8>) -> Result<Vec<u8>, BatchError> {
     match codec {
         Compression::None => Ok(plain),
@@ -110,7 +110,7 @@ pub fn compress(codec: Compression, plain: Vec<u8>) -> Result<Vec<u8>, BatchErro
 }
 
 fn gzip_compress(plain: &[u8]) -> io::Result<Vec<u8>> {
-    // 255 is "unknown system", which Java 16 and later write.
+    // Java 16 and later write 255 ("unknown") as the operating system.
     let mut encoder = GzBuilder::new().operating_system(255).write(Vec::new(), flate2::Compression::default());
     encoder.write_all(plain)?;
     encoder.finish()
@@ -123,11 +123,10 @@ fn lz4_compress(plain: &[u8]) -> io::Result<Vec<u8>> {
     encoder.finish().map_err(io::Error::other)
 }
 
-/// What a frame of LZ4 begins with.
 const LZ4_MAGIC: [u8; 4] = [0x04, 0x22, 0x4d, 0x18];
 
-/// The same frame with the checksum of its header as it should be, if there is a whole header (Kafka's
-/// `KafkaLZ4BlockInputStream` with a broken checksum).
+/// Returns a copy of `frame` with a correct header checksum, if the header is complete. This emulates the option of
+/// Kafka's `KafkaLZ4BlockInputStream` that ignores a broken checksum.
 pub(super) fn with_lz4_header_checksum(frame: &[u8]) -> Vec<u8> {
     const CONTENT_SIZE_BIT: u8 = 0x08;
     let mut frame = frame.to_vec();
@@ -135,16 +134,16 @@ pub(super) fn with_lz4_header_checksum(frame: &[u8]) -> Vec<u8> {
     let end = LZ4_MAGIC.len() + if has_size { 10 } else { 2 };
     let sum = frame.get(LZ4_MAGIC.len()..end).map(|header| twox_hash::XxHash32::oneshot(0, header));
     if let (Some(sum), Some(place)) = (sum, frame.get_mut(end)) {
-        // The second byte from below is the checksum.
+        // The checksum is the second-lowest byte of the hash.
         let [.., second, _] = sum.to_be_bytes();
         *place = second;
     }
     frame
 }
 
-/// What a stream of Java's `SnappyOutputStream` begins with: magic, version 1, readable by version 1.
+/// The header that Java's `SnappyOutputStream` writes: magic, version 1, minimum compatible version 1.
 const SNAPPY_HEADER: [u8; 16] = *b"\x82SNAPPY\0\0\0\0\x01\0\0\0\x01";
-/// How much `SnappyOutputStream` compresses at a time.
+/// The uncompressed block size of `SnappyOutputStream`.
 const SNAPPY_BLOCK_BYTES: usize = 32 * 1024;
 
 fn snappy_compress(plain: &[u8]) -> Result<Vec<u8>, BatchError> {
@@ -152,7 +151,7 @@ fn snappy_compress(plain: &[u8]) -> Result<Vec<u8>, BatchError> {
     let mut encoder = snap::raw::Encoder::new();
     for chunk in plain.chunks(SNAPPY_BLOCK_BYTES) {
         let block = encoder.compress_vec(chunk).map_err(|error| Compression::Snappy.error(error))?;
-        // A block of 32 KiB grows by a sixth at most.
+        // A 32 KiB block grows by at most one sixth, so the length always fits.
         let length = u32::try_from(block.len()).map_err(|error| Compression::Snappy.error(error))?;
         packed.extend_from_slice(&length.to_be_bytes());
         packed.extend_from_slice(&block);
@@ -160,7 +159,7 @@ fn snappy_compress(plain: &[u8]) -> Result<Vec<u8>, BatchError> {
     Ok(packed)
 }
 
-/// Blocks after a header; without a header the whole is one block, as `SnappyInputStream` reads it.
+/// Decodes a header followed by blocks. Like `SnappyInputStream`, this reads input without a header as one raw block.
 fn snappy_decompress(packed: &[u8], limit: usize) -> Result<Vec<u8>, BatchError> {
     if packed.get(..8) != SNAPPY_HEADER.get(..8) {
         let mut plain = Vec::new();
@@ -173,7 +172,7 @@ fn snappy_decompress(packed: &[u8], limit: usize) -> Result<Vec<u8>, BatchError>
     while cursor.left() > 0 {
         let at = cursor.position();
         let length = cursor.u32()?;
-        // A length whose bytes begin a header is the header of a stream that was appended to this one.
+        // If the length field matches the start of a header, a second stream was concatenated to the first.
         if length.to_be_bytes().as_slice() == SNAPPY_HEADER.get(..4).unwrap_or_default() {
             cursor.take(SNAPPY_HEADER.len() - 4)?;
             continue;
@@ -187,7 +186,8 @@ fn snappy_decompress(packed: &[u8], limit: usize) -> Result<Vec<u8>, BatchError>
 fn snappy_block(block: &[u8], limit: usize, plain: &mut Vec<u8>) -> Result<(), BatchError> {
     let too_large = || BatchError::new(0, Fault::DecompressedTooLarge(limit));
     let claimed = snap::raw::decompress_len(block).map_err(|error| Compression::Snappy.error(error))?;
-    // Three bytes of input make at most 64 of output, so what claims more is not worth the memory that it asks for.
+    // Check the declared size before allocating it. It must be within the limit, and it must be plausible: three input
+    // bytes expand to at most 64.
     if claimed > limit.saturating_sub(plain.len()) {
         return Err(too_large());
     }

@@ -1,8 +1,8 @@
-//! Control records: what brokers write into a log for themselves (docs/compaction.md 1.4; Kafka's `ControlRecordType`,
+//! Control records, such as transaction markers (docs/compaction.md 1.4; Kafka's `ControlRecordType`,
 //! `EndTransactionMarker`).
 //!
-//! A control batch without records is legal after compaction and means "already cleaned": it does not tell what it was
-//! (KAFKA-7467).
+//! Compaction can leave a control batch without records. Such a batch counts as already cleaned, and its type is no
+//! longer known (KAFKA-7467).
 
 use super::batch::{BatchBuilder, BatchHeader};
 use super::error::{BatchError, Fault};
@@ -10,28 +10,28 @@ use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId};
 use super::record::Record;
 use super::varint::Cursor;
 
-/// What a control record is.
+/// The type of a control record, which is stored in its key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ControlType {
-    /// Type 0: a transaction ends, and its records count as if they had never been written.
+    /// Type 0: aborts a transaction, so `read_committed` consumers skip its records.
     Abort,
-    /// Type 1: a transaction ends, and its records count.
+    /// Type 1: commits a transaction.
     Commit,
-    /// Types 2 to 6, of `KRaft`, and what later versions add. Kept for ever.
+    /// Any other type, such as the `KRaft` types 2 to 6. The cleaner never removes these records.
     Other(i16),
 }
 
-/// The end of a transaction, as a marker tells it.
+/// A transaction marker (COMMIT or ABORT).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Marker {
-    /// Whether it commits.
+    /// True for COMMIT, false for ABORT.
     pub commit: bool,
-    /// The epoch of the coordinator that wrote it.
+    /// The epoch of the transaction coordinator that wrote the marker.
     pub coordinator_epoch: i32,
 }
 
 impl ControlType {
-    /// What this control record is. Longer keys and versions above 0 are taken, as Kafka takes them.
+    /// Parses the type from a control record's key. Like Kafka, this accepts longer keys and versions above 0.
     pub fn of(record: &Record) -> Result<Self, BatchError> {
         let key = record.key.as_deref().unwrap_or_default();
         let mut cursor = Cursor::new(key);
@@ -50,8 +50,8 @@ impl ControlType {
 }
 
 impl Marker {
-    /// The marker that this control record is, `None` if it is another kind of control record. Longer values and
-    /// versions above 0 are taken.
+    /// Parses a marker, or returns `None` for any other type of control record. Longer values and versions above 0 are
+    /// accepted.
     pub fn of(record: &Record) -> Result<Option<Self>, BatchError> {
         let commit = match ControlType::of(record)? {
             ControlType::Abort => false,
@@ -68,7 +68,7 @@ impl Marker {
         Ok(Some(Self { commit, coordinator_epoch }))
     }
 
-    /// The control record.
+    /// Encodes the marker as a control record.
     #[must_use]
     pub fn record(self, offset: Offset, timestamp: Millis) -> Record {
         let key = [0, 0, 0, u8::from(self.commit)];
@@ -76,7 +76,7 @@ impl Marker {
         Record::new(offset, timestamp, Some(&key), Some(&[0, 0, a, b, c, d]))
     }
 
-    /// The control batch with this marker alone.
+    /// Encodes a control batch that contains only this marker.
     pub fn batch(
         self,
         offset: Offset,

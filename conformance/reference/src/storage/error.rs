@@ -1,15 +1,15 @@
-//! What can be wrong with the bytes of a batch, and where.
+//! Errors in decoding or encoding a record batch.
 
 use super::names::Offset;
 
-/// Bytes that are no batch, or a batch that cannot be written.
+/// A malformed batch, or a batch that cannot be encoded.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("byte {position}: {fault}")]
 pub struct BatchError {
-    /// The byte at which it was noticed, counted from the start of the buffer that was given. In a compressed batch, the
-    /// faults of a record count from the start of the decompressed records.
+    /// The byte position of the error in the input buffer. For a record in a compressed batch, it is relative to the
+    /// start of the decompressed records.
     pub position: usize,
-    /// What was noticed.
+    /// The kind of error.
     pub fault: Fault,
 }
 
@@ -18,111 +18,111 @@ impl BatchError {
         Self { position, fault }
     }
 
-    /// The same, told from the start of what surrounds these bytes.
+    /// Adds `start` to the position, which makes it relative to an enclosing buffer.
     #[must_use]
     pub fn within(self, start: usize) -> Self {
         Self { position: self.position.saturating_add(start), fault: self.fault }
     }
 }
 
-/// What can be wrong.
+/// The kinds of [`BatchError`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Fault {
-    /// The bytes end inside of what they promised.
+    /// The input ends in the middle of a field, record or batch.
     #[error("{needed} bytes are needed here and {left} are left")]
     Truncated {
-        /// How many bytes were to be read.
+        /// The number of bytes required.
         needed: usize,
-        /// How many there are.
+        /// The number of bytes available.
         left: usize,
     },
-    /// The length field of a batch is below what the smallest batch of its format takes.
+    /// The length field is below the minimum for the batch's message format.
     #[error("a batch of {size} bytes, while the smallest one of its format has {least}")]
     TooSmall {
-        /// The size that the length field tells, with the offset and the length field itself.
+        /// The declared size, including the offset and length fields.
         size: i64,
-        /// The least size.
+        /// The minimum size in bytes.
         least: usize,
     },
-    /// A batch larger than the reader was told to take.
+    /// The batch exceeds the reader's size limit, or is too large to encode.
     #[error("a batch of {size} bytes, while at most {limit} are taken")]
     TooLarge {
-        /// The size that the length field tells, or that was about to be written.
+        /// The declared size, or the size that was to be written.
         size: usize,
-        /// The limit.
+        /// The maximum size in bytes.
         limit: usize,
     },
-    /// The magic byte is none of 0, 1 and 2.
+    /// The magic byte is not a supported message format (0, 1 or 2).
     #[error("the magic byte is {0}; formats 0, 1 and 2 exist")]
     Magic(i8),
-    /// The checksum is not that of the bytes.
+    /// The stored CRC does not match the batch's bytes.
     #[error("the batch says that its checksum is {stored:#010x}, and it is {computed:#010x}")]
     Crc {
-        /// What the batch says.
+        /// The CRC in the header.
         stored: u32,
-        /// What its bytes give.
+        /// The CRC computed from the bytes.
         computed: u32,
     },
-    /// The offsets of a batch are below 0, go back, or leave the numbers that there are.
+    /// A base offset or offset delta is negative, or their sum overflows.
     #[error("offset {base} with delta {delta} is no offset")]
     OffsetRange {
         /// The base offset.
         base: i64,
-        /// What is added to it.
+        /// The offset delta.
         delta: i32,
     },
-    /// A record's offset is not above that of the record before it, or too far from the base of its batch.
+    /// A record's offset is not above the previous record's, or is too far from the batch's base offset.
     #[error("offset {offset} after {previous} in one batch")]
     OffsetOrder {
-        /// The offset.
+        /// The invalid offset.
         offset: Offset,
-        /// The offset before it, or the base of the batch.
+        /// The previous record's offset, or the batch's base offset.
         previous: Offset,
     },
-    /// The count of records is below 0.
+    /// The record count is negative.
     #[error("a count of {0} records")]
     RecordCount(i32),
-    /// A record's body has another length than the record says.
+    /// A record's declared length does not match its contents.
     #[error("a record says that it has {stated} bytes and has {actual}")]
     RecordLength {
-        /// What the record says.
+        /// The declared length.
         stated: i32,
-        /// What was read.
+        /// The number of bytes that the record's fields occupy.
         actual: usize,
     },
-    /// Something follows the last record.
+    /// Extra bytes follow the last record.
     #[error("{0} bytes follow the last record")]
     AfterLastRecord(usize),
-    /// A length or a count is below 0 where null is not allowed, or below -1.
+    /// A length or count is negative in a field that cannot be null.
     #[error("{what} has length {length}")]
     NegativeLength {
-        /// The field.
+        /// The name of the field.
         what: &'static str,
-        /// The length.
+        /// The negative value.
         length: i32,
     },
-    /// A variable-length number does not end where the longest one must.
+    /// A varint is longer than the maximum for its type.
     #[error("a variable-length number has more than {0} bytes")]
     LongVarint(usize),
-    /// The compression bits name no codec, or one that the format does not know.
+    /// The codec id is unknown, or the message format does not support that codec.
     #[error("compression type {0} does not exist in this format")]
     Codec(u8),
-    /// A codec did not take its input.
+    /// Compression or decompression failed.
     #[error("{codec}: {message}")]
     Compressed {
-        /// The codec.
+        /// The codec's name.
         codec: &'static str,
-        /// What it said.
+        /// The codec's error message.
         message: String,
     },
-    /// The decompressed records are larger than the reader was told to take.
+    /// The decompressed records exceed the reader's limit.
     #[error("the records have more than {0} bytes when they are decompressed")]
     DecompressedTooLarge(usize),
-    /// A control record's key or value is too short or of a negative version.
+    /// A control record's key or value is too short or has a negative version.
     #[error("a control record whose {0}")]
     Control(&'static str),
-    /// A batch of format 0 or 1 whose inside is not what its outside says.
+    /// A v0 or v1 batch is malformed, for example a wrapper without records.
     #[error("{0}")]
     Legacy(&'static str),
 }

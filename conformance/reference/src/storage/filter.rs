@@ -1,4 +1,4 @@
-//! One batch through a pass: judged by the three tables, and written (docs/compaction.md 2.6; Kafka's
+//! Cleans one batch: applies the retention rules and writes the result (docs/compaction.md 2.6; Kafka's
 //! `MemoryRecords#filterTo`).
 
 use super::batch_reader::LogBatch;
@@ -8,18 +8,19 @@ use super::offset_map::OffsetMap;
 use super::rebuild;
 use super::retention::{BatchVerdict, Output, Pass, judge_batch, judge_output, judge_record, note_clean_tombstones};
 
-/// How a batch was written.
+/// The result of cleaning one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Kept {
-    /// As what.
+    /// The form in which the batch was written.
     pub output: Output,
-    /// The largest offset that it stands for in an index: the last of a batch that is copied or emptied, the last
-    /// retained one of a batch that is built anew; none if nothing was written.
+    /// The largest offset for indexing. This is the last offset of a copied or emptied batch, the last retained
+    /// record's offset in a rebuilt batch, or `None` if nothing was written.
     pub largest_offset: Option<Offset>,
 }
 
-/// Appends what the pass keeps of a batch, and tells how it was written. `can_discard` is the tracker's answer; `limit`
-/// bounds the decompressed records.
+/// Appends the retained part of `batch` to `out`.
+///
+/// `can_discard` is the transaction tracker's result for the batch. `limit` is the maximum decompressed size in bytes.
 pub fn filter_batch(
     batch: &LogBatch<'_>,
     can_discard: bool,

@@ -1,11 +1,11 @@
-//! The file operations that the log is made of, behind a trait, so that a test can stop at each one of them.
+//! The file operations that the log uses. They are behind a trait so that tests can inject a crash at any one of them.
 //!
-//! What the log may rely on is what a file system promises, and no more: bytes are on the disk after [`FileSystem::sync`]
-//! of their file, and a name (created, renamed or removed) is after [`FileSystem::sync_dir`] of its directory. Whatever
-//! was not synced may be there or not after a power cut, each piece for itself.
+//! The log relies on only two guarantees. A file's contents are durable after [`FileSystem::sync`]. A creation, rename
+//! or removal is durable after [`FileSystem::sync_dir`] on its directory. A power cut can lose any unsynced change,
+//! independently of the others.
 //!
-//! Times are the caller's: a file's modification time is set by whoever writes it ([`FileSystem::set_modified`]).
-//! Before KIP-534 the cleaner decided by it, so it belongs to the behaviour.
+//! Writers set modification times explicitly with [`FileSystem::set_modified`]. These times affect behaviour, because
+//! the cleaner used them before KIP-534.
 
 use std::fmt;
 use std::fs::{File, FileTimes, OpenOptions};
@@ -16,31 +16,31 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use super::names::Millis;
 
-/// The file operations of a log. Methods take `&self`: a log, its cleaner and a reader share one.
+/// The file operations of a log. Methods take `&self` because the log, its cleaner and its readers share one instance.
 pub trait FileSystem: fmt::Debug + Send + Sync {
-    /// Creates a directory and its parents; it may exist.
+    /// Creates a directory and its parents, unless it already exists.
     fn create_dir(&self, path: &Path) -> Result<(), FsError>;
-    /// Creates an empty file, or empties one.
+    /// Creates an empty file, truncating any existing one.
     fn create(&self, path: &Path) -> Result<(), FsError>;
-    /// Writes at the end of a file that exists.
+    /// Appends to an existing file.
     fn append(&self, path: &Path, bytes: &[u8]) -> Result<(), FsError>;
-    /// Reads from a position; fewer bytes than asked for at the end of the file.
+    /// Reads `length` bytes at `position`, or fewer if the file ends first.
     fn read_at(&self, path: &Path, position: u64, length: usize) -> Result<Vec<u8>, FsError>;
-    /// The length of a file.
+    /// Returns a file's length in bytes.
     fn len(&self, path: &Path) -> Result<u64, FsError>;
-    /// Cuts a file to a length that it has.
+    /// Truncates a file. Fails if the file is shorter than `length`.
     fn truncate(&self, path: &Path, length: u64) -> Result<(), FsError>;
-    /// Gives a file another name, in place of what had that name.
+    /// Renames a file, replacing any file at `to`.
     fn rename(&self, from: &Path, to: &Path) -> Result<(), FsError>;
     /// Removes a file.
     fn remove(&self, path: &Path) -> Result<(), FsError>;
-    /// Makes the bytes of a file durable.
+    /// Makes a file's contents durable.
     fn sync(&self, path: &Path) -> Result<(), FsError>;
-    /// Makes the names in a directory durable.
+    /// Makes the creations, renames and removals in a directory durable.
     fn sync_dir(&self, path: &Path) -> Result<(), FsError>;
-    /// The names of the files in a directory (not of its directories), sorted.
+    /// Returns the sorted names of the files in a directory, excluding subdirectories.
     fn list(&self, path: &Path) -> Result<Vec<String>, FsError>;
-    /// Whether there is a file of that name.
+    /// Returns true if a file exists at `path`.
     fn exists(&self, path: &Path) -> Result<bool, FsError>;
     /// A file's modification time.
     fn modified(&self, path: &Path) -> Result<Millis, FsError>;
@@ -48,37 +48,37 @@ pub trait FileSystem: fmt::Debug + Send + Sync {
     fn set_modified(&self, path: &Path, at: Millis) -> Result<(), FsError>;
 }
 
-/// A file system that several parts of a log share.
+/// A shared handle to a file system.
 pub type SharedFs = Arc<dyn FileSystem>;
 
-/// An operation that failed, and where.
+/// A failed file operation.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{operation} {}: {cause}", path.display())]
 pub struct FsError {
-    /// What was done, as the trait's method is called.
+    /// The name of the operation, such as `append`.
     pub operation: &'static str,
-    /// The file or the directory.
+    /// The file or directory that was accessed.
     pub path: PathBuf,
-    /// Why it failed.
+    /// The cause of the failure.
     pub cause: FsCause,
 }
 
-/// Why an operation failed.
+/// The cause of an [`FsError`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum FsCause {
     /// There is no such file.
     #[error("no such file")]
     NotFound,
-    /// The test's power is off: this operation and all later ones fail, until the files are opened again.
+    /// A test simulated a power cut. All operations fail until the file system is reopened.
     #[error("the power is off")]
     PowerCut,
-    /// What the operating system says.
+    /// Any other I/O error, with the operating system's message.
     #[error("{0}")]
     Io(String),
 }
 
 impl FsError {
-    /// Whether the file was missing.
+    /// True if the file does not exist.
     #[must_use]
     pub fn is_not_found(&self) -> bool {
         self.cause == FsCause::NotFound
@@ -96,8 +96,8 @@ pub fn read_all(fs: &dyn FileSystem, path: &Path) -> Result<Vec<u8>, FsError> {
     fs.read_at(path, 0, length)
 }
 
-/// Puts a whole file in place of an older one, so that after a crash there is the one or the other: written under
-/// another name, synced, renamed, and the rename synced (Kafka's `CheckpointFile#write`).
+/// Replaces a file atomically, so that a crash leaves either the old or the new contents. It writes and syncs a
+/// temporary file, renames it, and syncs the directory (Kafka's `CheckpointFile#write`).
 pub fn replace(fs: &dyn FileSystem, path: &Path, bytes: &[u8]) -> Result<(), FsError> {
     let mut temporary = path.as_os_str().to_owned();
     temporary.push(".tmp");
@@ -112,7 +112,7 @@ pub fn replace(fs: &dyn FileSystem, path: &Path, bytes: &[u8]) -> Result<(), FsE
     }
 }
 
-/// Removes a file that may be gone already.
+/// Removes a file if it exists.
 pub fn remove_if_exists(fs: &dyn FileSystem, path: &Path) -> Result<(), FsError> {
     match fs.remove(path) {
         Err(e) if e.is_not_found() => Ok(()),
@@ -120,7 +120,7 @@ pub fn remove_if_exists(fs: &dyn FileSystem, path: &Path) -> Result<(), FsError>
     }
 }
 
-/// The files of this machine.
+/// The operating system's file system.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct RealFs;
 
@@ -154,11 +154,11 @@ impl FileSystem for RealFs {
 
     fn read_at(&self, path: &Path, position: u64, length: usize) -> Result<Vec<u8>, FsError> {
         let mut file = Self::open("read_at", path, OpenOptions::new().read(true))?;
-        // What is asked for may be more than there is, and what there is may grow meanwhile: neither decides alone.
+        // `length` can far exceed the file, so the file's size limits the allocation. The file can still grow, so that
+        // size does not limit the read.
         let there = file.metadata().map_err(|e| io_error("read_at", path, &e))?.len().saturating_sub(position);
         let mut bytes = Vec::with_capacity(usize::try_from(there).unwrap_or(usize::MAX).min(length));
         file.seek(SeekFrom::Start(position)).map_err(|e| io_error("read_at", path, &e))?;
-        // `take` bounds the allocation by what is in the file, whatever was asked for.
         file.take(length as u64).read_to_end(&mut bytes).map_err(|e| io_error("read_at", path, &e))?;
         Ok(bytes)
     }
@@ -199,7 +199,7 @@ impl FileSystem for RealFs {
         for entry in std::fs::read_dir(path).map_err(|e| io_error("list", path, &e))? {
             let entry = entry.map_err(|e| io_error("list", path, &e))?;
             let is_file = entry.file_type().map_err(|e| io_error("list", path, &e))?.is_file();
-            // A name that is not UTF-8 is none of ours.
+            // A log never creates a file whose name is not UTF-8.
             if let (true, Ok(name)) = (is_file, entry.file_name().into_string()) {
                 names.push(name);
             }
@@ -225,7 +225,7 @@ impl FileSystem for RealFs {
 
     fn set_modified(&self, path: &Path, at: Millis) -> Result<(), FsError> {
         let since = Duration::from_millis(u64::try_from(at.0).unwrap_or(0));
-        // A time beyond what the system can express is left out: it can only come from a caller's test.
+        // Ignore a time that the system cannot represent. Only a test's clock can produce one.
         let Some(time) = UNIX_EPOCH.checked_add(since) else { return Ok(()) };
         let file = Self::open("set_modified", path, OpenOptions::new().write(true))?;
         file.set_times(FileTimes::new().set_modified(time)).map_err(|e| io_error("set_modified", path, &e))

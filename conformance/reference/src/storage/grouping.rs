@@ -1,35 +1,37 @@
-//! Which segments are merged into one (docs/compaction.md 2.5; Kafka's `Cleaner#groupSegmentsBySize`).
+//! Groups the segments that the cleaner merges into one (docs/compaction.md 2.5; Kafka's
+//! `Cleaner#groupSegmentsBySize`).
 
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
 use super::rules::Rules;
 
-/// A segment, as far as a round needs to know of it before it reads it.
+/// The segment metadata that a cleaning round needs before it reads the segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SourceSegment {
-    /// Its base offset, which names it.
+    /// The base offset, which identifies the segment.
     pub base: Offset,
-    /// The size of its log file.
+    /// The size of the log file in bytes.
     pub bytes: u64,
-    /// The size of its offset index.
+    /// The size of the offset index in bytes.
     pub offset_index_bytes: u64,
-    /// The size of its time index.
+    /// The size of the time index in bytes.
     pub time_index_bytes: u64,
-    /// When its log file was last modified.
+    /// The modification time of the log file.
     pub mtime: Millis,
 }
 
-/// How large a merged segment may become.
+/// The size limits for a merged segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct GroupLimits {
-    /// `segment.bytes`.
+    /// `segment.bytes`: the limit for the log file.
     pub segment_bytes: u64,
-    /// `segment.index.bytes`, of each of its two indexes.
+    /// `segment.index.bytes`: the limit for each of the offset index and the time index.
     pub segment_index_bytes: u64,
 }
 
-/// Cuts segments, in ascending order, into groups: each as long as the limits allow. The last offset of a segment is
-/// taken for the one below the next segment's base, and below the bound of the round for the last.
+/// Splits `segments`, which are in offset order, into groups that are as long as the limits allow.
+///
+/// Each segment is assumed to end just before the next one's base offset. The last one ends just before `upper_bound`.
 #[must_use]
 pub fn group_segments(
     mut segments: &[SourceSegment],
@@ -47,9 +49,9 @@ pub fn group_segments(
             index = index.saturating_add(next.offset_index_bytes);
             time_index = time_index.saturating_add(next.time_index_bytes);
             let end = rest.first().map_or(upper_bound, |after| after.base);
-            // KAFKA-12889: an empty one needs no place in the index.
+            // An empty segment needs no index entry, so its offsets do not matter (KAFKA-12889).
             let is_free = next.bytes == 0 && !rules.slips(Mutation::EmptySegmentsNotMerged);
-            // KAFKA-5413: the index tells offsets in 31 bits from the base.
+            // An index stores offsets relative to the segment's base offset in 31 bits (KAFKA-5413).
             let in_range = is_free
                 || end.0.saturating_sub(1).saturating_sub(first.base.0) <= i64::from(i32::MAX)
                 || rules.slips(Mutation::GroupsIgnoreOffsetRange);

@@ -1,9 +1,9 @@
-//! A partition's `leader-epoch-checkpoint` (Kafka's `LeaderEpochFileCache`, `LeaderEpochCheckpointFile`): the
-//! [`EpochCache`], and the file that has the same.
+//! Stores a partition's [`EpochCache`] in its `leader-epoch-checkpoint` file (Kafka's `LeaderEpochFileCache`,
+//! `LeaderEpochCheckpointFile`).
 //!
-//! Text like the other checkpoints, with lines `epoch start-offset`. What is added is in the file when the call returns.
-//! What a truncation removes is written later ([`LeaderEpochs::flush`]; KAFKA-15046), so that after a crash the file may
-//! have too many entries and never too few, and is put right when the log is opened (docs/replication.md 1.4, 1.8).
+//! The format is that of the other checkpoints, with `epoch start-offset` lines. New entries are written synchronously.
+//! Truncations are written later, by [`LeaderEpochs::flush`] (KAFKA-15046). After a crash the file can therefore have
+//! extra entries but no missing ones, and opening the log removes the extra ones (docs/replication.md 1.4, 1.8).
 
 use std::path::{Path, PathBuf};
 
@@ -17,30 +17,30 @@ use super::names::{LeaderEpoch, Offset};
 /// The name of the file.
 pub const FILE_NAME: &str = "leader-epoch-checkpoint";
 
-/// How entries come to be.
+/// The rule for adding entries to the leader epoch cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum EpochAssignment {
-    /// What contradicts a new entry is dropped: since KAFKA-7415.
+    /// A new entry replaces all entries that conflict with it (since KAFKA-7415).
     #[default]
     Replacing,
-    /// What contradicts an older entry is not noted: KIP-101.
+    /// A new entry is ignored if it conflicts with an existing one (KIP-101).
     Rising,
-    /// None: a log whose message format is older than 2.
+    /// The cache stays empty, because the log's message format is older than v2.
     Off,
 }
 
-/// The leaders of a log and the file that has the same.
+/// A leader epoch cache that is backed by its checkpoint file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LeaderEpochs {
     path: PathBuf,
     cache: EpochCache,
     assignment: EpochAssignment,
-    /// Whether a truncation is still to be written.
+    /// True if a truncation has not been written to the file yet.
     unwritten: bool,
 }
 
 impl LeaderEpochs {
-    /// Reads the file of a partition; no entries if there is none.
+    /// Loads the checkpoint in a partition directory. A missing file has no entries.
     pub fn open(fs: &dyn FileSystem, directory: &Path) -> Result<Self, LogError> {
         let path = directory.join(FILE_NAME);
         let mut cache = EpochCache::default();
@@ -57,13 +57,13 @@ impl LeaderEpochs {
         Ok(Self { path, cache, assignment: EpochAssignment::Replacing, unwritten: false })
     }
 
-    /// The entries, the oldest first.
+    /// The entries, oldest first.
     #[must_use]
     pub fn entries(&self) -> &[EpochEntry] {
         self.cache.entries()
     }
 
-    /// What is in memory.
+    /// The in-memory cache, which can be ahead of the file.
     #[must_use]
     pub const fn cache(&self) -> &EpochCache {
         &self.cache
@@ -75,13 +75,14 @@ impl LeaderEpochs {
         self.cache.latest()
     }
 
-    /// How entries come to be from now on.
+    /// Changes the rule for new entries. [`EpochAssignment::Off`] also clears the cache.
     pub fn set_assignment(&mut self, fs: &dyn FileSystem, assignment: EpochAssignment) -> Result<(), LogError> {
         self.assignment = assignment;
         if assignment == EpochAssignment::Off { self.clear(fs) } else { Ok(()) }
     }
 
-    /// Notes that `epoch` begins at `start_offset`; in the file when this returns. A batch without an epoch says nothing.
+    /// Records that `epoch` starts at `start_offset`, and writes the file before returning. A negative epoch is
+    /// ignored.
     pub fn assign(&mut self, fs: &dyn FileSystem, epoch: LeaderEpoch, start_offset: Offset) -> Result<(), LogError> {
         if epoch.0 < 0 {
             return Ok(());
@@ -95,7 +96,8 @@ impl LeaderEpochs {
         if changed.map_err(invalid)? { self.write(fs) } else { Ok(()) }
     }
 
-    /// What a batch says that recovery finds in the log: only a later epoch than all is news, epoch 0 too (KAFKA-10432).
+    /// Records the epoch of a batch found during log recovery, if it is newer than every entry. Epoch 0 counts too
+    /// (KAFKA-10432).
     pub fn recover(&mut self, fs: &dyn FileSystem, epoch: LeaderEpoch, start_offset: Offset) -> Result<(), LogError> {
         if self.latest().is_some_and(|latest| epoch <= latest) {
             return Ok(());
@@ -103,25 +105,26 @@ impl LeaderEpochs {
         self.assign(fs, epoch, start_offset)
     }
 
-    /// Forgets the leaders that began at `end` or later: the log was cut there. Written later.
+    /// Removes the epochs that start at or after `end`, when the log is truncated there. The file is written later.
     pub fn truncate_from_end(&mut self, end: Offset) {
         self.unwritten |= self.cache.truncate_from_end(end);
     }
 
-    /// Forgets the leaders that ended at `start` or before; the one that wrote `start` now begins there. Written later.
+    /// Removes the epochs that end at or before `start`. The epoch that contains `start` now starts there. The file is
+    /// written later.
     pub fn truncate_from_start(&mut self, start: Offset) {
         let before = self.cache.clone();
         self.cache.truncate_from_start(start);
-        // An entry that is put back as it was need not be written: opening a log that is sound changes nothing.
+        // Compare the entries instead of using the return value, so that opening an intact log writes nothing.
         self.unwritten |= self.cache != before;
     }
 
-    /// Forgets all; in the file when this returns.
+    /// Removes all entries, and writes the file before returning.
     pub fn clear(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         if self.cache.clear() { self.write(fs) } else { Ok(()) }
     }
 
-    /// Writes what a truncation has removed, if that is still to be done.
+    /// Writes the file if a truncation is pending.
     pub fn flush(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         if self.unwritten { self.write(fs) } else { Ok(()) }
     }
@@ -134,7 +137,7 @@ impl LeaderEpochs {
     }
 }
 
-/// The lines; none if the file is missing or empty.
+/// Reads the file's entries. A missing or empty file has none.
 fn read_entries(fs: &dyn FileSystem, path: &Path) -> Result<Vec<Line>, LogError> {
     if !fs.exists(path)? || fs.len(path)? == 0 {
         return Ok(Vec::new());

@@ -1,11 +1,12 @@
-//! Batches of formats 0 and 1, from before Kafka 0.11 (Kafka's `LegacyRecord`, `AbstractLegacyRecordBatch`).
+//! Batches in message formats v0 and v1, from before Kafka 0.11 (Kafka's `LegacyRecord`, `AbstractLegacyRecordBatch`).
 //!
 //! ```text
-//! 0 offset    8 length    12 CRC-32 of what follows    16 magic    17 attributes    18 time (format 1)    key    value
+//! 0 offset   8 length   12 CRC-32 of the rest   16 magic   17 attributes   18 timestamp (v1 only)   key   value
 //! ```
 //!
-//! Such a batch is one record, or a *wrapper*: a record whose value is compressed records of the same form. A wrapper has
-//! the offset of its last record; in format 1 the offsets inside count from the first, in format 0 they are whole.
+//! A batch is either a single record or a *wrapper*: a record whose value contains compressed records in the same
+//! format. A wrapper has the offset of its last inner record. Inner offsets are absolute in v0, and relative to the
+//! first record in v1.
 
 use super::batch::{LOG_OVERHEAD, MAGIC_AT, TimestampType};
 use super::compression::{self, Compression};
@@ -17,7 +18,7 @@ use super::varint::Cursor;
 const CRC_AT: usize = LOG_OVERHEAD;
 const ATTRIBUTES_AT: usize = MAGIC_AT + 1;
 
-/// A view of the bytes of one batch of format 0 or 1, whose fields are all there.
+/// A borrowed view of one complete v0 or v1 batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LegacyBatch<'a> {
     bytes: &'a [u8],
@@ -56,7 +57,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    /// Bytes after their length; every length below 0 is null.
+    /// Reads a length-prefixed key or value. Any negative length means null.
     fn part(cursor: &mut Cursor<'a>) -> Result<Option<&'a [u8]>, BatchError> {
         match usize::try_from(cursor.i32()?) {
             Ok(length) => cursor.take(length).map(Some),
@@ -81,7 +82,7 @@ impl<'a> Fields<'a> {
 }
 
 impl<'a> LegacyBatch<'a> {
-    /// The batch that these bytes are, all of them.
+    /// Parses the bytes of exactly one batch. Neither the CRC nor a wrapper's contents are checked.
     pub fn new(bytes: &'a [u8]) -> Result<Self, BatchError> {
         let fields = Fields::read(bytes)?;
         let size = Cursor::new(bytes.get(8..).unwrap_or_default()).i32()?;
@@ -95,102 +96,103 @@ impl<'a> LegacyBatch<'a> {
         Ok(Self { bytes, fields })
     }
 
-    /// All of its bytes.
+    /// The encoded batch, including its offset and length fields.
     #[must_use]
     pub const fn bytes(&self) -> &'a [u8] {
         self.bytes
     }
 
-    /// How many bytes it has.
+    /// The size in bytes, including the offset and length fields.
     #[must_use]
     pub const fn size(&self) -> usize {
         self.bytes.len()
     }
 
-    /// 0 or 1.
+    /// The message format version: 0 or 1.
     #[must_use]
     pub const fn magic(&self) -> i8 {
         self.fields.magic
     }
 
-    /// The one offset that its outside tells, which is its last. The first one of a wrapper is inside.
+    /// Returns the last offset, which is the only one in the header. Finding a wrapper's first offset requires
+    /// decompressing it.
     #[must_use]
     pub const fn base_offset(&self) -> Offset {
         self.last_offset()
     }
 
-    /// The offset of its last record.
+    /// The offset of the last record.
     #[must_use]
     pub const fn last_offset(&self) -> Offset {
         Offset(self.fields.offset)
     }
 
-    /// The offset after it.
+    /// The last offset plus one.
     #[must_use]
     pub const fn next_offset(&self) -> Offset {
         self.last_offset().next()
     }
 
-    /// Never: these formats have no control batches.
+    /// Always false, because these formats have no control batches.
     #[must_use]
     pub const fn is_control(&self) -> bool {
         false
     }
 
-    /// Never: these formats have no transactions.
+    /// Always false, because these formats have no transactions.
     #[must_use]
     pub const fn is_transactional(&self) -> bool {
         false
     }
 
-    /// None: these formats have no place for it.
+    /// Always `None`, because these formats cannot store a delete horizon.
     #[must_use]
     pub const fn delete_horizon(&self) -> Option<Millis> {
         None
     }
 
-    /// The time of its outer record, which is the largest inside. None in format 0.
+    /// The outer record's timestamp, which for a wrapper is the largest inner one. It is [`Millis::NONE`] in v0.
     #[must_use]
     pub const fn max_timestamp(&self) -> Millis {
         self.fields.timestamp
     }
 
-    /// What its times tell.
+    /// The timestamp type. It is always `CreateTime` in v0.
     #[must_use]
     pub fn timestamp_type(&self) -> TimestampType {
         self.fields.timestamp_type()
     }
 
-    /// How what is inside is compressed.
+    /// The compression codec. Fails for an unknown codec, and for zstd, which requires v2.
     pub fn compression(&self) -> Result<Compression, BatchError> {
         self.fields.compression()
     }
 
-    /// None: these formats have no producers.
+    /// Always [`ProducerId::NONE`], because these formats have no producer id.
     #[must_use]
     pub const fn producer_id(&self) -> ProducerId {
         ProducerId::NONE
     }
 
-    /// None: these formats have no producers.
+    /// Always [`ProducerEpoch::NONE`], because these formats have no producer epoch.
     #[must_use]
     pub const fn producer_epoch(&self) -> ProducerEpoch {
         ProducerEpoch::NONE
     }
 
-    /// Whether the checksum of the outer record is right.
+    /// Fails if the outer record's CRC is wrong.
     pub fn check_crc(&self) -> Result<(), BatchError> {
         let computed = crc32(self.bytes.get(MAGIC_AT..).unwrap_or_default());
         let stored = self.fields.crc;
         if stored == computed { Ok(()) } else { Err(BatchError::new(CRC_AT, Fault::Crc { stored, computed })) }
     }
 
-    /// Its records, decompressed into at most [`compression::DEFAULT_LIMIT`] bytes.
+    /// Decodes the records. Fails if they decompress to more than [`compression::DEFAULT_LIMIT`] bytes.
     pub fn records(&self) -> Result<Vec<Record>, BatchError> {
         self.records_within(compression::DEFAULT_LIMIT)
     }
 
-    /// Its records, decompressed into at most `limit` bytes.
+    /// Decodes the records. Fails if they decompress to more than `limit` bytes.
     pub fn records_within(&self, limit: usize) -> Result<Vec<Record>, BatchError> {
         let codec = self.compression()?;
         if codec == Compression::None {
@@ -218,7 +220,8 @@ impl<'a> LegacyBatch<'a> {
         entries.iter().map(|entry| entry.record(first, wrapper_time)).collect()
     }
 
-    /// Whether a record inside is of another format than the outside, or cannot be read (KAFKA-4298).
+    /// True if an inner record has a different magic from its wrapper (KAFKA-4298), or if the wrapper cannot be
+    /// decoded.
     #[must_use]
     pub fn mixes_formats(&self) -> bool {
         match self.compression() {
@@ -234,14 +237,15 @@ impl<'a> LegacyBatch<'a> {
     fn unwrap(&self, codec: Compression, limit: usize) -> Result<Vec<u8>, BatchError> {
         let value = self.fields.value.ok_or(BatchError::new(0, Fault::Legacy("a wrapper without a value")))?;
         if (self.fields.magic, codec) == (0, Compression::Lz4) {
-            // Producers of format 0 counted the frame's magic into its header checksum, so nobody looks at it.
+            // Producers of v0 wrongly included the frame's magic in the LZ4 header checksum, so readers ignore that
+            // checksum.
             return compression::decompress(codec, &compression::with_lz4_header_checksum(value), limit);
         }
         compression::decompress(codec, value, limit)
     }
 }
 
-/// The records inside of a wrapper. Like a buffer of batches, they may end inside of one.
+/// Parses a wrapper's inner records. An incomplete last record is ignored, as in any buffer of batches.
 fn entries(plain: &[u8]) -> Result<Vec<Fields<'_>>, BatchError> {
     let mut entries = Vec::new();
     let mut cursor = Cursor::new(plain);
@@ -276,9 +280,10 @@ impl Fields<'_> {
     }
 }
 
-/// Writes records in this old format: one as it is, several in a wrapper. Without a codec each is a batch of its own.
+/// Appends `records` in format v0 or v1. With a codec they share one wrapper. Without one, each record is its own
+/// batch.
 ///
-/// `append_time` is the time of the whole batch if its times tell when the log took it.
+/// `append_time` selects `LogAppendTime`, and gives the timestamp for all records.
 pub fn write(
     out: &mut Vec<u8>,
     magic: i8,

@@ -1,18 +1,18 @@
-//! The log of one partition (Kafka's `UnifiedLog` and `LocalLog`): segments in offset order, the last one active, and
-//! what is known of its producers and leaders.
+//! The log of one partition (Kafka's `UnifiedLog` and `LocalLog`). It consists of segments, of which the last is
+//! active, the producer state and the leader epoch cache.
 //!
-//! | Part | File |
+//! | Subject | Module |
 //! | --- | --- |
-//! | opening, after a clean or an unclean stop | [`recovery`](super::recovery) |
-//! | appending, as a leader or as a follower | [`log_append`](super::log_append) |
+//! | opening after a clean or unclean shutdown | [`recovery`](super::recovery) |
+//! | appending as a leader or follower | [`log_append`](super::log_append) |
 //! | reading | [`log_read`](super::log_read) |
 //! | the high watermark and the last stable offset | `log_bounds` |
 //! | rebuilding the producer state | `producer_rebuild` |
-//! | cutting its end or its start | [`log_truncate`](super::log_truncate) |
-//! | putting a cleaned segment in place of others | [`swap`](super::swap) |
+//! | truncation and segment deletion | [`log_truncate`](super::log_truncate) |
+//! | swapping in a cleaned segment | [`swap`](super::swap) |
 //!
-//! A log is one replica's. The time comes with the calls. After an error of the file system the log in memory may differ
-//! from its files, and is to be opened again, as Kafka takes the whole directory offline.
+//! A log belongs to one replica. Callers pass in the current time. After a file system error, the in-memory state may
+//! not match the files, so the log must be reopened. Kafka takes the whole log directory offline in that case.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -30,7 +30,7 @@ use super::segment::Segment;
 use super::segment_files::{FileKind, FileName, FileStage};
 use super::transaction_tracker::AbortedTxn;
 
-/// A log. See the module.
+/// One replica's log of a partition, stored in Kafka's file formats.
 #[derive(Debug)]
 #[allow(clippy::struct_field_names, reason = "`log_start` is Kafka's name, next to the high watermark's")]
 pub struct Log {
@@ -39,23 +39,24 @@ pub struct Log {
     pub(super) partition: TopicPartition,
     pub(super) config: LogConfig,
     pub(super) rules: LogRules,
-    /// By base offset. The last one is active.
+    /// The segments by base offset. The last one is active.
     pub(super) segments: BTreeMap<Offset, Segment>,
     pub(super) log_start: Offset,
     pub(super) high_watermark: Offset,
     pub(super) read_bounds: ReadBounds,
-    /// Below it every replica has the log, where a removal waits for that; else the largest offset.
+    /// All replicas have the log below this offset. It is `i64::MAX` unless the cleaner waits for replicas.
     pub(super) replicated: Offset,
     pub(super) recovery_point: Offset,
     pub(super) next_offset: Offset,
     pub(super) producers: ProducerState,
     pub(super) epochs: LeaderEpochs,
     pub(super) deletions: Vec<Deletion>,
-    /// Whether a truncation that cuts nothing drops the epochs that begin at the end: since KAFKA-10706.
+    /// True if a truncation at or above the log end offset still removes the epochs that start there (the fix for
+    /// KAFKA-10706).
     pub(super) cleans_epochs_at_end: bool,
 }
 
-/// A file that was renamed to `.deleted`, and when it goes.
+/// A file that was renamed to `.deleted`, and the time at which to unlink it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Deletion {
     pub(super) path: PathBuf,
@@ -63,101 +64,103 @@ pub(super) struct Deletion {
 }
 
 impl Log {
-    /// Where its files are.
+    /// The directory that contains the log's files.
     #[must_use]
     pub fn directory(&self) -> &Path {
         &self.directory
     }
 
-    /// Whose log it is.
+    /// The partition that the log belongs to.
     #[must_use]
     pub const fn partition(&self) -> &TopicPartition {
         &self.partition
     }
 
-    /// The file system that its files are in.
+    /// The file system that stores the log.
     #[must_use]
     pub fn fs(&self) -> &SharedFs {
         &self.fs
     }
 
-    /// Its configuration.
+    /// The topic configuration.
     #[must_use]
     pub const fn config(&self) -> &LogConfig {
         &self.config
     }
 
-    /// Changes its configuration, which holds from the next operation on.
+    /// Replaces the topic configuration. It applies from the next operation.
     pub fn set_config(&mut self, config: LogConfig) {
         self.config = config;
     }
 
-    /// Its switches.
+    /// The variant of Kafka's behaviour that the log follows.
     #[must_use]
     pub const fn rules(&self) -> &LogRules {
         &self.rules
     }
 
-    /// The first offset that may be read.
+    /// The log start offset, which is the lowest readable offset.
     #[must_use]
     pub const fn log_start(&self) -> Offset {
         self.log_start
     }
 
-    /// The offset that the next record gets.
+    /// The log end offset, which the next record will receive.
     #[must_use]
     pub const fn end_offset(&self) -> Offset {
         self.next_offset
     }
 
-    /// Below it every record is on all replicas.
+    /// The high watermark. All in-sync replicas have the records below it.
     #[must_use]
     pub const fn high_watermark(&self) -> Offset {
         self.high_watermark
     }
 
-    /// Below it everything is durable.
+    /// The offset below which the log has been flushed to disk.
     #[must_use]
     pub const fn recovery_point(&self) -> Offset {
         self.recovery_point
     }
 
-    /// The producers.
+    /// The producer state.
     #[must_use]
     pub const fn producers(&self) -> &ProducerState {
         &self.producers
     }
 
-    /// The leaders.
+    /// The leader epoch cache.
     #[must_use]
     pub const fn epochs(&self) -> &LeaderEpochs {
         &self.epochs
     }
 
-    /// Notes that a leader begins at the log's end, before it has written anything (KAFKA-7415).
+    /// Records that `epoch` starts at the log end offset. A new leader does this before it writes any record
+    /// (KAFKA-7415).
     pub fn assign_epoch(&mut self, epoch: LeaderEpoch) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.assign(&*fs, epoch, self.next_offset)
     }
 
-    /// How the leaders are noted from now on.
+    /// Changes the rule for adding entries to the leader epoch cache.
     pub fn set_epoch_assignment(&mut self, assignment: EpochAssignment) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.set_assignment(&*fs, assignment)
     }
 
-    /// Whether a truncation that cuts nothing drops the epochs that begin at the end; without it, KAFKA-10706.
+    /// Controls whether a truncation at or above the log end offset still removes the epochs that start there. Passing
+    /// false reintroduces KAFKA-10706.
     pub fn set_cleans_epochs_at_end(&mut self, cleans: bool) {
         self.cleans_epochs_at_end = cleans;
     }
 
-    /// Writes down what truncations have removed of the leaders, as a broker does in the background.
+    /// Writes pending truncations of the leader epoch cache to its file. A broker does this in the background.
     pub fn flush_epochs(&mut self) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.flush(&*fs)
     }
 
-    /// Forgets idle producers; the broker does it every ten minutes.
+    /// Removes expired producers. By default, a broker does this every ten minutes.
     pub fn expire_producers(&mut self, now: Millis) {
         self.producers.remove_expired(now);
     }
@@ -168,13 +171,13 @@ impl Log {
         self.segments.values()
     }
 
-    /// The base of the active segment.
+    /// The base offset of the active segment.
     #[must_use]
     pub fn active_base(&self) -> Offset {
         self.segments.last_key_value().map_or(self.next_offset, |(base, _)| *base)
     }
 
-    /// The segments that have an offset in `[from, to)`: the first one may begin below `from`.
+    /// The segments that overlap `[from, to)`. The first one may start below `from`.
     #[must_use]
     pub fn segments_between(&self, from: Offset, to: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         let first = self.segments.range(..=from).next_back().map_or(from, |(base, _)| *base);
@@ -182,21 +185,21 @@ impl Log {
         self.segments.range(range).map(|(_, segment)| segment)
     }
 
-    /// The same, without the active one (`UnifiedLog#nonActiveLogSegmentsFrom`).
+    /// The inactive segments, starting with the one that contains `from` (`UnifiedLog#nonActiveLogSegmentsFrom`).
     #[must_use]
     pub fn closed_segments_from(&self, from: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         self.segments_between(from, self.active_base())
     }
 
-    /// The base of the segment after this one, else the log's end.
+    /// The base offset of the segment after the one at `base`, or the log end offset if there is none.
     #[must_use]
     pub fn end_of(&self, base: Offset) -> Offset {
         let next = self.segments.range((Bound::Excluded(base), Bound::Unbounded)).next();
         next.map_or(self.next_offset, |(base, _)| *base)
     }
 
-    /// The aborted transactions that overlap `[from, to)`, searched from the segment that holds `from` on
-    /// (`LocalLog#collectAbortedTxns`).
+    /// Returns the aborted transactions that overlap `[from, to)`. The search starts in the segment that contains
+    /// `from` (`LocalLog#collectAbortedTxns`).
     #[must_use]
     pub fn aborted_transactions(&self, from: Offset, to: Offset) -> Vec<AbortedTxn> {
         let first = self.segments.range(..=from).next_back().map_or(from, |(base, _)| *base);
@@ -211,13 +214,13 @@ impl Log {
         aborted
     }
 
-    /// Closes the active segment and begins another one at the log's end. An empty segment with that base is created anew.
-    /// The closed one is durable when this returns, and so is the state of the producers.
+    /// Closes the active segment and starts a new one at the log end offset. An empty segment with that base offset is
+    /// recreated. The closed segment and a producer snapshot are durable when this returns.
     pub fn roll(&mut self, now: Millis) -> Result<(), LogError> {
         self.roll_at(self.next_offset, now)
     }
 
-    /// Rolls to a segment whose base is `base`, where the next batch is to begin.
+    /// Rolls a new segment at `base`, the base offset of the next batch.
     pub(super) fn roll_at(&mut self, base: Offset, now: Millis) -> Result<(), LogError> {
         let fs = self.fs.clone();
         let base = base.max(self.next_offset);
@@ -233,7 +236,7 @@ impl Log {
         Ok(())
     }
 
-    /// Makes everything below `to` durable, with its names.
+    /// Syncs the segments below `to` and the directory, and advances the recovery point to `to`.
     pub fn flush(&mut self, to: Offset) -> Result<(), LogError> {
         if to <= self.recovery_point {
             return Ok(());
@@ -246,7 +249,7 @@ impl Log {
         Ok(())
     }
 
-    /// Ends the use of the log in an orderly way: everything is durable, the producers too.
+    /// Shuts the log down cleanly: takes a producer snapshot and flushes everything.
     pub fn close(&mut self) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.flush(&*fs)?;
@@ -260,7 +263,8 @@ impl Log {
         Ok(fs.sync_dir(&self.directory)?)
     }
 
-    /// Renames the files of a segment to `.deleted`, and its snapshot with them; they go after `file.delete.delay.ms`.
+    /// Renames a segment's files to `.deleted`, including its producer snapshot if `snapshot` is true. They are
+    /// unlinked after `file.delete.delay.ms`.
     pub(super) fn delete_segment(&mut self, mut segment: Segment, now: Millis, snapshot: bool) -> Result<(), LogError> {
         let fs = self.fs.clone();
         segment.change_stage(&*fs, FileStage::Deleted)?;
@@ -285,7 +289,7 @@ impl Log {
         Ok(())
     }
 
-    /// Removes the files whose delay is over.
+    /// Unlinks the `.deleted` files whose delay has passed.
     pub fn run_deletions(&mut self, now: Millis) -> Result<(), LogError> {
         let (due, waiting): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.deletions).into_iter().partition(|deletion| deletion.due <= now);
@@ -296,7 +300,7 @@ impl Log {
         Ok(())
     }
 
-    /// The bytes of all segments.
+    /// The total size of the segments' log files in bytes.
     #[must_use]
     pub fn size(&self) -> u64 {
         self.segments.values().map(Segment::size).sum()

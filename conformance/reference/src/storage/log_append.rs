@@ -1,10 +1,10 @@
-//! Appending: as a leader, which gives offsets, or as a follower, which takes them (Kafka's `UnifiedLog#append`,
+//! Appends to the log. A leader assigns offsets, and a follower keeps the leader's (Kafka's `UnifiedLog#append`,
 //! `LogValidator`).
 //!
-//! A leader changes what does not need the records to be written again: base offset, leader epoch, and with
-//! `LogAppendTime` the max timestamp. So bit 6 of a client's batch survives, and with it a horizon that the client chose
-//! (N6); [`ClientHorizon::Cleared`] is the repair. Where the topic's codec is not the batch's, the records are written again,
-//! and the bit is gone. A follower changes nothing.
+//! A leader normally updates only the batch header: the base offset, the leader epoch, and under `LogAppendTime` the
+//! max timestamp. A delete horizon that a client set therefore survives (N6), unless the rule is
+//! [`ClientHorizon::Cleared`]. If the topic's codec differs from the batch's, the leader rebuilds the batch, which
+//! drops the horizon. A follower appends batches unchanged.
 
 use super::batch::{RecordBatch, TimestampType};
 use super::batch_builder::{self, BatchBuilder};
@@ -20,19 +20,19 @@ use super::producer_append::{AppendOrigin, CompletedTransaction, TransactionProt
 use super::record::Record;
 use super::rules::ClientHorizon;
 
-/// What an append did.
+/// The result of an append.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Appended {
-    /// The first offset of what was appended, or of the batch that was there already.
+    /// The first appended offset. For a duplicate, it is the original batch's first offset.
     pub first_offset: Offset,
-    /// The last one.
+    /// The last appended offset. For a duplicate, it is the original batch's last offset.
     pub last_offset: Offset,
-    /// Whether a producer has sent the batch again, so that nothing was appended.
+    /// True if the batch was a producer's retry, so nothing was appended.
     pub duplicate: bool,
 }
 
 impl Log {
-    /// Appends batches of format 2 as the leader of `epoch`. Refused, nothing has changed.
+    /// Appends v2 batches as the leader in `epoch`. A rejected append changes nothing.
     pub fn append_as_leader(
         &mut self,
         batches: &[u8],
@@ -57,12 +57,12 @@ impl Log {
         self.append(&bytes, origin, Some(epoch), now)
     }
 
-    /// Appends the leader's batches byte for byte. Their offsets may jump, and may not go back.
+    /// Appends the leader's batches unchanged. Their offsets may have gaps, but must not be below the log end offset.
     pub fn append_as_follower(&mut self, batches: &[u8], now: Millis) -> Result<Appended, LogError> {
         self.append(batches, AppendOrigin::Replication, None, now)
     }
 
-    /// Appends records as the leader of a log whose message format is 1, in which a batch has no epoch.
+    /// Appends records as the leader of a log in message format v1, whose batches have no leader epoch.
     pub fn append_legacy_as_leader(&mut self, records: &[Record], now: Millis) -> Result<Appended, LogError> {
         let numbered = (self.next_offset.0..).zip(records);
         let records: Vec<Record> =
@@ -72,7 +72,7 @@ impl Log {
         self.append(&bytes, AppendOrigin::Replication, None, now)
     }
 
-    /// Appends the end of a transaction, as the leader.
+    /// Appends a transaction marker as the leader.
     pub fn append_marker(
         &mut self,
         producer: ProducerId,
@@ -112,7 +112,8 @@ impl Log {
         }
     }
 
-    /// The batch, if its producer sends one of its last five again (`ProducerStateEntry#findDuplicateBatch`).
+    /// Returns the original offsets if `batch` repeats one of its producer's last five batches
+    /// (`ProducerStateEntry#findDuplicateBatch`).
     fn duplicate(&self, batch: &RecordBatch<'_>, origin: AppendOrigin) -> Option<Appended> {
         if origin != AppendOrigin::Client {
             return None;
@@ -168,7 +169,8 @@ impl Log {
             self.producers.undo(undo);
         }
         if must_roll && folded.is_ok() {
-            // The snapshot of a roll is of the producers before these batches.
+            // Rolling takes a producer snapshot, which must not include these batches. They were undone above for that
+            // reason.
             self.roll_at(appended.first_offset, now)?;
             folded = self.fold_producers(&batches, origin);
         }
@@ -179,7 +181,8 @@ impl Log {
                 LogBatch::V2(batch) => {
                     self.epochs.assign(&*fs, leader.unwrap_or(batch.leader_epoch()), batch.base_offset())?;
                 }
-                // What the entries say ends with the first batch that has no epoch (KAFKA-7601).
+                // A batch without a leader epoch would be attributed to the latest entry, so clear the cache
+                // (KAFKA-7601).
                 LogBatch::Legacy(_) => self.epochs.clear(&*fs)?,
             }
         }
@@ -225,6 +228,7 @@ impl Log {
         let mut ended = Vec::new();
         for batch in batches {
             let LogBatch::V2(batch) = batch else { continue };
+            // Mutant: a marker does not update its producer's timestamp, so the producer expires too early.
             let ignores_time = batch.is_control() && self.rules.cleaner.slips(Mutation::ExpiresByData);
             let completed = if ignores_time {
                 self.producers.append_keeping_timestamp(origin, batch)?
@@ -239,7 +243,7 @@ impl Log {
         Ok(ended)
     }
 
-    /// Whether what comes does not belong in the active segment (`LogSegment#shouldRoll`).
+    /// True if the append needs a new segment (`LogSegment#shouldRoll`).
     fn must_roll(&self, bytes: u64, appended: &Appended, timestamp: Millis, now: Millis) -> Result<bool, LogError> {
         let Some((_, active)) = self.segments.last_key_value() else { return Ok(false) };
         if !active.can_hold(appended.last_offset) {
@@ -261,7 +265,7 @@ fn rebuilt(batch: &RecordBatch<'_>, codec: Compression, records: Vec<Record>) ->
     Ok(BatchBuilder::new(header).last_offset(batch.last_offset()).records(records).build()?)
 }
 
-/// The batches of an append: each whole, and nothing after the last.
+/// Splits `bytes` into batches. Fails if it ends with an incomplete batch.
 fn whole_batches(bytes: &[u8]) -> Result<Vec<LogBatch<'_>>, AppendError> {
     let mut reader = BatchReader::new(bytes);
     let batches: Result<Vec<_>, _> = reader.by_ref().collect();

@@ -27,7 +27,7 @@ impl Log {
         self.read_bounds.first_unstable.map_or(self.high_watermark, |first| first.min(self.high_watermark))
     }
 
-    /// Moves the high watermark, within the log.
+    /// Sets the high watermark, clamped between the log start offset and the log end offset.
     pub fn set_high_watermark(&mut self, offset: Offset) {
         self.read_bounds.high_watermark_aligned = offset >= self.next_offset;
         self.store_high_watermark(offset.max(self.log_start).min(self.next_offset));

@@ -1,4 +1,4 @@
-//! What can go wrong with a log on disk, and where: each error names its file and, if it is about bytes, the position.
+//! The errors of a log on disk. An error about stored data names the file and, where it applies, the byte position.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -7,47 +7,47 @@ use super::error::BatchError;
 use super::fs::FsError;
 use super::names::{Offset, ProducerEpoch, ProducerId, Sequence};
 
-/// Why an operation of a log was refused or failed.
+/// A rejected or failed log operation.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum LogError {
     /// A file operation failed.
     #[error(transparent)]
     Fs(#[from] FsError),
-    /// A file does not hold what it should, and no repair of Kafka's applies.
+    /// A file's contents are invalid, and Kafka's recovery would not repair them.
     #[error("{}, byte {position}: {fault}", file.display())]
     Corrupt {
-        /// The file.
+        /// The corrupt file.
         file: PathBuf,
-        /// Where in the file.
+        /// The byte position of the error in the file.
         position: u64,
-        /// What is wrong with it.
+        /// A description of the corruption.
         fault: String,
     },
-    /// An append was refused: what was given is at fault, and the log is as it was.
+    /// An append was rejected because its input is invalid. The log is unchanged.
     #[error(transparent)]
     Refused(#[from] AppendError),
-    /// A reader asked for an offset that the log does not have (yet, or any more).
+    /// The requested offset is below the log start offset or beyond the end of the allowed range.
     #[error("offset {asked} is outside of [{log_start}, {end}]")]
     OffsetOutOfRange {
-        /// What was asked for.
+        /// The requested offset.
         asked: Offset,
-        /// The first offset of the log.
+        /// The log start offset.
         log_start: Offset,
-        /// The offset after the last one that may be read.
+        /// The highest offset that the operation accepts.
         end: Offset,
     },
-    /// A cleaning round was told to stop.
+    /// A cleaning round was aborted.
     #[error("the cleaning was aborted")]
     CleaningAborted,
-    /// A batch lies further from its segment's base than an index can say (KAFKA-6264).
+    /// A batch's offset is too far above its segment's base offset to be indexed (KAFKA-6264).
     #[error("{}: offset {offset} is too far from the base {base}", file.display())]
     OffsetOverflow {
         /// The segment's log file.
         file: PathBuf,
-        /// The base of the segment.
+        /// The segment's base offset.
         base: Offset,
-        /// The offset.
+        /// The batch's last offset.
         offset: Offset,
     },
     /// `DeleteRecords` was refused because of the topic's cleanup policy (`Partition#deleteRecordsOnLeader`).
@@ -60,78 +60,78 @@ impl LogError {
         Self::Corrupt { file: file.to_owned(), position, fault: format!("{fault}") }
     }
 
-    /// Whether the power of a test's file system went off.
+    /// True if the error comes from a simulated power cut.
     #[must_use]
     pub fn is_power_cut(&self) -> bool {
         matches!(self, Self::Fs(error) if error.cause == super::fs::FsCause::PowerCut)
     }
 }
 
-/// Why an append was refused. The names are those of Kafka's errors.
+/// The reason for rejecting an append. The names follow Kafka's error codes.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum AppendError {
-    /// The bytes are no batches, or not such as a client may send.
+    /// The input is not a sequence of well-formed batches.
     #[error("CORRUPT_MESSAGE: byte {position}: {fault}")]
     CorruptMessage {
-        /// Where in what was given.
+        /// The byte position of the error.
         position: usize,
-        /// What is wrong.
+        /// A description of the error.
         fault: String,
     },
-    /// A record that the topic does not take.
+    /// A batch or record failed validation, for example a record without a key in a compacted topic.
     #[error("INVALID_RECORD: {0}")]
     InvalidRecord(&'static str),
-    /// A batch beyond `max.message.bytes`.
+    /// A batch is larger than `max.message.bytes`.
     #[error("MESSAGE_TOO_LARGE: a batch of {size} bytes, while at most {limit} are taken")]
     MessageTooLarge {
-        /// Its size.
+        /// The batch's size in bytes.
         size: usize,
-        /// The limit.
+        /// The value of `max.message.bytes`.
         limit: usize,
     },
-    /// A follower was given an offset that it has already.
+    /// A follower received a batch that starts below its log end offset.
     #[error("offset {offset} comes after the log's end {end} was reached")]
     OffsetsGoBack {
         /// The first offset of the batch.
         offset: Offset,
-        /// The log's end.
+        /// The log end offset, counting earlier batches of the same append.
         end: Offset,
     },
     /// The producer was fenced by a later epoch.
     #[error("INVALID_PRODUCER_EPOCH: producer {producer} has epoch {current}, and this is of epoch {given}")]
     InvalidProducerEpoch {
-        /// The producer.
+        /// The producer's id.
         producer: ProducerId,
-        /// What the batch says.
+        /// The producer epoch in the batch.
         given: ProducerEpoch,
-        /// What is known.
+        /// The epoch in the producer state.
         current: ProducerEpoch,
     },
-    /// A sequence number does not follow.
+    /// The batch's first sequence number is not the expected one.
     #[error("OUT_OF_ORDER_SEQUENCE_NUMBER: producer {producer} sends {given} after {last}")]
     OutOfOrderSequence {
-        /// The producer.
+        /// The producer's id.
         producer: ProducerId,
-        /// The first sequence of the batch.
+        /// The batch's first sequence number.
         given: Sequence,
-        /// The last one that is known.
+        /// The last sequence number in the producer state.
         last: Sequence,
     },
-    /// A batch without a transaction while one is open.
+    /// A producer with an open transaction sent a non-transactional batch.
     #[error("INVALID_TXN_STATE: producer {producer} has an open transaction, and this batch is not part of it")]
     InvalidTxnState {
-        /// The producer.
+        /// The producer's id.
         producer: ProducerId,
     },
-    /// A marker of a coordinator that was replaced.
+    /// A marker comes from a transaction coordinator that has been replaced.
     #[error("TRANSACTION_COORDINATOR_FENCED: producer {producer}: coordinator epoch {given} after {current}")]
     TransactionCoordinatorFenced {
-        /// The producer.
+        /// The producer's id.
         producer: ProducerId,
-        /// What the marker says.
+        /// The coordinator epoch in the marker.
         given: i32,
-        /// What is known.
+        /// The coordinator epoch in the producer state.
         current: i32,
     },
 }

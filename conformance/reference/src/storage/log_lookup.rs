@@ -1,4 +1,4 @@
-//! Looking an offset up by time (`ListOffsets`; Kafka's `UnifiedLog#fetchOffsetByTimestamp`,
+//! Looks up an offset by timestamp (`ListOffsets`; Kafka's `UnifiedLog#fetchOffsetByTimestamp`,
 //! `LogSegment#findOffsetByTimestamp`).
 
 use super::log::Log;
@@ -6,17 +6,17 @@ use super::log_error::LogError;
 use super::names::{Millis, Offset};
 use super::segment_files::FileKind;
 
-/// A record that was found by time.
+/// The result of a lookup by timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FoundByTime {
-    /// Its offset.
+    /// The matching record's offset.
     pub offset: Offset,
-    /// Its timestamp.
+    /// The matching record's timestamp.
     pub timestamp: Millis,
 }
 
 impl Log {
-    /// The first record whose timestamp is not below `timestamp`; `None` if there is none below the high watermark.
+    /// Finds the first record at or after `timestamp`. Returns `None` if there is none below the high watermark.
     ///
     /// Kafka searches only the first segment whose largest timestamp is late enough (`UnifiedLog#searchOffsetInLocalLog`). It
     /// finds nothing if that segment is empty or its matches are below the log start. The fixed variant searches on.

@@ -1,7 +1,8 @@
-//! Reading: what a fetch response has (Kafka's `LocalLog#read`, `UnifiedLog#read`).
+//! Reads the data for a fetch response (Kafka's `LocalLog#read`, `UnifiedLog#read`).
 //!
-//! A response has whole batches of one segment, the first of which may begin below the offset that was asked for, and at
-//! `read_committed` the aborted transactions that overlap them. What the reader makes of it is in [`reader`](super::reader).
+//! A response contains whole batches from one segment. The first batch may start below the fetch offset. Under
+//! `read_committed`, the response also lists the aborted transactions that overlap its batches.
+//! [`reader`](super::reader) implements the consumer's side.
 
 use std::ops::Bound;
 
@@ -12,30 +13,30 @@ use super::segment::Segment;
 use super::segment_files::FileKind;
 use super::transaction_tracker::AbortedTxn;
 
-/// How far a reader may see.
+/// The isolation level of a fetch, which limits how far it can read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Isolation {
-    /// A follower: to the log's end.
+    /// A follower reads up to the log end offset.
     LogEnd,
-    /// `read_uncommitted`: to the high watermark.
+    /// A `read_uncommitted` consumer reads up to the high watermark.
     Uncommitted,
-    /// `read_committed`: to the last stable offset, without aborted records.
+    /// A `read_committed` consumer reads up to the last stable offset, and skips aborted records.
     Committed,
 }
 
-/// A fetch response.
+/// The data in a fetch response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fetched {
-    /// Whole batches; empty at the end of what may be read.
+    /// Whole encoded batches. Empty if there is nothing more to read.
     pub batches: Vec<u8>,
-    /// The aborted transactions that overlap them, if that was asked for.
+    /// The aborted transactions that overlap the batches. Empty unless the fetch is `read_committed`.
     pub aborted: Vec<AbortedTxn>,
-    /// Where the reading ends for now.
+    /// The exclusive upper bound for this isolation level at the time of the read.
     pub upper_bound: Offset,
 }
 
 impl Log {
-    /// The offset up to which a reader may see.
+    /// The exclusive upper bound for reads at this isolation level.
     #[must_use]
     pub fn upper_bound(&self, isolation: Isolation) -> Offset {
         match isolation {
@@ -45,7 +46,8 @@ impl Log {
         }
     }
 
-    /// The batches from the one that holds `from`, or the next one there is; at most `max_bytes`, but at least one batch.
+    /// Reads batches, starting with the first one that ends at or after `from`. The result is limited to `max_bytes`,
+    /// except that the first batch is always included.
     pub fn read(&self, from: Offset, max_bytes: usize, isolation: Isolation) -> Result<Fetched, LogError> {
         let upper_bound = self.upper_bound(isolation);
         if from < self.log_start || from > self.next_offset {
@@ -73,7 +75,7 @@ impl Log {
         Ok(fetched)
     }
 
-    /// Reads from one segment; the offset after the last batch that was read, if there was one.
+    /// Reads from one segment into `out`. Returns the offset after the last batch read, or `None` if there was none.
     fn read_segment(
         &self,
         segment: &Segment,
@@ -91,8 +93,8 @@ impl Log {
                 continue;
             }
             let too_much = !out.is_empty() && out.len().saturating_add(batch.bytes.len()) > max_bytes;
-            // A batch that reaches above the bound waits for it; only a cleaned one can have its base below the bound
-            // and its end above, and then its records are decided.
+            // Only the base offset is compared, so a batch that starts below the bound is returned whole even if it
+            // ends above it.
             if view.base_offset() >= upper_bound || too_much {
                 break;
             }

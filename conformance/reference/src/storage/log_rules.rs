@@ -1,17 +1,16 @@
-//! How a log is set up, and what of Kafka's behaviour can be chosen: the topic's configuration, and a switch for each
-//! rule of the log (not of the cleaning itself) that a finding is about.
+//! A log's topic configuration, and the switches that select between Kafka's behaviour and a fix.
 
 use super::batch::TimestampType;
 use super::compression::Compression;
 use super::names::Millis;
 use super::rules::Rules;
 
-/// The configuration of a topic, as far as its log knows it. The defaults are Kafka's.
+/// The topic configuration that affects a log. The defaults are Kafka's, except that `cleanup.policy` is `compact`.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogConfig {
     /// `segment.bytes`.
     pub segment_bytes: u64,
-    /// `segment.index.bytes`: how large each index may be.
+    /// `segment.index.bytes`: the maximum size of each index.
     pub segment_index_bytes: usize,
     /// `index.interval.bytes`.
     pub index_interval_bytes: u64,
@@ -25,7 +24,7 @@ pub struct LogConfig {
     pub retention_bytes: Option<u64>,
     /// `retention.ms`, if there is a limit.
     pub retention_ms: Option<Millis>,
-    /// The topic's `delete.retention.ms`; without it the broker's holds.
+    /// The topic's `delete.retention.ms`. If it is `None`, the broker's value applies.
     pub delete_retention_ms: Option<Millis>,
     /// The broker's `log.cleaner.delete.retention.ms`.
     pub broker_delete_retention_ms: Millis,
@@ -39,7 +38,7 @@ pub struct LogConfig {
     pub max_message_bytes: usize,
     /// `message.timestamp.type`.
     pub timestamp_type: TimestampType,
-    /// `compression.type`; `None` is `producer`: batches keep what they came with.
+    /// `compression.type`. `None` stands for `producer`, which keeps each batch's own codec.
     pub compression: Option<Compression>,
     /// `file.delete.delay.ms`.
     pub file_delete_delay_ms: Millis,
@@ -73,13 +72,14 @@ impl Default for LogConfig {
 }
 
 impl LogConfig {
-    /// D: the topic's value, else the broker's.
+    /// The effective `delete.retention.ms`: the topic's value, else the broker's.
     #[must_use]
     pub fn delete_retention(&self) -> Millis {
         self.delete_retention_ms.unwrap_or(self.broker_delete_retention_ms)
     }
 
-    /// After how long a segment is rolled: on a compacted topic no later than its records must be compacted (KIP-354).
+    /// The age at which a segment is rolled. On a compacted topic it is capped at `max.compaction.lag.ms`, because the
+    /// active segment cannot be cleaned (KIP-354).
     #[must_use]
     pub fn max_segment_ms(&self) -> Millis {
         if self.compact && self.max_compaction_lag_ms.0 > 0 {
@@ -90,33 +90,33 @@ impl LogConfig {
     }
 }
 
-/// What a replay does with a marker that was emptied (docs/compaction.md 5.3 N5).
+/// How the producer state treats a marker that the cleaner has emptied (N5 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum EmptyMarker {
-    /// Kafka: nothing but a nameless entry, so that the producer's epoch is lost.
+    /// Kafka's behaviour: the batch at most creates an empty entry, so the producer's epoch is lost.
     #[default]
     Ignored,
-    /// The repair: the epoch that its header still has counts.
+    /// The fix: restore the producer's epoch from the batch header.
     RestoresEpoch,
 }
 
-/// The choices of a log.
+/// The variant of Kafka's behaviour that a log follows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LogRules {
-    /// Those of the cleaner, with N6 and N8.
+    /// The cleaner's rules. They also cover clients' delete horizons (N6) and the checkpoint after a truncation (N8).
     pub cleaner: Rules,
-    /// N5.
+    /// The effect of an emptied marker on the producer state (N5).
     pub empty_marker: EmptyMarker,
 }
 
 impl LogRules {
-    /// Kafka 4.4.0.
+    /// The rules of Kafka 4.4.0.
     #[must_use]
     pub const fn kafka_4_4() -> Self {
         Self { cleaner: Rules::kafka_4_4(), empty_marker: EmptyMarker::Ignored }
     }
 
-    /// With every finding repaired.
+    /// The fixed variant: Kafka 4.4.0 with all known fixes.
     #[must_use]
     pub const fn repaired() -> Self {
         Self { cleaner: Rules::repaired(), empty_marker: EmptyMarker::RestoresEpoch }

@@ -1,8 +1,9 @@
-//! Cutting a log: its end, because another leader wrote something else (Kafka's `UnifiedLog#truncateTo`), or its start, by
-//! retention or because an administrator asked for it (`#deleteOldSegments`, `#maybeIncrementLogStartOffset`;
-//! docs/compaction.md 2.7, 2.10).
+//! Removes records from either end of a log (docs/compaction.md 2.7, 2.10). A follower truncates the end when it
+//! diverges from the leader (Kafka's `UnifiedLog#truncateTo`). Retention and `DeleteRecords` advance the start
+//! (`#deleteOldSegments`, `#maybeIncrementLogStartOffset`).
 //!
-//! Deleting from the start is always of a prefix, so that no tombstone goes before an older value of its key.
+//! Deletion from the start always removes a prefix, so it never removes a tombstone while leaving an older value of its
+//! key.
 
 use super::fs::SharedFs;
 use super::log::Log;
@@ -12,22 +13,30 @@ use super::segment::Segment;
 use super::segment_files::{FileKind, FileStage};
 
 impl Log {
-    /// Cuts everything of `offset` and above; a batch that spans it goes as a whole, and the log still ends at `offset`.
+    /// Truncates the log so that it ends at `offset`. A batch that spans `offset` is removed whole, but the log end
+    /// offset still becomes `offset`.
+    ///
+    /// ```text
+    /// before   [0 1] [2 3 4] [5]     log end offset 6
+    /// to 3     [0 1]                 log end offset 3
+    /// ```
     pub fn truncate_to(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
         if offset >= self.next_offset {
-            // An epoch without records may begin at the end, and a follower would ask for it again and again (KAFKA-10706).
+            // No record is removed, but an epoch without records may start at the log end offset. If it stayed, a
+            // follower would request the end of that epoch forever (KAFKA-10706).
             if self.cleans_epochs_at_end {
                 self.epochs.truncate_from_end(self.next_offset);
             }
             return Ok(());
         }
         let offset = Offset(offset.0.max(0));
+        // No segment starts at or below the offset, so the log must restart there.
         if self.segments.first_key_value().is_none_or(|(first, _)| *first > offset) {
             return self.truncate_fully(offset, now);
         }
         let fs = self.fs.clone();
         let above: Vec<Offset> = self.segments.range(offset.next()..).map(|(base, _)| *base).collect();
-        // From the end, so that a crash leaves a prefix.
+        // Delete the last segment first, so that a crash leaves a prefix of the log.
         for base in above.into_iter().rev() {
             if let Some(segment) = self.segments.remove(&base) {
                 self.delete_segment(segment, now, false)?;
@@ -49,6 +58,7 @@ impl Log {
         self.next_offset = offset;
         self.recovery_point = self.recovery_point.min(offset);
         self.log_start = self.log_start.min(offset);
+        // Epochs that start in the removed suffix no longer describe this log.
         self.epochs.truncate_from_end(offset);
         self.rebuild_producers(offset, now)?;
         // The rebuild counts completed transactions as unreplicated again. Kafka clears them only if the high watermark is
@@ -59,7 +69,7 @@ impl Log {
         Ok(())
     }
 
-    /// Removes everything; the log begins again at `offset`.
+    /// Removes all records, and restarts the log at `offset`.
     pub fn truncate_fully(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
         let fs = self.fs.clone();
         for (_, segment) in std::mem::take(&mut self.segments).into_iter().rev() {
@@ -78,8 +88,10 @@ impl Log {
         Ok(())
     }
 
-    /// Moves the start of the log, below the high watermark: what `DeleteRecords` does, which is refused unless the policy
-    /// contains `delete`. The segments below go with the next retention.
+    /// Handles `DeleteRecords` by advancing the log start offset to `before`. The next retention check deletes the
+    /// segments below it.
+    ///
+    /// Fails if the cleanup policy does not include `delete`, or if `before` is above the high watermark.
     pub fn delete_records(&mut self, before: Offset) -> Result<(), LogError> {
         if !self.config.delete {
             return Err(LogError::PolicyViolation);
@@ -91,7 +103,7 @@ impl Log {
         self.increment_log_start(before)
     }
 
-    /// Moves the start of the log to that of the leader's log, as far as records are on all replicas.
+    /// Advances a follower's log start offset to match the leader's. Fails if `to` is above the high watermark.
     pub fn advance_log_start(&mut self, to: Offset) -> Result<(), LogError> {
         if to > self.high_watermark {
             let (log_start, end) = (self.log_start, self.high_watermark);
@@ -100,13 +112,14 @@ impl Log {
         self.increment_log_start(to)
     }
 
-    /// Where the batch begins that has this offset inside of it; `None` if none has.
+    /// Returns the first offset of the batch that contains `offset`. Returns `None` if no batch contains it, or if the
+    /// batch starts exactly there.
     pub fn batch_start_of(&self, offset: Offset) -> Result<Option<Offset>, LogError> {
         let Some((_, segment)) = self.segments.range(..=offset).next_back() else { return Ok(None) };
         let Some(found) = segment.find(&*self.fs, offset)? else { return Ok(None) };
         let path = segment.path(FileKind::Log);
         let batch = found.view(&path)?;
-        // The outside of an old format's wrapper tells its last offset alone.
+        // A v0 or v1 wrapper stores only its last offset, so decode it to find the first.
         let base = if batch.is_legacy() {
             let records = batch.records().map_err(|e| LogError::corrupt(&path, found.position, e.fault))?;
             records.first().map_or(batch.base_offset(), |first| first.offset)
@@ -116,7 +129,7 @@ impl Log {
         Ok((base < offset).then_some(base))
     }
 
-    /// Leaves the high watermark outside of the log, for a slip (KAFKA-9491).
+    /// Sets the high watermark without clamping it to the log. Only a mutant does this (KAFKA-9491).
     pub(crate) fn force_high_watermark(&mut self, offset: Offset) {
         self.high_watermark = offset;
     }
@@ -133,14 +146,17 @@ impl Log {
         Ok(())
     }
 
-    /// Deletes the oldest segments: always those below the log's start; with `delete` in the policy also by time and by
-    /// size. It stops at the first one that stays, and at the high watermark. How many went.
+    /// Deletes the oldest segments, and returns how many were deleted.
+    ///
+    /// Segments below the log start offset are always deleted. If the cleanup policy includes `delete`, so are those
+    /// beyond `retention.ms` or `retention.bytes`. Deletion stops at the first retained segment, and at the high
+    /// watermark.
     pub fn delete_old_segments(&mut self, now: Millis) -> Result<usize, LogError> {
         let mut deleted = 0;
         while let Some((&base, oldest)) = self.segments.first_key_value()
             && self.is_deletable(oldest, now)?
         {
-            // The log keeps an active segment.
+            // A log must always have an active segment, so roll before deleting the last one.
             if self.segments.len() == 1 {
                 if oldest.size() == 0 {
                     break;
@@ -149,7 +165,7 @@ impl Log {
             }
             let Some(segment) = self.segments.remove(&base) else { break };
             self.delete_segment(segment, now, true)?;
-            // Each for itself, so that a stop never leaves a gap.
+            // Sync after each segment, so that a crash never leaves a gap.
             self.fs.sync_dir(&self.directory)?;
             let first = self.segments.first_key_value().map_or(self.next_offset, |(base, _)| *base);
             self.increment_log_start(first)?;
@@ -162,6 +178,7 @@ impl Log {
         let end = self.end_of(oldest.base());
         let is_large = |limit: u64| self.size().saturating_sub(oldest.size()) >= limit;
         Ok(match self.config.retention_ms {
+            // The log start offset must not pass the high watermark.
             _ if end > self.high_watermark => false,
             // Kafka compares the next segment's base with the log start, so this never deletes the active segment.
             _ if end <= self.log_start && self.segments.len() > 1 => true,

@@ -1,5 +1,5 @@
-//! Building the offset map of a round: which offset holds the newest record of each key in the dirty section
-//! (docs/compaction.md 2.4; Kafka's `Cleaner#buildOffsetMap`).
+//! Builds a round's offset map, which gives the newest offset of each key in the dirty section (docs/compaction.md 2.4;
+//! Kafka's `Cleaner#buildOffsetMap`).
 
 use super::batch_reader::{BatchReader, LogBatch};
 use super::chunks::Chunks;
@@ -12,7 +12,8 @@ use super::round::{Progress, RoundError, RoundInput, RoundStorage, aborted_from}
 use super::rules::IndexFilter;
 use super::transaction_tracker::TransactionTracker;
 
-/// Maps [F, U) until the map is full. Answers X, the highest offset that the map covers.
+/// Maps keys from the first dirty offset until the upper bound or until the map is full. Returns the last mapped
+/// offset.
 pub(super) fn build<S: RoundStorage>(
     storage: &mut S,
     input: &RoundInput,
@@ -26,6 +27,8 @@ pub(super) fn build<S: RoundStorage>(
     let mut mapping =
         Mapping { input, map, tracker: TransactionTracker::within(input.max_decompressed_bytes), mapped: None };
     let from = match input.rules.index_filter {
+        // Kafka includes transactions whose marker is below the first dirty offset. Mapping never passes those markers
+        // to the tracker, so the producer's later committed data can look aborted (N2).
         IndexFilter::LogStart => input.log_start,
         IndexFilter::FirstDirty => input.first_dirty,
     };
@@ -37,6 +40,7 @@ pub(super) fn build<S: RoundStorage>(
         storage.check(Progress::MapSegment(segment.base))?;
         let end = dirty.get(index + 1).map_or(input.upper_bound, |next| next.base);
         if mapping.segment(storage, segment, end)? {
+            // Mutant: fails instead of running a partial round.
             if input.rules.slips(Mutation::FullMapFails) {
                 return Err(RoundError::MapFull(segment.base));
             }
@@ -54,7 +58,7 @@ struct Mapping<'a> {
 }
 
 impl Mapping<'_> {
-    /// True when the map is full.
+    /// Maps one segment. Returns true if mapping stopped because the map is full.
     fn segment<S: RoundStorage>(
         &mut self,
         storage: &mut S,
@@ -73,7 +77,8 @@ impl Mapping<'_> {
                 return Ok(true);
             }
         }
-        // KAFKA-8764: what is between the last batch and the next segment holds nothing that could be mapped.
+        // The gap between the last batch and the next segment has no records, so it counts as mapped. Otherwise the
+        // first dirty offset would stall there (KAFKA-8764).
         if !self.input.rules.slips(Mutation::GapHoldsFirstDirtyBack) {
             self.mapped = Some(Offset(end.0.saturating_sub(1)));
         }
@@ -87,6 +92,7 @@ impl Mapping<'_> {
             let Some(batch) = reader.next() else { return Ok(false) };
             let batch = batch?;
             if self.batch(&batch).map_err(|error| error.within(position))? {
+                // Mutant: counts the rest of the batch as mapped, although its keys did not fit.
                 if self.input.rules.slips(Mutation::FullMapCoversItsBatch) {
                     self.mapped = Some(batch.last_offset());
                 }
@@ -101,6 +107,7 @@ impl Mapping<'_> {
     fn batch(&mut self, batch: &LogBatch<'_>) -> Result<bool, BatchError> {
         let rules = self.input.rules;
         let can_discard = self.tracker.read(batch, rules)?;
+        // Control records and aborted data must not supersede committed records. Only mutants map them.
         let is_mapped = match (batch.is_control(), can_discard) {
             (true, _) => rules.slips(Mutation::ControlRecordsKeyed),
             (false, aborted) => !aborted || rules.slips(Mutation::AbortedRecordsMapped),
@@ -116,7 +123,7 @@ impl Mapping<'_> {
             {
                 continue;
             }
-            // A full map takes no record at all, be its key there or not.
+            // A full map accepts no record, even if it already has the key.
             let takes_it = rules.slips(Mutation::FullMapTakesKnownKeys) && self.map.get(key).is_some();
             if self.map.is_full() && !takes_it {
                 return Ok(true);

@@ -1,12 +1,13 @@
-//! A file system in memory that can be stopped at its n-th change, and then loses what was not synced.
+//! An in-memory file system for crash tests. It can simulate a power cut after any number of changes, and then lose
+//! unsynced data.
 //!
-//! What a power cut may take is what a file system may lose:
-//! - bytes appended since the last sync of their file: some of them, or their place is kept and reads as zeros;
-//! - a truncation since the last sync of the file;
-//! - each creation, rename and removal since the last sync of its directory, each for itself, in no order. That is
-//!   weaker than a journal promises, so that nothing here depends on one.
+//! A power cut can lose:
+//! - any suffix of the bytes appended since the file's last sync, which then is either missing or reads as zeros;
+//! - a truncation since the file's last sync;
+//! - any subset of the creations, renames and removals since the directory's last sync. A journaling file system
+//!   guarantees more than this, so a log that passes does not depend on a journal.
 //!
-//! Which of it is lost is drawn from a seed, so that a failing case can be run again.
+//! A seed determines what is lost, so failures are reproducible.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -15,21 +16,21 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use super::fs::{FileSystem, FsCause, FsError};
 use super::names::Millis;
 
-/// What of the unsynced is gone after a power cut.
+/// The unsynced changes that a crash loses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Loss {
-    /// Nothing: the process died, the machine did not.
+    /// Nothing is lost, as when only the process crashes.
     Nothing,
-    /// Everything that was not synced.
+    /// All unsynced changes are lost.
     Everything,
-    /// Each piece or not, as the seed has it.
+    /// A pseudo-random part of the unsynced changes is lost.
     Some {
-        /// The seed.
+        /// The seed that selects the lost changes.
         seed: u64,
     },
 }
 
-/// Files in memory. See the module.
+/// An in-memory [`FileSystem`] that can simulate a power cut.
 #[derive(Debug, Default)]
 pub struct MemoryFs {
     state: Mutex<State>,
@@ -39,11 +40,11 @@ pub struct MemoryFs {
 struct State {
     files: BTreeMap<u64, Contents>,
     next_file: u64,
-    /// The names as a running process sees them.
+    /// The directory entries that a running process sees.
     names: BTreeMap<PathBuf, u64>,
-    /// The names that a power cut cannot take.
+    /// The directory entries that survive any power cut.
     durable_names: BTreeMap<PathBuf, u64>,
-    /// What was done to the names since: each entry is one operation, applied as a whole or lost as a whole.
+    /// Directory changes since the last sync. Each one either survives or is lost as a whole.
     unsynced_names: Vec<NameChange>,
     directories: BTreeSet<PathBuf>,
     changes: u64,
@@ -69,7 +70,7 @@ impl NameChange {
             Self::Create(path, file) => {
                 names.insert(path.clone(), *file);
             }
-            // The two halves of a rename are one: the old name goes with the new one's coming.
+            // A rename is atomic: the old name disappears exactly when the new one appears.
             Self::Rename(from, to, file) => {
                 if names.get(from) == Some(file) {
                     names.remove(from);
@@ -92,32 +93,32 @@ struct Contents {
 }
 
 impl MemoryFs {
-    /// Empty.
+    /// Creates an empty file system.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// How many changes there have been; reads do not count.
+    /// The number of changes so far, including syncs. Reads are not counted.
     #[must_use]
     pub fn changes(&self) -> u64 {
         self.state().changes
     }
 
-    /// Lets `changes` more succeed; the one after them fails without effect, and so does everything after it.
+    /// Cuts the power after `changes` more changes. Every later operation fails and has no effect.
     pub fn power_off_after(&self, changes: u64) {
         let mut state = self.state();
         state.power_off_after = Some(state.changes + changes);
     }
 
-    /// Whether the power went off.
+    /// True if the power has been cut.
     #[must_use]
     pub fn is_off(&self) -> bool {
         let state = self.state();
         state.power_off_after.is_some_and(|limit| state.changes >= limit)
     }
 
-    /// What is on the disk when the power comes back: another file system, so that a handle to the old one is dead.
+    /// Returns the disk's state after a restart. It is a separate file system, so old handles cannot modify it.
     #[must_use]
     pub fn after_power_cut(&self, loss: Loss) -> Self {
         let mut state = self.state().clone();
@@ -151,13 +152,13 @@ impl MemoryFs {
         Self { state: Mutex::new(state) }
     }
 
-    /// The changes so far, a line each: what a failing case prints.
+    /// One line for each change so far, for failing tests to print.
     #[must_use]
     pub fn history(&self) -> Vec<String> {
         self.state().log.clone()
     }
 
-    /// Changes a file's bytes behind everybody's back, durably: what a bad disk does.
+    /// Simulates disk corruption by durably modifying a file's bytes. This does not count as a change.
     pub fn damage(&self, path: &Path, damage: impl FnOnce(&mut Vec<u8>)) {
         let mut state = self.state();
         if let Some(file) = state.names.get(path).copied() {
@@ -223,7 +224,7 @@ impl Contents {
     }
 }
 
-/// A small generator of numbers (`SplitMix64`): the seed decides everything.
+/// A `SplitMix64` pseudo-random number generator.
 #[derive(Debug)]
 struct Draw(u64);
 
@@ -247,7 +248,7 @@ impl Draw {
 
 impl FileSystem for MemoryFs {
     fn create_dir(&self, path: &Path) -> Result<(), FsError> {
-        // Directories are durable at once: no log is about their loss.
+        // Directories are durable immediately, because no test concerns losing one.
         self.powered("create_dir", path)?.directories.insert(path.to_owned());
         Ok(())
     }

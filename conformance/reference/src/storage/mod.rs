@@ -1,44 +1,44 @@
-//! A partition's log as Kafka keeps it, and what its cleaner decides, written from the protocol's specification
-//! (docs/compaction.md) to be read beside it.
+//! The reference implementation of a partition's log and of the log cleaner. It follows docs/compaction.md, and the
+//! numbers below are that page's sections.
 //!
-//! | Section | File |
+//! | Subject | Module |
 //! | --- | --- |
-//! | 0.3 offsets, times, producers | [`names`] |
-//! | 1.1, 1.2 header and attributes of a batch | [`batch`], [`batch_builder`] |
+//! | types for offsets, times and producers | [`names`] |
+//! | 1.1, 1.2 batch header and attributes | [`batch`], [`batch_builder`] |
 //! | 1.3 records | [`record`], [`varint`] |
-//! | 1.2 codecs | [`compression`] |
+//! | 1.2 compression codecs | [`compression`] |
 //! | 1.4 control records | [`control`] |
-//! | 1.5 what can be wrong with bytes | [`error`] |
-//! | framing: the batches of a buffer | [`batch_reader`] |
-//! | formats 0 and 1 | [`legacy`] |
-//! | 0.1, 5.1, 5.3 what differs between releases, and slips | [`rules`], [`mutation`] |
-//! | 1.7, 1.8 how what is kept is written | [`rebuild`] |
-//! | 2.6 what is kept of one batch | [`filter`] |
-//! | 2.3 to 2.7 a round | [`round`] and its `chunks` |
-//! | 2.4 offset map | [`offset_map`], `mapping` |
-//! | 2.5 groups of segments | [`grouping`] |
-//! | 2.6 decision tables | [`retention`] |
-//! | 3.1 transaction tracker | [`transaction_tracker`] |
+//! | 1.5 decoding errors | [`error`] |
+//! | splitting a buffer into batches | [`batch_reader`] |
+//! | message formats v0 and v1 | [`legacy`] |
+//! | 0.1, 5.1, 5.3 differences between releases, and mutants | [`rules`], [`mutation`] |
+//! | 1.7, 1.8 writing the retained records | [`rebuild`] |
+//! | 2.6 cleaning one batch | [`filter`] |
+//! | 2.3 to 2.7 a cleaning round | [`round`], `chunks` |
+//! | 2.4 the offset map | [`offset_map`], `mapping` |
+//! | 2.5 grouping segments | [`grouping`] |
+//! | 2.6 retention rules | [`retention`] |
+//! | 3.1 the transaction tracker | [`transaction_tracker`] |
 //!
-//! The log on disk, around these:
+//! The modules above do no I/O. The following ones implement the log on disk:
 //!
-//! | Section | File |
+//! | Subject | Module |
 //! | --- | --- |
-//! | files, and what a power cut takes | [`fs`], [`memory_fs`], [`segment_files`] |
-//! | indexes of a segment | [`offset_index`], [`time_index`], [`transaction_index`] |
+//! | files and simulated power cuts | [`fs`], [`memory_fs`], [`segment_files`] |
+//! | segment indexes | [`offset_index`], [`time_index`], [`transaction_index`] |
 //! | segments | [`segment`], [`segment_batches`], [`segment_recovery`] |
-//! | 3.4 producers | [`producer_entry`], [`producer_append`], [`producer_state`], [`producer_snapshot`] |
-//! | 2.7 checkpoints | [`checkpoint`], [`leader_epoch_checkpoint`] and its [`epoch_cache`] |
-//! | the log: append, read, roll, cut | [`log`], [`log_append`], [`log_read`], [`log_lookup`], [`log_truncate`] |
-//! | 2.7 swap, 2.8 crash | [`swap`], [`recovery`] |
-//! | 2.1, 2.2 choice of the log, F and U | [`cleaner_manager`] |
-//! | 2.3-2.7 a round on files | [`cleaner`] |
-//! | all of it for one partition | [`partition`] |
-//! | 3.5 the reader | [`reader`] |
-//! | 4.4 times of cleaning, a rejected design | [`clean_times`] |
-//! | configuration and switches | [`log_rules`], [`log_error`] |
+//! | 3.4 producer state | [`producer_entry`], [`producer_append`], [`producer_state`], [`producer_snapshot`] |
+//! | 2.7 checkpoints | [`checkpoint`], [`leader_epoch_checkpoint`], [`epoch_cache`] |
+//! | append, read, roll, truncate | [`log`], [`log_append`], [`log_read`], [`log_lookup`], [`log_truncate`] |
+//! | 2.7 segment swap, 2.8 crash recovery | [`swap`], [`recovery`] |
+//! | 2.1, 2.2 selecting the log and range to clean | [`cleaner_manager`] |
+//! | 2.3 to 2.7 a cleaning round on files | [`cleaner`] |
+//! | a log with its cleaner and checkpoints | [`partition`] |
+//! | 3.5 reading committed data | [`reader`] |
+//! | 4.4 checkpointed cleaning times, a rejected design | [`clean_times`] |
+//! | configuration, rules and errors | [`log_rules`], [`log_error`] |
 //!
-//! There is no clock, no randomness and no thread in here: the time comes with the calls.
+//! These modules use no clock, randomness or threads. Callers pass in the current time.
 
 pub mod batch;
 pub mod batch_builder;

@@ -1,7 +1,8 @@
-//! Single slips of the cleaner, each the undoing of one guard or one fix: what a test suite for a cleaner has to catch.
+//! The cleaner's mutants. Each is a planted bug that removes one check or reverts one fix, and a good test suite must
+//! catch it.
 //!
-//! A mutation is used at one place in the code. Where a fix is also a rule of some release
-//! (KIP-534, KAFKA-17076, KAFKA-20452), the older value of that rule in [`Rules`](super::rules::Rules) is the slip.
+//! Fixes that also distinguish Kafka releases (KIP-534, KAFKA-17076, KAFKA-20452) can be reverted with the older value
+//! in [`Rules`](super::rules::Rules). Numbers such as A1 and B2 are rows of the tables in docs/compaction.md 2.6.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -12,138 +13,139 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Mutation {
-    // 2.4: the offset map
-    /// 5.2, crabka: control records enter the offset map and are judged by their key.
+    // Building the offset map (docs/compaction.md 2.4)
+    /// Control records enter the offset map and are compacted by key, like data (a bug in crabka).
     #[strum(serialize = "markers-mapped")]
     ControlRecordsKeyed,
-    /// 2.4: records of aborted transactions enter the offset map.
+    /// Records of aborted transactions enter the offset map, so they supersede committed records.
     #[strum(serialize = "aborted-data-mapped")]
     AbortedRecordsMapped,
-    /// 2.4: tombstones do not enter the offset map.
+    /// Tombstones do not enter the offset map, so they do not supersede older values.
     TombstonesNotMapped,
-    /// KAFKA-3587, KAFKA-3894: a segment with more keys than the map holds fails the round.
+    /// The round fails if the offset map fills up (KAFKA-3587, KAFKA-3894).
     #[strum(serialize = "segment-must-fit")]
     FullMapFails,
-    /// 2.4: a full map still takes keys that it has.
+    /// A full offset map still accepts records whose keys it already has.
     FullMapTakesKnownKeys,
-    /// KAFKA-8764: an offset gap at the end of a segment holds the first dirty offset back.
+    /// An offset gap at the end of a segment stalls the first dirty offset (KAFKA-8764).
     #[strum(serialize = "gap-not-skipped")]
     GapHoldsFirstDirtyBack,
-    /// 2.4: what is mapped reaches to the end of the batch in which the map became full.
+    /// If the offset map fills up in the middle of a batch, the whole batch counts as mapped.
     FullMapCoversItsBatch,
-    // 2.5: recopy
-    /// KAFKA-8351: each group of segments starts with a transaction tracker of its own.
+    // Copying segments (docs/compaction.md 2.5)
+    /// The transaction tracker is reset for each group of segments (KAFKA-8351).
     TrackerPerGroup,
-    /// KAFKA-13727: aborted transactions above what is mapped are not known to the recopy.
+    /// While copying segments, the cleaner misses aborted transactions that start above the last mapped offset
+    /// (KAFKA-13727).
     #[strum(serialize = "index-of-mapped-part")]
     AbortedListEndsAtMapped,
-    /// KAFKA-5413: a group may span more offsets than an index can tell.
+    /// A group can span more than the 2^31 offsets that an index can address (KAFKA-5413).
     GroupsIgnoreOffsetRange,
-    /// KAFKA-12889: an empty segment far from the base of a group is not merged into it.
+    /// An empty segment is not merged into a group whose base offset is more than 2^31 away (KAFKA-12889).
     EmptySegmentsNotMerged,
-    /// KAFKA-6854: a chunk of which nothing is retained looks like a buffer that is too small.
+    /// A chunk with nothing to retain is mistaken for a buffer that is too small, and the round fails (KAFKA-6854).
     DiscardedChunkLooksSmall,
-    /// KAFKA-4019, KAFKA-6834: a batch above `max.message.bytes` fails the round.
+    /// A batch larger than `max.message.bytes` fails the round (KAFKA-4019, KAFKA-6834).
     OversizedBatchFails,
-    /// KAFKA-20036: a chunk is filtered again without its batches being untold to the tracker.
+    /// Each chunk is filtered a second time without rewinding the transaction tracker (KAFKA-20036).
     #[strum(serialize = "filtered-twice")]
     ChunkFilteredTwice,
-    /// KAFKA-7385: headers of empty batches do not count in a chunk's largest offset.
+    /// Empty batches do not count towards a chunk's largest offset, so a chunk of them fails the round (KAFKA-7385).
     #[strum(serialize = "empty-output-fails")]
     EmptyHeadersNotCounted,
-    // 2.6 Table A
-    /// 2.6 A1: records of an aborted transaction stay until they are superseded.
+    // Decisions on batches (table A)
+    /// Aborted records stay until they are superseded (A1).
     AbortedRecordsKept,
-    /// PR 10914, 2.6 A1: what is left of an aborted transaction's batch is stamped like a marker.
+    /// Aborted data is kept and given a delete horizon, like a marker (A1; PR 10914).
     AbortedDataStamped,
-    /// 2.6 A3: a marker is discarded though data of its transaction were seen.
+    /// An ABORT marker counts as discardable although the round has seen data of its transaction (A3).
     MarkerIgnoresData,
-    /// 2.6 A4: a marker goes in the pass that would stamp it.
+    /// A marker is removed by the round that should only set its delete horizon (A4).
     MarkerNotStamped,
-    /// 2.6 A5: a marker goes before its horizon.
+    /// A marker is removed before its delete horizon (A5).
     MarkerIgnoresHorizon,
-    /// 2.6 A6: a marker stays at its horizon and goes after it.
+    /// A round that starts exactly at a marker's delete horizon keeps the marker (A6).
     MarkerStaysAtHorizon,
-    /// KAFKA-7467, 2.6 A7: the first record of an empty control batch is read.
+    /// The cleaner reads the first record of an empty control batch, and the round fails (A7; KAFKA-7467).
     #[strum(serialize = "emptied-marker-fails")]
     EmptyControlBatchRead,
-    /// 2.6 A8: control records of other types are discarded like markers.
+    /// Control records that are not markers are discarded like markers (A8).
     OtherControlDiscarded,
-    /// KAFKA-5490: the last data batch of a producer goes with its records.
+    /// A producer's last data batch is removed when it loses all its records (KAFKA-5490).
     LastDataOfProducerDropped,
-    /// KAFKA-8335: the marker that alone holds its producer's epoch goes.
+    /// A marker's batch is removed although no other batch has its producer's current epoch (KAFKA-8335).
     LastMarkerOfProducerDropped,
-    // 2.6 Table B
-    /// 2.6 B1: records above what is mapped are judged like the others.
+    // Decisions on records (table B)
+    /// Records above the last mapped offset are cleaned like mapped ones (B1).
     UnmappedJudged,
-    /// 2.6 B2: records without a key stay.
+    /// Records without a key are kept (B2).
     UnkeyedKept,
-    /// 2.6 B3: a tombstone that is superseded waits for its horizon.
+    /// A superseded tombstone is kept until its delete horizon (B3).
     SupersededTombstoneWaits,
-    /// 2.6 B4: an empty value counts as a tombstone.
+    /// A record with an empty value is treated as a tombstone (B4).
     EmptyValueIsTombstone,
-    /// 2.6 B5: a tombstone without a horizon goes.
+    /// A tombstone without a delete horizon is removed immediately (B5).
     #[strum(serialize = "tombstones-dropped-at-once")]
     UnstampedTombstoneDropped,
-    /// 2.6 B6: a tombstone goes before its horizon.
+    /// A tombstone is removed before its delete horizon (B6).
     TombstoneIgnoresHorizon,
-    /// 2.6 B7: a tombstone stays at its horizon and goes after it.
+    /// A round that starts exactly at a tombstone's delete horizon keeps the tombstone (B7).
     TombstoneStaysAtHorizon,
-    // 2.6 Table C and 1.8
-    /// 1.7, 2.6 Table C: a batch with a tombstone gets a new horizon in each pass.
+    // Writing batches (table C, and docs/compaction.md 1.8)
+    /// Every round gives a batch with a tombstone a new delete horizon.
     HorizonRenewed,
-    /// 2.6 Table C: a rebuilt batch loses its horizon.
+    /// A rebuilt batch loses its delete horizon.
     HorizonLostInRebuild,
-    /// KAFKA-4529: the horizon is counted from the largest time of the records.
+    /// The delete horizon is computed from the batch's max timestamp instead of the round's start time (KAFKA-4529).
     HorizonFromRecordTimes,
-    /// 1.7: stamping leaves the deltas, so that the records' times move.
+    /// Setting a delete horizon does not adjust the timestamp deltas, so the records' timestamps change.
     DeltasKeptWhenStamped,
-    /// KAFKA-4298: a batch is copied though its records have another format.
+    /// A v0 or v1 wrapper is copied although its inner records have a different magic (KAFKA-4298).
     InnerMagicIgnored,
-    /// 1.8: the last offset of a rebuilt batch is that of its last record.
+    /// A rebuilt batch's last offset shrinks to that of its last retained record.
     LastOffsetRecomputed,
-    /// 1.8: the max timestamp of a rebuilt batch is that of the batch before.
+    /// A rebuilt batch keeps its old max timestamp instead of recomputing it.
     MaxTimestampKept,
-    // 3.1: the tracker
-    /// 3.1: empty batches are not data of their transaction.
+    // The transaction tracker (docs/compaction.md 3.1)
+    /// Empty batches do not count as data of their transaction, so its marker can be removed before them.
     #[strum(serialize = "empty-data-unseen")]
     EmptyBatchesAreNoData,
-    /// 3.1: the entry of an aborted transaction goes with its data, one pass early.
+    /// An aborted transaction's index entry is removed together with its data, which is one round too early.
     AbortedEntryDropped,
-    // 2.1, 2.2, 2.7: which log, and what is remembered
-    /// KAFKA-13194: a round may go beyond the high watermark.
+    // Selecting the range and writing the checkpoint (docs/compaction.md 2.1, 2.2, 2.7)
+    /// A round can clean beyond the high watermark (KAFKA-13194).
     #[strum(serialize = "high-watermark-ignored")]
     CleansAboveHighWatermark,
-    /// KAFKA-9826: the bound of a round is not raised to its start.
+    /// A round's upper bound can be below its first dirty offset (KAFKA-9826).
     BoundBelowFirstDirty,
-    /// KAFKA-8724, KAFKA-9133: a checkpoint outside of the log is believed.
+    /// A checkpoint outside the log is used instead of being reset (KAFKA-8724, KAFKA-9133).
     CheckpointNotReset,
-    /// KAFKA-6266: a corrected checkpoint is not written.
+    /// An invalid checkpoint is corrected in memory but not rewritten (KAFKA-6266).
     CorrectedCheckpointNotWritten,
-    /// KIP-346, KAFKA-7215: a partition that fails is tried again and again.
+    /// A partition whose round fails is not marked uncleanable, so it is retried forever (KIP-346, KAFKA-7215).
     UncleanableNotMarked,
-    /// KIP-354, KAFKA-7321: a log with little dirt is never cleaned, however old.
+    /// `max.compaction.lag.ms` is ignored, so a log with a low dirty ratio is never cleaned (KIP-354, KAFKA-7321).
     MaxCompactionLagIgnored,
-    // Wider slips, each of several rows or of the disk
-    /// KAFKA-17076: no batch is kept for the end of the log.
+    // Mutants that affect several rules, or the files on disk
+    /// The last batch of the log is removed when it loses all its records (KAFKA-17076).
     LastBatchNotKept,
-    /// KAFKA-5490: a producer's last batch is not kept, be it data or a marker.
+    /// A producer's last batch is removed when it loses all its records, whether it is data or a marker (KAFKA-5490).
     ProducerNotKept,
-    /// KAFKA-8335: every data batch looks like the last of its producer.
+    /// Every data batch of an active producer is treated as its last, so empty batches accumulate (KAFKA-8335).
     ProducerByFirstSequence,
-    /// Redpanda #8698: a marker goes with the first round that reads it.
+    /// A marker is removed by the first round that reads it (Redpanda #8698).
     MarkersDroppedAtOnce,
-    /// Redpanda #7143: a round does not know what was aborted.
+    /// The cleaner ignores the transaction index, so it treats aborted data as committed (Redpanda #7143).
     AbortedUnknown,
-    /// 2.6 A6 and B7: what expires now is kept: `<=` for `<`.
+    /// A round that starts exactly at a delete horizon keeps the tombstone or marker (A6, B7).
     StaysAtTheHorizon,
-    /// 2.7: a partial round moves the first dirty offset to its bound.
+    /// A partial round advances the first dirty offset to its upper bound, past records that it did not map.
     DirtyFromTheBound,
-    /// 2.7: the checkpoint is written before the groups are swapped in.
+    /// The checkpoint is written before the cleaned segments are swapped in.
     CheckpointFirst,
-    /// 2.7: the old files are renamed in descending order.
+    /// A swap deletes the old segments in descending order, so a crash can leave older records without newer ones.
     OldFilesDeletedLastFirst,
-    /// 3.1: a cleaned segment gets no transaction index.
+    /// A cleaned segment gets an empty transaction index.
     IndexNotCopied,
     /// KAFKA-8724: a checkpoint below the log start offset is not reset, and the round fails.
     #[strum(serialize = "checkpoint-below-the-start-taken")]

@@ -20,22 +20,22 @@ macro_rules! numbers {
 pub(crate) use numbers;
 
 numbers! {
-    /// The place of a record in its partition.
+    /// A record's offset in its partition.
     Offset(i64);
-    /// A time in milliseconds since the epoch, or a span of them. A record without a time has [`Millis::NONE`].
+    /// A Unix timestamp or a duration, in milliseconds. A record without a timestamp has [`Millis::NONE`].
     Millis(i64);
-    /// A producer, or [`ProducerId::NONE`].
+    /// A producer id, or [`ProducerId::NONE`].
     ProducerId(i64);
-    /// The incarnation of a producer, or [`ProducerEpoch::NONE`].
+    /// A producer epoch, or [`ProducerEpoch::NONE`].
     ProducerEpoch(i16);
-    /// The incarnation of a partition's leader, or [`LeaderEpoch::NONE`]. It lies outside the CRC.
+    /// A partition leader epoch, or [`LeaderEpoch::NONE`]. A batch's CRC does not cover it.
     LeaderEpoch(i32);
-    /// The number of a producer's record in a partition, or [`Sequence::NONE`].
+    /// A producer's sequence number in one partition, or [`Sequence::NONE`].
     Sequence(i32);
 }
 
 impl Offset {
-    /// The offset after this one. The largest offset has none; it stays where it is.
+    /// This offset plus one, saturating at `i64::MAX`.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
@@ -43,10 +43,11 @@ impl Offset {
 }
 
 impl Millis {
-    /// No time: what a record of the oldest format reads as, and the base timestamp of an empty batch.
+    /// No timestamp. Records in format v0 have it, and so does the base timestamp of an empty batch.
     pub const NONE: Self = Self(-1);
 
-    /// The sum in Kafka's wrapping arithmetic: a horizon that wraps below 0 is no horizon (docs/compaction.md 1.7).
+    /// Adds with Java's wrapping overflow. A delete horizon that wraps below 0 counts as absent (docs/compaction.md
+    /// 1.7).
     #[must_use]
     pub const fn wrapping_add(self, span: Self) -> Self {
         Self(self.0.wrapping_add(span.0))
@@ -54,25 +55,25 @@ impl Millis {
 }
 
 impl ProducerId {
-    /// No producer.
+    /// The id in a batch whose producer is not idempotent.
     pub const NONE: Self = Self(-1);
 }
 
 impl ProducerEpoch {
-    /// No epoch.
+    /// The epoch in a batch without a producer id.
     pub const NONE: Self = Self(-1);
 }
 
 impl LeaderEpoch {
-    /// The leader's epoch is not known.
+    /// An unknown leader epoch.
     pub const NONE: Self = Self(-1);
 }
 
 impl Sequence {
-    /// No sequence: a batch of no producer, and every marker.
+    /// The sequence number of a marker, or of a batch without a producer id.
     pub const NONE: Self = Self(-1);
 
-    /// This sequence, `delta` records later. After 2^31-1 comes 0 (`DefaultRecordBatch#incrementSequence`).
+    /// Adds `delta`, wrapping from 2^31-1 to 0 (`DefaultRecordBatch#incrementSequence`).
     #[must_use]
     pub const fn plus(self, delta: i32) -> Self {
         Self(self.0.wrapping_add(delta) & i32::MAX)

@@ -1,11 +1,13 @@
-//! The offset index of a segment (Kafka's `OffsetIndex`): for some batches, their last offset and where they start.
+//! A segment's offset index, which maps the last offsets of some batches to their file positions (Kafka's
+//! `OffsetIndex`).
 //!
-//! An entry has 8 bytes: the offset less the segment's base (i32), the position in the log file (i32). The file is the
-//! entries and nothing else; Kafka fills the file of an active segment up with zeros until it is closed, which is why an
-//! index is rebuilt after an unclean stop. Both columns rise.
+//! An entry has 8 bytes: the offset relative to the segment's base offset (i32), and the position in the log file
+//! (i32). Both strictly increase. The file contains only entries. Kafka pads the active segment's index with zeros
+//! until the segment is closed, so an index must be rebuilt after an unclean shutdown.
 //!
-//! The index is sparse: a batch gets an entry when more than `index.interval.bytes` were written since the last one. Where
-//! it points decides where a reader and the cleaner's map start (docs/compaction.md 2.4), so it is part of the behaviour.
+//! The index is sparse: a batch gets an entry if more than `index.interval.bytes` were written since the last entry.
+//! The entries affect behaviour, because they determine where a read and the cleaner's mapping start
+//! (docs/compaction.md 2.4).
 
 use std::path::{Path, PathBuf};
 
@@ -13,7 +15,7 @@ use super::fs::{self, FileSystem, FsError};
 use super::log_error::LogError;
 use super::names::Offset;
 
-/// The bytes of an entry.
+/// The size of one entry.
 pub const ENTRY_BYTES: usize = 8;
 
 /// An entry: the batch whose last offset is `offset` starts at `position`.
@@ -21,11 +23,11 @@ pub const ENTRY_BYTES: usize = 8;
 pub struct OffsetPosition {
     /// The last offset of a batch.
     pub offset: Offset,
-    /// Where the batch starts.
+    /// The batch's byte position in the log file.
     pub position: u32,
 }
 
-/// The offset index of one segment: its entries, and the file that has the same.
+/// One segment's offset index, held in memory and written through to its file.
 #[derive(Debug, Clone)]
 pub struct OffsetIndex {
     path: PathBuf,
@@ -34,21 +36,21 @@ pub struct OffsetIndex {
     entries: Vec<OffsetPosition>,
 }
 
-/// How far an offset is from a base, if an index can say it.
+/// Returns `offset - base`, or `None` if that is negative or does not fit in an index entry.
 #[must_use]
 pub fn relative_offset(base: Offset, offset: Offset) -> Option<i32> {
     offset.0.checked_sub(base.0).and_then(|delta| i32::try_from(delta).ok()).filter(|delta| *delta >= 0)
 }
 
 impl OffsetIndex {
-    /// An empty index, with an empty file.
+    /// Creates an empty index and its file.
     pub fn create(fs: &dyn FileSystem, path: &Path, base: Offset, max_bytes: usize) -> Result<Self, FsError> {
         fs.create(path)?;
         Ok(Self { path: path.to_owned(), base, max_entries: max_bytes / ENTRY_BYTES, entries: Vec::new() })
     }
 
-    /// Reads an index. Whatever cannot have been written by [`Self::append`] is an error, and the repair is to rebuild
-    /// the index from the log file.
+    /// Loads an index. Fails on any contents that [`Self::append`] could not have written. The caller should then
+    /// rebuild the index from the log file.
     pub fn open(fs: &dyn FileSystem, path: &Path, base: Offset, max_bytes: usize) -> Result<Self, LogError> {
         let bytes = fs::read_all(fs, path)?;
         let mut index = Self { path: path.to_owned(), base, max_entries: max_bytes / ENTRY_BYTES, entries: Vec::new() };
@@ -74,7 +76,7 @@ impl OffsetIndex {
         Ok(index)
     }
 
-    /// The entries, from the first.
+    /// The entries, in offset order.
     #[must_use]
     pub fn entries(&self) -> &[OffsetPosition] {
         &self.entries
@@ -86,20 +88,20 @@ impl OffsetIndex {
         self.entries.last().copied()
     }
 
-    /// Whether another entry has no place (`segment.index.bytes`).
+    /// True if another entry would exceed `segment.index.bytes`.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.entries.len() >= self.max_entries
     }
 
-    /// The bytes of the file.
+    /// The size of the file in bytes.
     #[must_use]
     pub fn size(&self) -> u64 {
         (self.entries.len() * ENTRY_BYTES) as u64
     }
 
-    /// Adds an entry. In a full index, and for an offset that an entry cannot say or that is no higher than the last,
-    /// there is none: the index is sparse, and a reader only starts a little earlier.
+    /// Adds an entry, unless the index is full or the entry is out of range or out of order. Omitting an entry is safe,
+    /// because a read then only starts earlier.
     pub fn append(&mut self, fs: &dyn FileSystem, offset: Offset, position: u64) -> Result<(), FsError> {
         let (Some(relative), Ok(position)) = (relative_offset(self.base, offset), i32::try_from(position)) else {
             return Ok(());
@@ -122,13 +124,13 @@ impl OffsetIndex {
         after.checked_sub(1).and_then(|nth| self.entries.get(nth)).copied()
     }
 
-    /// Where to start reading for an offset: the position of that entry, or the start of the file.
+    /// The file position at which to start searching for `offset`: that of [`Self::entry_for`], or 0.
     #[must_use]
     pub fn lookup(&self, offset: Offset) -> u64 {
         self.entry_for(offset).map_or(0, |entry| u64::from(entry.position))
     }
 
-    /// Drops the entries of `offset` and above.
+    /// Removes the entries at or above `offset`.
     pub fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), FsError> {
         let kept = self.entries.partition_point(|entry| entry.offset < offset);
         self.entries.truncate(kept);
@@ -140,7 +142,7 @@ impl OffsetIndex {
         fs.sync(&self.path)
     }
 
-    /// Follows a rename of the file.
+    /// Updates the path after the file was renamed.
     pub(super) fn moved_to(&mut self, path: PathBuf) {
         self.path = path;
     }

@@ -1,8 +1,9 @@
-//! The last offset of each key in the dirty part of a log (docs/compaction.md 2.4; Kafka's `OffsetMap`,
-//! `SkimpyOffsetMap`).
+//! The cleaner's map from each key to its newest offset in the dirty section (docs/compaction.md 2.4; Kafka's
+//! `OffsetMap`, `SkimpyOffsetMap`).
 //!
-//! Kafka keeps a hash of each key, 24 bytes a slot, and takes two keys of one hash for one key. The map here keeps the
-//! keys: nothing can be lost to a collision. A test that wants to see the loss puts its own map behind the trait.
+//! Kafka stores a hash of each key in a 24-byte slot, and treats keys with equal hashes as the same key.
+//! [`ExactOffsetMap`] stores whole keys, so it has no collisions. A test can implement the trait to show the effect of
+//! a collision.
 
 use std::collections::HashMap;
 
@@ -10,15 +11,15 @@ use smallvec::SmallVec;
 
 use super::names::Offset;
 
-/// Which offset holds the newest record of a key.
+/// Maps each key to the offset of its newest record.
 pub trait OffsetMap {
-    /// How many keys it takes.
+    /// The maximum number of keys.
     fn capacity(&self) -> usize;
 
-    /// How many keys it has.
+    /// The number of keys in the map.
     fn len(&self) -> usize;
 
-    /// Whether it has none.
+    /// True if the map has no keys.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -26,39 +27,38 @@ pub trait OffsetMap {
     /// The offset of this key's newest record.
     fn get(&self, key: &[u8]) -> Option<Offset>;
 
-    /// Makes this the newest record of the key: the last one that is put wins. It is the caller who looks at
-    /// [`OffsetMap::is_full`] first.
+    /// Sets the key's offset, replacing any earlier one. The caller must check [`OffsetMap::is_full`] first.
     fn put(&mut self, key: &[u8], offset: Offset);
 
-    /// Forgets everything.
+    /// Removes all keys.
     fn clear(&mut self);
 
-    /// Whether it takes no more, be the key new or not.
+    /// True if the map accepts no more records, even for keys that it already has.
     fn is_full(&self) -> bool {
         self.len() >= self.capacity()
     }
 }
 
-/// As many bytes as a key on the heap takes in the table.
+/// Keys up to this size are stored inline, in the space that a heap pointer and length would take anyway.
 const INLINE_BYTES: usize = 16;
 
-/// A map that keeps whole keys.
+/// An offset map that stores whole keys.
 #[derive(Debug, Clone)]
 pub struct ExactOffsetMap {
     capacity: usize,
-    /// A short key lies in the table itself, so that a look-up touches no other memory.
+    /// Short keys are stored in the table itself, which avoids a pointer dereference per lookup.
     offsets: HashMap<SmallVec<[u8; INLINE_BYTES]>, Offset>,
 }
 
 impl ExactOffsetMap {
-    /// One that takes as many keys. None at all would let no round end, so that it takes one at least, as the broker
-    /// makes sure at its start.
+    /// Creates a map for `capacity` keys. The minimum is 1, because a round could otherwise make no progress. A broker
+    /// validates this at startup.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self { capacity: capacity.max(1), offsets: HashMap::new() }
     }
 
-    /// One that takes as many keys as Kafka's in a buffer of this size: nine of ten slots of 24 bytes.
+    /// Creates a map with the capacity of Kafka's in a buffer of `bytes`: 24 bytes per slot, with a load factor of 0.9.
     #[must_use]
     pub fn of_buffer(bytes: usize) -> Self {
         Self::new((bytes / 24).saturating_mul(9) / 10)

@@ -1,11 +1,11 @@
-//! A partition with everything that belongs to it: its log, the cleaner, the checkpoints, and the clock that the caller
-//! moves. What a broker's log directory does for one partition, as single operations.
+//! A log directory with one partition: its log, its cleaner, its checkpoints, and a clock that the caller advances.
+//! Each of a broker's background tasks is a method here.
 //!
 //! ```text
-//! <log dir>/cleaner-offset-checkpoint           F
-//! <log dir>/recovery-point-offset-checkpoint    below it everything is durable
-//! <log dir>/log-start-offset-checkpoint
-//! <log dir>/.kafka_cleanshutdown                the last use ended in an orderly way
+//! <log dir>/cleaner-offset-checkpoint           the first dirty offset
+//! <log dir>/recovery-point-offset-checkpoint    the offset below which the log is flushed
+//! <log dir>/log-start-offset-checkpoint         the log start offset
+//! <log dir>/.kafka_cleanshutdown                exists after a clean shutdown
 //! <log dir>/<topic>-<partition>/…               the log
 //! ```
 
@@ -39,37 +39,37 @@ use super::transaction_tracker::AbortedTxn;
 
 const CLEAN_SHUTDOWN: &str = ".kafka_cleanshutdown";
 
-/// How a partition is set up.
+/// The settings for opening a [`Partition`].
 #[derive(Debug, Clone)]
 pub struct PartitionSetup {
-    /// Its name.
+    /// The topic name and partition index.
     pub partition: TopicPartition,
     /// The topic's configuration.
     pub config: LogConfig,
-    /// The switches.
+    /// The variant of Kafka's behaviour to follow.
     pub rules: LogRules,
-    /// M: how many keys the cleaner's offset map takes.
+    /// The capacity of the cleaner's offset map, in keys.
     pub map_entries: usize,
-    /// How many bytes the cleaner reads at once.
+    /// The initial size of the cleaner's read buffer, in bytes.
     pub chunk_bytes: usize,
 }
 
 impl PartitionSetup {
-    /// Kafka's defaults under 4.4.0's rules.
+    /// A compacted partition with Kafka's default settings and the rules of Kafka 4.4.0.
     #[must_use]
     pub fn new(partition: TopicPartition) -> Self {
         Self {
             partition,
             config: LogConfig::default(),
             rules: LogRules::kafka_4_4(),
-            // 128 MiB of slots of 24 bytes, of which nine in ten are used.
+            // A 128 MiB buffer with 24 bytes per slot and a load factor of 0.9.
             map_entries: 5_033_164,
             chunk_bytes: 256 << 10,
         }
     }
 }
 
-/// A partition. See the module.
+/// A partition's log, together with its cleaner, checkpoints and clock.
 #[derive(Debug)]
 pub struct Partition {
     log: Log,
@@ -80,87 +80,87 @@ pub struct Partition {
     leader_epoch: LeaderEpoch,
 }
 
-/// A round that was run.
+/// A finished cleaning round.
 #[derive(Debug)]
 pub struct Round {
-    /// F and U, and why the log was chosen.
+    /// The range to clean, and the reasons why the log was selected.
     pub chosen: LogToClean,
-    /// The round's time.
+    /// The time at which the round started.
     pub now: Millis,
-    /// What it did, or why it ended.
+    /// The round's statistics, or the error that ended it.
     pub outcome: Result<RoundOutcome, CleaningError>,
 }
 
-/// A round that is taken step by step.
+/// A cleaning round in progress, which the caller runs step by step.
 #[derive(Debug)]
 pub struct OpenRound {
-    /// F and U, and why the log was chosen.
+    /// The range to clean, and the reasons why the log was selected.
     pub chosen: LogToClean,
-    /// The round's time.
+    /// The time at which the round started.
     pub now: Millis,
     map: ExactOffsetMap,
     mapped: Option<MappedRound>,
 }
 
-/// What of a round's end is left out: a test's way to stop between the last swap and the checkpoint.
+/// How a round ends. Tests use this to simulate a crash between the last swap and the checkpoint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum RoundEnd {
-    /// Nothing.
+    /// The checkpoint is written as usual.
     #[default]
     Checkpointed,
-    /// The checkpoint is not written, and the partition is free for another round.
+    /// The checkpoint is not written, and the partition can be selected again.
     WithoutCheckpoint,
 }
 
-/// A segment, as a dump shows it.
+/// A segment in the result of [`Partition::dump`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DumpedSegment {
-    /// Its base.
+    /// The segment's base offset.
     pub base: Offset,
-    /// Its batches.
+    /// The batches, in offset order.
     pub batches: Vec<DumpedBatch>,
-    /// Its transaction index.
+    /// The entries of the transaction index.
     pub aborted: Vec<AbortedTxn>,
 }
 
-/// A batch, as a dump shows it.
+/// A batch in the result of [`Partition::dump`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DumpedBatch {
     /// The base offset.
     pub first: Offset,
-    /// The last offset that it covers.
+    /// The last offset, even if that record has been removed.
     pub last: Offset,
-    /// The horizon.
+    /// The delete horizon, if it is set.
     pub delete_horizon: Option<Millis>,
-    /// Who wrote it.
+    /// The producer's id, or [`ProducerId::NONE`].
     pub producer: ProducerId,
     /// The producer's epoch.
     pub producer_epoch: ProducerEpoch,
-    /// Whether it belongs to a transaction.
+    /// True if the batch is part of a transaction.
     pub transactional: bool,
-    /// Whether it is a control batch; without records it no longer tells of what type.
+    /// True for a control batch, including an empty one whose type is no longer known.
     pub control: bool,
-    /// Its records.
+    /// The remaining records.
     pub records: Vec<Record>,
-    /// All of its bytes.
+    /// The encoded batch, including its header.
     pub bytes: Vec<u8>,
 }
 
 impl Partition {
-    /// Opens the partition in a log directory, or makes it.
+    /// Opens the partition in `log_dir`, or creates it.
     pub fn open(fs: SharedFs, log_dir: &Path, setup: PartitionSetup, now: Millis) -> Result<Self, LogError> {
         fs.create_dir(log_dir)?;
         let marker = log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
         if clean_shutdown {
-            // From now on a stop is an unclean one.
+            // Remove the marker now, so that a crash from here on counts as an unclean shutdown.
             fs::remove_if_exists(&*fs, &marker)?;
             fs.sync_dir(log_dir)?;
         }
         let of = |kind| -> Result<Offset, LogError> {
             match CheckpointFile::new(log_dir, kind).read(&*fs) {
                 Ok(offsets) => Ok(offsets.get(&setup.partition).copied().unwrap_or_default().max(Offset(0))),
-                // What is lost with it is time, not records: recovery begins at the start.
+                // Treat a corrupt checkpoint as 0. No record is lost, but recovery has to scan the whole log.
                 Err(LogError::Corrupt { .. }) => Ok(Offset(0)),
                 Err(e) => Err(e),
             }
@@ -182,37 +182,37 @@ impl Partition {
         if setup.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always
             && manager.checkpoints(&**log.fs())?.get(log.partition()).is_some_and(beyond)
         {
-            // What was lost with the end of the log was cut off like any other suffix: the repair of N8.
+            // A crash lost the end of the log. That is a truncation, so the fix for N8 lowers the checkpoint here too.
             manager.truncate_checkpoint(&log, log.active_base())?;
         }
         Ok(Self { log, manager, setup, log_dir: log_dir.to_owned(), now, leader_epoch: LeaderEpoch(0) })
     }
 
-    /// The log.
+    /// The partition's log.
     #[must_use]
     pub const fn log(&self) -> &Log {
         &self.log
     }
 
-    /// The cleaner's view.
+    /// The cleaner's checkpoint and state.
     #[must_use]
     pub const fn manager(&self) -> &CleanerManager {
         &self.manager
     }
 
-    /// The time.
+    /// The current time on the partition's clock.
     #[must_use]
     pub const fn now(&self) -> Millis {
         self.now
     }
 
-    /// Moves the clock; files whose delay is over are removed.
+    /// Sets the clock, and unlinks the `.deleted` files whose delay has passed.
     pub fn set_clock(&mut self, now: Millis) -> Result<(), LogError> {
         self.now = now;
         self.log.run_deletions(now)
     }
 
-    /// Another leader epoch, which appends as a leader have from now on.
+    /// Sets the leader epoch for later appends as the leader.
     pub fn set_leader_epoch(&mut self, epoch: LeaderEpoch) {
         self.leader_epoch = epoch;
     }
@@ -223,12 +223,12 @@ impl Partition {
         self.log.set_config(config);
     }
 
-    /// Another capacity of the offset map.
+    /// Sets the capacity of the offset map for later rounds.
     pub fn set_map_entries(&mut self, entries: usize) {
         self.setup.map_entries = entries;
     }
 
-    /// Appends records as the leader, in one batch of this header, whose offsets are given here.
+    /// Appends `records` as the leader, in one batch with this header. The offsets in the arguments are ignored.
     pub fn append(&mut self, header: BatchHeader, records: Vec<Record>) -> Result<Appended, LogError> {
         let numbered = (0..).zip(records).map(|(offset, record)| Record { offset: Offset(offset), ..record });
         let header = BatchHeader { base_offset: Offset(0), ..header };
@@ -236,7 +236,7 @@ impl Partition {
         self.append_batches(&batch, AppendOrigin::Client)
     }
 
-    /// Appends batches as the leader.
+    /// Appends encoded batches as the leader.
     pub fn append_batches(&mut self, batches: &[u8], origin: AppendOrigin) -> Result<Appended, LogError> {
         self.log.append_as_leader(batches, origin, self.leader_epoch, self.now)
     }
@@ -246,7 +246,7 @@ impl Partition {
         self.log.append_as_follower(batches, self.now)
     }
 
-    /// Ends a transaction: the marker of the coordinator, with the epoch that it has under this protocol.
+    /// Appends a transaction marker. Under transaction protocol 2, `producer_epoch` must already be the bumped epoch.
     pub fn end_transaction(
         &mut self,
         producer: ProducerId,
@@ -257,12 +257,12 @@ impl Partition {
         self.log.append_marker(producer, producer_epoch, marker, protocol, self.leader_epoch, self.now)
     }
 
-    /// Begins another segment.
+    /// Rolls a new active segment.
     pub fn roll(&mut self) -> Result<(), LogError> {
         self.log.roll(self.now)
     }
 
-    /// Moves the high watermark.
+    /// Sets the high watermark, clamped to the log.
     pub fn set_high_watermark(&mut self, offset: Offset) {
         self.log.set_high_watermark(offset);
     }
@@ -272,28 +272,29 @@ impl Partition {
         self.log.align_high_watermark()
     }
 
-    /// Below this every replica has the log: the repair of 6.2 removes nothing above it for its age.
+    /// Sets the offset below which all replicas have the log. Tombstones and markers at or above it do not expire,
+    /// which keeps replicas from diverging (docs/compaction.md 6.2).
     pub fn set_replicated(&mut self, offset: Offset) {
         self.log.replicated = offset;
     }
 
-    /// Makes the log durable.
+    /// Flushes the whole log to disk.
     pub fn flush(&mut self) -> Result<(), LogError> {
         self.log.flush(self.log.end_offset())
     }
 
-    /// Forgets idle producers.
+    /// Removes expired producers.
     pub fn expire_producers(&mut self) {
         self.log.expire_producers(self.now);
     }
 
-    /// One turn of a cleaner thread: chooses, cleans, writes F down, then deletes what retention allows. `None` if there is
-    /// nothing to clean.
+    /// Runs one iteration of a cleaner thread: cleans the log if it is eligible, writes the checkpoint, and applies
+    /// retention. Returns `None` if the log was not eligible.
     pub fn clean(&mut self) -> Result<Option<Round>, LogError> {
         self.clean_with(&mut NoHook, RoundEnd::Checkpointed)
     }
 
-    /// The same, with a hook and an end.
+    /// Like [`Self::clean`], but calls `hook` during the round and can skip the checkpoint.
     pub fn clean_with(&mut self, hook: &mut dyn CleaningHook, end: RoundEnd) -> Result<Option<Round>, LogError> {
         let fs = self.log.fs().clone();
         let chosen = self.manager.grab_filthiest(&*fs, &[&self.log], self.now)?;
@@ -314,8 +315,8 @@ impl Partition {
         Ok(round)
     }
 
-    /// Begins a round that is taken step by step: the log is chosen, and the clock is read for the whole round. `None` if
-    /// there is nothing to clean.
+    /// Starts a round that the caller runs step by step. This fixes the range and the time for the whole round. Returns
+    /// `None` if the log is not eligible.
     pub fn start_round(&mut self) -> Result<Option<OpenRound>, LogError> {
         let fs = self.log.fs().clone();
         let chosen = self.manager.grab_filthiest(&*fs, &[&self.log], self.now)?;
@@ -323,11 +324,12 @@ impl Partition {
         Ok(chosen.map(|chosen| OpenRound { chosen, now: self.now, map, mapped: None }))
     }
 
-    /// The round builds its offset map; a second call builds it anew.
+    /// Builds the round's offset map. A second call rebuilds it.
     pub fn build_map(&mut self, round: &mut OpenRound) -> Result<RoundOutcome, CleaningError> {
         let OpenRound { chosen, now, map, mapped } = round;
         let built = cleaner::build_map(&mut self.log, chosen, *now, self.setup.chunk_bytes, map, &mut NoHook)?;
         let outcome = *built.outcome();
+        // Mutant: advances the checkpoint before any group is swapped in.
         if self.log.rules().cleaner.slips(Mutation::CheckpointFirst) {
             let fs = self.log.fs().clone();
             self.manager.update_checkpoint(&*fs, &[&self.log], &chosen.partition, outcome.cleaned_to)?;
@@ -336,7 +338,7 @@ impl Partition {
         Ok(outcome)
     }
 
-    /// The round copies its next group, and swaps it in; false if there is none.
+    /// Cleans the round's next group of segments and swaps it in. Returns false if no group is left.
     pub fn clean_group(&mut self, round: &mut OpenRound) -> Result<bool, CleaningError> {
         match &mut round.mapped {
             None => Ok(false),
@@ -344,7 +346,8 @@ impl Partition {
         }
     }
 
-    /// The round ends: after a whole one F moves to its end; an abort leaves it.
+    /// Ends the round. The first dirty offset advances past the last mapped offset, unless the round was aborted or
+    /// built no map.
     pub fn finish_round(&mut self, round: OpenRound, aborted: bool) -> Result<(), LogError> {
         let outcome = match round.mapped {
             Some(mapped) if !aborted => Ok(*mapped.outcome()),
@@ -353,7 +356,8 @@ impl Partition {
         cleaner::done(&mut self.manager, &self.log, &round.chosen, round.now, &outcome)
     }
 
-    /// Deletes the oldest segments that may go; not while the partition is held up or uncleanable.
+    /// Applies retention, and returns the number of deleted segments. Does nothing while the partition is being
+    /// cleaned, paused or uncleanable.
     pub fn retain(&mut self) -> Result<usize, LogError> {
         let partition = self.log.partition();
         if self.manager.state(partition).is_some() || self.manager.is_uncleanable(partition) {
@@ -364,13 +368,14 @@ impl Partition {
         Ok(deleted)
     }
 
-    /// Moves the log's start.
+    /// Handles `DeleteRecords` by advancing the log start offset to `before`.
     pub fn delete_records(&mut self, before: Offset) -> Result<(), LogError> {
         self.log.delete_records(before)?;
         self.log.flush_epochs()
     }
 
-    /// Cuts the log's end, as a follower does: cleaning is stopped, and F does not stay above what may be cleaned again.
+    /// Truncates the log as a follower does. This aborts any running round, and lowers the first dirty offset so that
+    /// the records appended next are dirty, subject to [`CheckpointClamp`].
     pub fn truncate(&mut self, offset: Offset) -> Result<(), LogError> {
         let partition = self.log.partition().clone();
         self.manager.abort_and_pause(&partition);
@@ -385,19 +390,19 @@ impl Partition {
         clamped
     }
 
-    /// F, if a round has written it down.
+    /// The checkpointed first dirty offset, or `None` if there is no checkpoint yet.
     pub fn first_dirty(&self) -> Result<Option<Offset>, LogError> {
         Ok(self.manager.checkpoints(&**self.log.fs())?.get(self.log.partition()).copied())
     }
 
-    /// One response, as a consumer hands it out.
+    /// Fetches once, and returns the records that a consumer would pass to the application.
     pub fn read(&self, from: Offset, max_bytes: usize, isolation: Isolation) -> Result<Handed, LogError> {
         let fetched = self.log.read(from, max_bytes, isolation)?;
         hand_out(&fetched.batches, &fetched.aborted, from, isolation)
             .map_err(|e| LogError::corrupt(self.log.directory(), e.position as u64, e.fault))
     }
 
-    /// Everything from an offset to the end of what may be read.
+    /// Fetches repeatedly from `from` until the isolation level's upper bound.
     pub fn read_all(&self, from: Offset, isolation: Isolation) -> Result<Handed, LogError> {
         let mut all = Handed { records: Vec::new(), position: from };
         loop {
@@ -410,7 +415,7 @@ impl Partition {
         }
     }
 
-    /// The segments with their batches.
+    /// Decodes all segments and their batches.
     pub fn dump(&self) -> Result<Vec<DumpedSegment>, LogError> {
         let mut segments = Vec::new();
         for segment in self.log.segments() {
@@ -430,7 +435,7 @@ impl Partition {
         Ok(segments)
     }
 
-    /// Writes the recovery point and the log's start down, as a broker does from time to time.
+    /// Checkpoints the recovery point and the log start offset, as a broker does periodically.
     pub fn checkpoint(&self) -> Result<(), LogError> {
         let fs = &**self.log.fs();
         let offsets = [
@@ -444,7 +449,7 @@ impl Partition {
         Ok(())
     }
 
-    /// Ends the use in an orderly way. To stop without it, drop the partition.
+    /// Shuts down cleanly. To simulate a crash, drop the partition instead.
     pub fn close(mut self) -> Result<(), LogError> {
         self.log.close()?;
         self.checkpoint()?;

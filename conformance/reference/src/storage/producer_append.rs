@@ -1,93 +1,92 @@
-//! Whether a batch of a producer may be appended, and what it does to the producer's entry (Kafka's
-//! `ProducerAppendInfo`).
+//! Validates a producer's batch and applies it to the producer's entry (Kafka's `ProducerAppendInfo`).
 //!
-//! | Batch | Origin | Refused if |
+//! | Batch | Origin | Rejected if |
 //! | --- | --- | --- |
-//! | data | client | its epoch is older; its sequence does not follow (0 in a new epoch; anything after nothing) |
-//! | data, no transaction | any but a replay | a transaction is open |
-//! | marker, protocol 1 | coordinator | its epoch is older |
-//! | marker, protocol 2 | coordinator | its epoch is not newer; the same epoch passes if no transaction is open (KAFKA-19999) |
-//! | marker | coordinator | its coordinator's epoch is older |
+//! | data | client | Its epoch is older, or its sequence is not the next one. A new epoch must start at 0, and an unknown producer can start anywhere. |
+//! | non-transactional data | any but a replay | A transaction is open. |
+//! | marker, protocol 1 | coordinator | Its producer epoch is older. |
+//! | marker, protocol 2 | coordinator | Its producer epoch is not newer. An equal epoch is accepted if no transaction is open (KAFKA-19999). |
+//! | marker | coordinator | Its coordinator epoch is older. |
 //!
-//! Of what a leader already accepted (a follower's batches, a replay) epochs and sequences are not checked again.
+//! Replication and replay do not check epochs or sequences, because a leader has already accepted those batches.
 
 use super::log_error::AppendError;
 use super::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::producer_entry::{BatchMetadata, ProducerEntry};
 use super::transaction_tracker::AbortedTxn;
 
-/// Where a batch comes from.
+/// The source of an appended batch, which determines how it is validated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AppendOrigin {
-    /// A producer.
+    /// A producer's request.
     Client,
     /// The transaction coordinator, with its transaction protocol.
     Coordinator(TransactionProtocol),
-    /// The leader.
+    /// A follower's fetch from the leader.
     Replication,
-    /// The log itself, when it is opened. What is in it is taken as it is: a record that was valid once is not lost
-    /// because its producer's state no longer explains it.
+    /// The log itself, while the producer state is rebuilt. The batch is not checked against that state, so a batch
+    /// that was once valid is not lost because the earlier state is gone.
     Replay,
 }
 
-/// How a coordinator ends transactions.
+/// The version of the transaction protocol, which determines a marker's producer epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TransactionProtocol {
-    /// The marker has the producer's epoch.
+    /// The marker has the producer's current epoch.
     One,
-    /// The epoch is raised before the marker is written (KIP-890).
+    /// The coordinator bumps the producer's epoch for each marker (KIP-890).
     Two,
 }
 
-/// A data batch, as far as its producer is concerned.
+/// The fields of a data batch that affect the producer state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DataBatch {
     /// The producer's epoch.
     pub epoch: ProducerEpoch,
-    /// The sequence of its first record.
+    /// The sequence number of the first record.
     pub first_sequence: Sequence,
-    /// The sequence of its last record.
+    /// The sequence number of the last record.
     pub last_sequence: Sequence,
-    /// Its base offset.
+    /// The batch's base offset.
     pub first_offset: Offset,
-    /// Its last offset.
+    /// The batch's last offset.
     pub last_offset: Offset,
-    /// Its max timestamp.
+    /// The batch's max timestamp.
     pub max_timestamp: Millis,
-    /// Whether it belongs to a transaction.
+    /// True if the batch is part of a transaction.
     pub transactional: bool,
 }
 
-/// The end of a transaction.
+/// The fields of a transaction marker that affect the producer state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EndMarker {
-    /// The epoch that the marker has.
+    /// The producer epoch in the marker's batch.
     pub epoch: ProducerEpoch,
-    /// The epoch of its coordinator.
+    /// The epoch of the coordinator that wrote the marker.
     pub coordinator_epoch: i32,
-    /// Whether it commits.
+    /// True for COMMIT, false for ABORT.
     pub commit: bool,
-    /// Its offset.
+    /// The marker's offset.
     pub offset: Offset,
-    /// Its record's timestamp.
+    /// The timestamp of the marker's record.
     pub timestamp: Millis,
 }
 
 /// A transaction that a marker has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CompletedTransaction {
-    /// Whose it was.
+    /// The transaction's producer.
     pub producer: ProducerId,
-    /// Where its data began.
+    /// The offset of the transaction's first record.
     pub first_offset: Offset,
-    /// Where its marker is.
+    /// The offset of the transaction's marker.
     pub last_offset: Offset,
-    /// Whether it was aborted.
+    /// True if the marker is an ABORT.
     pub aborted: bool,
 }
 
 impl ProducerEntry {
-    /// Takes a data batch, or says why not; refused, the entry is as it was.
+    /// Validates and applies a data batch. A rejected batch leaves the entry unchanged.
     pub fn append_data(&mut self, origin: AppendOrigin, batch: &DataBatch) -> Result<(), AppendError> {
         let checked = matches!(origin, AppendOrigin::Client | AppendOrigin::Coordinator(_));
         if checked && batch.epoch < self.epoch {
@@ -114,8 +113,10 @@ impl ProducerEntry {
         Ok(())
     }
 
-    /// Takes a marker, or says why not; refused, the entry is as it was. The marker of a transaction without data here
-    /// completes nothing: it has no part in the last stable offset and no entry in the transaction index.
+    /// Validates and applies a marker. A rejected marker leaves the entry unchanged.
+    ///
+    /// Returns `None` if the transaction has no data in this partition. Such a transaction neither affects the last
+    /// stable offset nor needs a transaction index entry.
     pub fn append_marker(
         &mut self,
         origin: AppendOrigin,
@@ -151,7 +152,7 @@ impl ProducerEntry {
     fn check_sequence(&self, batch: &DataBatch) -> Result<(), AppendError> {
         let last = self.last_sequence();
         let follows = if self.epoch == ProducerEpoch::NONE {
-            // Nothing is known of the producer, as after its records were removed: any sequence will do.
+            // The producer is unknown, for example because its records were removed, so accept any sequence.
             true
         } else if batch.epoch != self.epoch {
             batch.first_sequence == Sequence(0)
@@ -172,7 +173,7 @@ impl ProducerEntry {
 }
 
 impl CompletedTransaction {
-    /// Its entry in the transaction index.
+    /// Builds the transaction index entry for this transaction.
     #[must_use]
     pub const fn aborted_transaction(&self, last_stable_offset: Offset) -> AbortedTxn {
         AbortedTxn {

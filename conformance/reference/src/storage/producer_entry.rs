@@ -1,31 +1,31 @@
-//! What a partition remembers of one producer (docs/compaction.md 3.4; Kafka's `ProducerStateEntry`).
+//! One producer's state in a partition (docs/compaction.md 3.4; Kafka's `ProducerStateEntry`).
 //!
-//! The last five data batches, so that a batch that is sent again is recognised; the epoch, so that an older incarnation is
-//! refused; the transaction that is open. A change of the epoch forgets the batches: with transaction protocol 2, whose
-//! markers raise the epoch, that is after each transaction, and then it is the marker that the cleaner must retain.
+//! The entry has the last five data batches, to detect retries; the epoch, to fence older producer instances; and the
+//! open transaction. A new epoch clears the batches. Under transaction protocol 2 every marker bumps the epoch, so the
+//! cleaner must then keep the producer's last marker instead of its last data batch.
 
 use std::collections::VecDeque;
 
 use super::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 
-/// How many data batches are remembered.
+/// The number of recent data batches kept per producer for duplicate detection.
 pub const BATCHES_TO_RETAIN: usize = 5;
 
-/// A data batch of a producer.
+/// The metadata of one of a producer's recent data batches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct BatchMetadata {
-    /// The sequence of its last record.
+    /// The sequence number of the last record.
     pub last_sequence: Sequence,
-    /// The offset of its last record.
+    /// The offset of the last record.
     pub last_offset: Offset,
-    /// Its last offset less its first.
+    /// The last offset minus the first offset.
     pub offset_delta: i32,
-    /// Its max timestamp.
+    /// The batch's max timestamp.
     pub timestamp: Millis,
 }
 
 impl BatchMetadata {
-    /// The sequence of its first record.
+    /// The sequence number of the first record.
     #[must_use]
     pub fn first_sequence(&self) -> Sequence {
         if self.last_sequence == Sequence::NONE {
@@ -35,32 +35,32 @@ impl BatchMetadata {
         }
     }
 
-    /// The offset of its first record.
+    /// The offset of the first record.
     #[must_use]
     pub const fn first_offset(&self) -> Offset {
         Offset(self.last_offset.0.saturating_sub(self.offset_delta as i64))
     }
 }
 
-/// One producer.
+/// One producer's state in a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProducerEntry {
-    /// Which.
+    /// The producer's id.
     pub producer: ProducerId,
-    /// Its epoch.
+    /// The producer's current epoch.
     pub epoch: ProducerEpoch,
-    /// Its last data batches of this epoch, the oldest first.
+    /// The most recent data batches in the current epoch, oldest first.
     pub batches: VecDeque<BatchMetadata>,
-    /// The epoch of the coordinator that wrote its last marker.
+    /// The coordinator epoch in the producer's last marker, or -1 if there is none.
     pub coordinator_epoch: i32,
-    /// The max timestamp of its last data batch, or the timestamp of its last marker: record time, not arrival time.
+    /// The max timestamp of the last data batch or marker. This is the records' timestamp, not their arrival time.
     pub last_timestamp: Millis,
-    /// Where its open transaction began.
+    /// The first offset of the open transaction, if there is one.
     pub transaction_start: Option<Offset>,
 }
 
 impl ProducerEntry {
-    /// Of a producer of which nothing is known.
+    /// Creates the entry for a producer with no known batches.
     #[must_use]
     pub const fn empty(producer: ProducerId) -> Self {
         Self {
@@ -73,32 +73,32 @@ impl ProducerEntry {
         }
     }
 
-    /// The sequence of its last record.
+    /// The last sequence number in the current epoch, or [`Sequence::NONE`].
     #[must_use]
     pub fn last_sequence(&self) -> Sequence {
         self.batches.back().map_or(Sequence::NONE, |batch| batch.last_sequence)
     }
 
-    /// The last offset of its last data batch of this epoch.
+    /// The last offset of the last data batch in the current epoch.
     #[must_use]
     pub fn last_data_offset(&self) -> Option<Offset> {
         self.batches.back().map(|batch| batch.last_offset)
     }
 
-    /// Whether it may be forgotten: no transaction is open and its last record is old enough.
+    /// True if the producer has no open transaction and its last timestamp is at least `expiration` old.
     #[must_use]
     pub fn is_expired(&self, now: Millis, expiration: Millis) -> bool {
         self.transaction_start.is_none() && now.0.wrapping_sub(self.last_timestamp.0) >= expiration.0
     }
 
-    /// The remembered batch with these sequences, if this is one that was sent again.
+    /// Finds a recent batch with this epoch and sequence range. A match means that the producer is retrying.
     #[must_use]
     pub fn find_duplicate(&self, epoch: ProducerEpoch, first: Sequence, last: Sequence) -> Option<BatchMetadata> {
         let same = |batch: &&BatchMetadata| batch.first_sequence() == first && batch.last_sequence == last;
         self.batches.iter().find(same).copied().filter(|_| epoch == self.epoch)
     }
 
-    /// Takes another epoch; the batches of the one before are forgotten.
+    /// Sets the epoch. If it changes, the previous epoch's batches are cleared.
     pub(super) fn set_epoch(&mut self, epoch: ProducerEpoch) {
         if self.epoch != epoch {
             self.batches.clear();

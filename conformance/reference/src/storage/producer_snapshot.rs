@@ -1,11 +1,15 @@
-//! The bytes of a producer snapshot (Kafka's `ProducerStateManager#writeSnapshot`, schema `ProducerSnapshot`): the
-//! producers as they are before the offset in the file's name.
+//! The file format of a producer snapshot (Kafka's `ProducerStateManager#writeSnapshot`, schema `ProducerSnapshot`). A
+//! snapshot has the producer state for the log below the offset in its file name.
 //!
-//! version i16 = 1 | CRC-32C u32 of what follows | count i32 | for each producer, 46 bytes: id i64, epoch i16, last
-//! sequence i32, last data offset i64 (-1 none), its batch's offset delta i32, last timestamp i64, coordinator epoch i32,
-//! first offset of the open transaction i64 (-1 none). Of the last five batches only the last one is kept.
+//! ```text
+//! header          version i16 = 1 | CRC-32C of the rest u32 | producer count i32
+//! each producer   id i64 | epoch i16 | last sequence i32 | last data offset i64 (-1 if none) | offset delta i32 |
+//! (46 bytes)      last timestamp i64 | coordinator epoch i32 | open transaction's first offset i64 (-1 if none)
+//! ```
 //!
-//! A snapshot that does not read is removed, and the state is replayed from an older one.
+//! Only the last of a producer's five recent batches is stored.
+//!
+//! A corrupt snapshot is deleted, and the state is replayed from an older one.
 
 use std::path::Path;
 
@@ -16,11 +20,10 @@ use super::producer_entry::{BatchMetadata, ProducerEntry};
 
 const VERSION: i16 = 1;
 const HEADER_BYTES: usize = 10;
-/// Where the bytes begin that the CRC covers.
 const CRC_COVERS_FROM: usize = 6;
 const ENTRY_BYTES: usize = 46;
 
-/// A snapshot in Kafka's bytes.
+/// Encodes a snapshot in Kafka's format.
 #[must_use]
 pub fn encode<'a>(entries: impl ExactSizeIterator<Item = &'a ProducerEntry>) -> Vec<u8> {
     let mut body = i32::try_from(entries.len()).unwrap_or(i32::MAX).to_be_bytes().to_vec();
@@ -41,7 +44,7 @@ pub fn encode<'a>(entries: impl ExactSizeIterator<Item = &'a ProducerEntry>) -> 
     bytes
 }
 
-/// Reads a snapshot; `path` is for the error.
+/// Decodes a snapshot. `path` is used only in errors.
 pub fn decode(path: &Path, bytes: &[u8]) -> Result<Vec<ProducerEntry>, LogError> {
     let corrupt = |position: usize, fault: &str| LogError::corrupt(path, position as u64, fault);
     let Some((&[v0, v1, c0, c1, c2, c3, n0, n1, n2, n3], body)) = bytes.split_first_chunk::<HEADER_BYTES>() else {
@@ -83,7 +86,7 @@ fn entry(bytes: &[u8; ENTRY_BYTES]) -> ProducerEntry {
     }
 }
 
-/// The next bytes; zeros after the end, which the length of an entry rules out.
+/// Consumes the next `N` bytes. Entries have a fixed size, so the fallback of zeros is never used.
 fn take<const N: usize>(bytes: &mut &[u8]) -> [u8; N] {
     bytes.split_first_chunk::<N>().map_or([0; N], |(field, rest)| {
         *bytes = rest;
@@ -91,7 +94,7 @@ fn take<const N: usize>(bytes: &mut &[u8]) -> [u8; N] {
     })
 }
 
-/// Writes a snapshot durably. One that is torn does not pass its checksum.
+/// Writes and syncs a snapshot. The write need not be atomic, because a partial file fails its CRC check.
 pub(super) fn write<'a>(
     fs: &dyn FileSystem,
     path: &Path,
@@ -102,7 +105,6 @@ pub(super) fn write<'a>(
     Ok(fs.sync(path)?)
 }
 
-/// Reads a snapshot file.
 pub(super) fn read(fs: &dyn FileSystem, path: &Path) -> Result<Vec<ProducerEntry>, LogError> {
     decode(path, &fs::read_all(fs, path)?)
 }

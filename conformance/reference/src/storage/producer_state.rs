@@ -1,8 +1,8 @@
-//! The producers of a partition and its transactions (docs/compaction.md 3.4; Kafka's `ProducerStateManager`): a fold
-//! over the batches of the log, which snapshots shorten.
+//! The producers and transactions of a partition (docs/compaction.md 3.4; Kafka's `ProducerStateManager`). The state
+//! results from applying the log's batches in order. Snapshots avoid replaying the whole log.
 //!
-//! Two sorts of transactions hold the last stable offset back: those that are open, and those that have ended but whose
-//! marker is not yet below the high watermark.
+//! Two kinds of transaction hold back the last stable offset: open ones, and completed ones whose marker is not yet
+//! below the high watermark.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ use super::producer_entry::ProducerEntry;
 use super::producer_snapshot;
 use super::segment_files::{FileKind, FileName, FileStage};
 
-/// A transaction that holds the last stable offset back.
+/// A transaction that holds back the last stable offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Transaction {
     producer: ProducerId,
@@ -28,7 +28,7 @@ struct Transaction {
     reloaded: bool,
 }
 
-/// The state. See the module.
+/// The state of all producers and unstable transactions in a partition.
 #[derive(Debug, Clone)]
 pub struct ProducerState {
     directory: PathBuf,
@@ -37,14 +37,14 @@ pub struct ProducerState {
     producers: BTreeMap<ProducerId, ProducerEntry>,
     /// The open transactions, by the offset of their first record.
     ongoing: BTreeMap<Offset, Transaction>,
-    /// The ended ones whose marker is not below the high watermark.
+    /// The completed transactions whose marker is not yet below the high watermark, by first offset.
     unreplicated: BTreeMap<Offset, Transaction>,
-    /// The batches below it have been folded in.
+    /// The state reflects all batches below this offset.
     map_end: Offset,
     last_snapshot: Offset,
 }
 
-/// The state before an append.
+/// The state before an append, for rolling it back.
 #[derive(Debug)]
 pub(super) struct UndoPoint {
     producers: BTreeMap<ProducerId, Option<ProducerEntry>>,
@@ -53,7 +53,7 @@ pub(super) struct UndoPoint {
 }
 
 impl ProducerState {
-    /// Nothing is known.
+    /// Creates an empty state whose snapshots are in `directory`.
     #[must_use]
     pub fn new(directory: &Path, expiration: Millis, empty_marker: EmptyMarker) -> Self {
         Self {
@@ -68,24 +68,24 @@ impl ProducerState {
         }
     }
 
-    /// The producers.
+    /// The known producers, by id.
     #[must_use]
     pub fn producers(&self) -> &BTreeMap<ProducerId, ProducerEntry> {
         &self.producers
     }
 
-    /// Up to where the log has been folded in.
+    /// The offset below which the state reflects all batches.
     #[must_use]
     pub const fn map_end(&self) -> Offset {
         self.map_end
     }
 
-    /// Notes that the log has been folded in up to here.
+    /// Records that the state reflects all batches below `offset`.
     pub fn set_map_end(&mut self, offset: Offset) {
         self.map_end = offset;
     }
 
-    /// The first offset whose fate is not known, or not yet on all replicas.
+    /// The first offset of the oldest transaction that is open or whose marker is not replicated.
     #[must_use]
     pub fn first_unstable_offset(&self) -> Option<Offset> {
         let first = |transactions: &BTreeMap<Offset, Transaction>| transactions.keys().next().copied();
@@ -102,20 +102,22 @@ impl ProducerState {
         self.producers.is_empty() && self.unreplicated.is_empty()
     }
 
-    /// The high watermark has moved: the transactions whose marker is below it no longer hold anything back.
+    /// Drops the completed transactions whose marker is below the new high watermark, which lets the last stable offset
+    /// advance.
     pub fn on_high_watermark(&mut self, high_watermark: Offset) {
         self.unreplicated.retain(|_, transaction| transaction.last_offset.is_none_or(|last| last >= high_watermark));
     }
 
-    /// The last stable offset that a transaction index says of a transaction that ends now: where the next open one
-    /// began.
+    /// The last stable offset to store in the transaction index for `completed`. It is the first offset of the oldest
+    /// other open transaction, or the offset after the marker if there is none.
     #[must_use]
     pub fn last_stable_offset_after(&self, completed: &CompletedTransaction) -> Offset {
         let others = self.ongoing.iter().find(|(_, transaction)| transaction.producer != completed.producer);
         others.map_or(completed.last_offset.next(), |(first, _)| *first)
     }
 
-    /// Takes a batch, or says why not; refused, the state is as it was. `batch` has its final offsets.
+    /// Validates and applies a batch that already has its final offsets. A rejected batch leaves the state unchanged.
+    /// Returns the transaction that the batch completes, if any.
     pub fn append(
         &mut self,
         origin: AppendOrigin,
@@ -163,7 +165,8 @@ impl ProducerState {
     ) -> Result<Option<CompletedTransaction>, AppendError> {
         let records = batch.records()?;
         let Some(record) = records.first() else {
-            // The header no longer tells what the marker was, but its epoch is still that of the producer.
+            // The cleaner has removed the marker's record, but the batch header still has the producer's epoch. Kafka
+            // ignores it (N5).
             if self.empty_marker == EmptyMarker::RestoresEpoch && batch.producer_epoch() > entry.epoch {
                 entry.set_epoch(batch.producer_epoch());
                 entry.last_timestamp = batch.max_timestamp();
@@ -198,7 +201,7 @@ impl ProducerState {
         }
     }
 
-    /// What an append of these producers may change, to take it back if one of its batches is refused.
+    /// Saves the state that an append by these producers can change, in case one of its batches is rejected.
     pub(super) fn undo_point(&self, producers: impl Iterator<Item = ProducerId>) -> UndoPoint {
         UndoPoint {
             producers: producers.map(|producer| (producer, self.producers.get(&producer).cloned())).collect(),
@@ -207,7 +210,7 @@ impl ProducerState {
         }
     }
 
-    /// Takes it back.
+    /// Restores the state saved by [`Self::undo_point`].
     pub(super) fn undo(&mut self, point: UndoPoint) {
         for (producer, entry) in point.producers {
             match entry {
@@ -219,7 +222,7 @@ impl ProducerState {
         self.unreplicated = point.unreplicated;
     }
 
-    /// Ends a transaction, after its entry (if any) is in the transaction index.
+    /// Completes a transaction. Call this after adding an aborted transaction to the transaction index.
     pub fn complete(&mut self, completed: &CompletedTransaction) {
         if let Some(transaction) = self.ongoing.remove(&completed.first_offset) {
             let ended = Transaction { last_offset: Some(completed.last_offset), ..transaction };
@@ -227,12 +230,12 @@ impl ProducerState {
         }
     }
 
-    /// Forgets the producers that have been idle for too long.
+    /// Removes the producers that have been idle for `producer.id.expiration.ms`.
     pub fn remove_expired(&mut self, now: Millis) {
         self.producers.retain(|_, entry| !entry.is_expired(now, self.expiration));
     }
 
-    /// Forgets all producers and removes all snapshots.
+    /// Removes all producers and snapshots, for a log that restarts at `offset`.
     pub fn truncate_fully(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         self.clear();
         for snapshot in self.snapshots(fs)? {
@@ -243,8 +246,8 @@ impl ProducerState {
         Ok(())
     }
 
-    /// Goes back to the last snapshot at or below `end`, unless this is the state at `end` already. Snapshots outside of
-    /// `(log_start, end]` are removed.
+    /// Deletes the snapshots outside `(log_start, end]`, and loads the newest remaining one. Nothing is loaded if the
+    /// state already ends at `end`.
     pub fn truncate_and_reload(
         &mut self,
         fs: &dyn FileSystem,
@@ -264,7 +267,7 @@ impl ProducerState {
         self.load(fs, log_start, now)
     }
 
-    /// The log now starts later.
+    /// Updates the state after the log start offset has advanced.
     pub fn on_log_start(&mut self, fs: &dyn FileSystem, log_start: Offset) -> Result<(), LogError> {
         self.unreplicated.retain(|_, transaction| transaction.last_offset.is_none_or(|last| last >= log_start));
         self.map_end = self.map_end.max(log_start);
@@ -303,7 +306,7 @@ impl ProducerState {
         Ok(())
     }
 
-    /// Writes a snapshot of the state as it is, unless there is one of this offset.
+    /// Writes a snapshot at [`Self::map_end`], unless there already is one that recent.
     pub fn take_snapshot(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         if self.map_end > self.last_snapshot {
             producer_snapshot::write(fs, &self.snapshot_path(self.map_end), self.producers.values())?;
@@ -312,7 +315,7 @@ impl ProducerState {
         Ok(())
     }
 
-    /// The offsets of the snapshots on disk, in order.
+    /// The offsets of the snapshots on disk, in ascending order.
     pub fn snapshots(&self, fs: &dyn FileSystem) -> Result<Vec<Offset>, LogError> {
         let names = fs.list(&self.directory)?.into_iter().filter_map(|name| FileName::parse(&name));
         let snapshots = names.filter(|name| name.kind == FileKind::Snapshot && name.stage == FileStage::Final);
@@ -338,7 +341,7 @@ impl ProducerState {
         Ok(open)
     }
 
-    /// Removes a snapshot that may be gone.
+    /// Removes the snapshot at `offset` if it exists.
     pub fn remove_snapshot(&self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         Ok(super::fs::remove_if_exists(fs, &self.snapshot_path(offset))?)
     }
@@ -348,7 +351,6 @@ impl ProducerState {
     }
 }
 
-/// A data batch, as far as its producer is concerned.
 fn data_batch(batch: &RecordBatch<'_>) -> DataBatch {
     let first_sequence = batch.base_sequence();
     DataBatch {

@@ -1,11 +1,13 @@
-//! What a consumer makes of a fetch response (docs/compaction.md 3.5; Kafka's `CompletedFetch`).
+//! Processes a fetch response as a consumer does (docs/compaction.md 3.5; Kafka's `CompletedFetch`).
 //!
-//! At `read_committed` a response comes with the aborted transactions that overlap it. The reader walks the batches with the
-//! set of producers whose current transaction is aborted: one comes in when the walk reaches its first offset, and goes out
-//! with its ABORT marker. So an entry whose marker is gone hides the producer's later, committed data, and data whose
-//! entry is gone is taken for committed. The set lives as long as the response.
+//! Under `read_committed`, a response lists the aborted transactions that overlap its batches. The consumer tracks the
+//! producers whose current transaction is aborted. It adds a producer at the transaction's first offset, and removes it
+//! at its ABORT marker. The set starts empty for each response.
 //!
-//! The position after a response is the next offset of its last batch: gaps and emptied batches are skipped.
+//! An index entry without its marker therefore hides the producer's later committed data, and aborted data without an
+//! entry looks committed.
+//!
+//! The consumer's next position is the offset after the response's last batch, so it skips gaps and empty batches.
 
 use std::collections::BTreeSet;
 
@@ -17,17 +19,19 @@ use super::names::{Offset, ProducerId};
 use super::record::Record;
 use super::transaction_tracker::AbortedTxn;
 
-/// What a consumer hands out, and where it goes on.
+/// The records that a consumer returns to the application, and its new position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Handed {
     /// The records, in offset order.
     pub records: Vec<Record>,
-    /// The offset that the next fetch asks for.
+    /// The offset for the next fetch.
     pub position: Offset,
 }
 
-/// Walks a response. Records below `from` are passed over: they are in a batch that begins before it. A batch that does
-/// not read, or whose checksum is wrong, is an error with the position in the response.
+/// Extracts the records that a consumer would return from one fetch response. The first batch can start before `from`,
+/// so earlier records are skipped.
+///
+/// Fails on a malformed batch or a wrong CRC. The error's position is relative to the start of `batches`.
 pub fn hand_out(
     batches: &[u8],
     aborted: &[AbortedTxn],
@@ -55,7 +59,7 @@ pub fn hand_out(
 
 /// The producers whose current transaction is aborted.
 struct AbortedProducers {
-    /// Those to come, the one that begins last first.
+    /// The aborted transactions that have not been reached yet, in descending order of first offset.
     ahead: Vec<AbortedTxn>,
     current: BTreeSet<ProducerId>,
 }
@@ -67,13 +71,14 @@ impl AbortedProducers {
         Self { ahead, current: BTreeSet::new() }
     }
 
-    /// Whether a batch is of an aborted transaction. Markers are seen here.
+    /// True if `batch` is data of an aborted transaction. Call this for control batches too, because an ABORT marker
+    /// ends the transaction.
     fn hides(&mut self, batch: &LogBatch<'_>, records: &[Record]) -> Result<bool, BatchError> {
         while let Some(next) = self.ahead.pop_if(|next| next.first_offset <= batch.last_offset()) {
             self.current.insert(next.producer_id);
         }
         if batch.is_control() {
-            // An emptied marker no longer tells what it was.
+            // An emptied marker has no type, so it cannot end the aborted transaction.
             if let Some(record) = records.first()
                 && ControlType::of(record)? == ControlType::Abort
             {

@@ -1,8 +1,8 @@
-//! How what a pass keeps of a batch is written (docs/compaction.md 1.7 and 1.8; Kafka's
+//! Writes the retained part of a batch (docs/compaction.md 1.7 and 1.8; Kafka's
 //! `MemoryRecords#buildRetainedRecordsInto`, `DefaultRecordBatch#writeEmptyHeader`).
 //!
-//! Stamping changes no record's time and no max timestamp: the horizon takes the place of the base timestamp, and each
-//! delta is counted from it.
+//! Setting a delete horizon changes neither the record timestamps nor the max timestamp. The horizon replaces the base
+//! timestamp, and each timestamp delta is recomputed from it.
 
 use super::batch::{BatchBuilder, BatchHeader, RecordBatch, TimestampType};
 use super::batch_reader::LogBatch;
@@ -15,9 +15,9 @@ use super::record_view::RecordView;
 use super::retention::Output;
 use super::rules::{LegacyBatches, Rules};
 
-/// Appends what [`Output`] says of a batch.
+/// Appends `batch` to `out` in the form that `output` specifies.
 ///
-/// The errors are what Kafka fails on too: records whose offsets do not ascend, and a header of an old format.
+/// Like Kafka, this fails if the record offsets do not increase, or if an empty batch is requested in format v0 or v1.
 pub fn write(
     batch: &LogBatch<'_>,
     output: Output,
@@ -47,9 +47,9 @@ pub fn write(
     Ok(())
 }
 
-/// The batch without its records: not compressed, without a horizon, with the max timestamp that it had.
+/// Encodes the batch without its records. The result has no codec and no delete horizon, and keeps the max timestamp.
 pub fn header(batch: &RecordBatch<'_>) -> Result<Vec<u8>, BatchError> {
-    // The codec may be one that nobody knows; nothing is compressed in here.
+    // `RecordBatch::header` fails on an unknown codec, but an empty batch needs no codec.
     let known = BatchHeader {
         base_offset: batch.base_offset(),
         leader_epoch: batch.leader_epoch(),
@@ -64,13 +64,14 @@ pub fn header(batch: &RecordBatch<'_>) -> Result<Vec<u8>, BatchError> {
     BatchBuilder::new(known).last_offset(batch.last_offset()).max_timestamp(batch.max_timestamp()).build()
 }
 
-/// The batch with these of its records.
+/// Encodes the batch with only the `retained` records and with this delete horizon.
 pub fn rebuild(
     batch: &RecordBatch<'_>,
     mut retained: Vec<RecordView<'_>>,
     horizon: Option<Millis>,
     rules: Rules,
 ) -> Result<Vec<u8>, BatchError> {
+    // Mutant: keeps the old deltas, so the records' timestamps shift with the new base timestamp.
     if let (Some(horizon), true) = (horizon, rules.slips(Mutation::DeltasKeptWhenStamped)) {
         for record in &mut retained {
             let delta = record.timestamp.0.wrapping_sub(batch.base_timestamp().0);
@@ -88,7 +89,7 @@ pub fn rebuild(
     builder.build_with(&retained)
 }
 
-/// A batch of format 2 with these records of one of format 0 or 1. It begins and ends with what is retained.
+/// Converts the `retained` records of a v0 or v1 batch into a v2 batch. Its offset range covers only those records.
 pub fn convert(
     batch: &LegacyBatch<'_>,
     retained: &[RecordView<'_>],

@@ -1,4 +1,4 @@
-//! A record inside a batch of format 2 (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
+//! A record in a v2 batch (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
 //!
 //! ```text
 //! length | attributes 0 | timestamp delta | offset delta | key | value | header count | headers
@@ -7,44 +7,44 @@
 use super::names::{Millis, Offset};
 use super::record_view::RecordView;
 
-/// One record, with its own offset and time rather than the deltas that are written.
+/// An owned record. It has an absolute offset and timestamp instead of the stored deltas.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Its place in the partition.
+    /// The record's offset in the partition.
     pub offset: Offset,
-    /// When it was made, or when the log took it: which one, its batch says.
+    /// The create time or log append time, depending on the batch's timestamp type.
     pub timestamp: Millis,
-    /// What it is about.
+    /// The key, or `None` if it is null.
     pub key: Option<Vec<u8>>,
-    /// What it says. `None` with a key is a tombstone; an empty value is a value.
+    /// The value. A record with a key and a null value is a tombstone. An empty value is not null.
     pub value: Option<Vec<u8>>,
-    /// What came with it.
+    /// The record headers, in order.
     pub headers: Vec<Header>,
 }
 
-/// A header of a record.
+/// A record header.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Header {
-    /// Its name. Bytes that are not UTF-8 are replaced as they are read, because Kafka holds it in a Java `String`.
+    /// The header's key. Invalid UTF-8 is replaced on reading, because Kafka stores the key in a Java `String`.
     pub key: String,
-    /// Its value.
+    /// The header's value, or `None` if it is null.
     pub value: Option<Vec<u8>>,
 }
 
 impl Record {
-    /// A record without headers.
+    /// Creates a record without headers.
     #[must_use]
     pub fn new(offset: Offset, timestamp: Millis, key: Option<&[u8]>, value: Option<&[u8]>) -> Self {
         Self { offset, timestamp, key: key.map(<[u8]>::to_vec), value: value.map(<[u8]>::to_vec), headers: Vec::new() }
     }
 
-    /// Whether it deletes its key.
+    /// True if the record has a key and a null value.
     #[must_use]
     pub const fn is_tombstone(&self) -> bool {
         self.key.is_some() && self.value.is_none()
     }
 
-    /// A view of it.
+    /// Borrows the record as a [`RecordView`].
     #[must_use]
     pub fn view(&self) -> RecordView<'_> {
         RecordView::of(self)

@@ -1,5 +1,5 @@
-//! A record as it lies in a batch's bytes, or in a [`Record`]: what a pass over a log looks at, and writes again, without
-//! a copy of each key and value (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
+//! A record that borrows from a batch's bytes or from a [`Record`] (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
+//! The cleaner uses it to inspect and rewrite records without copying each key and value.
 
 use std::borrow::Cow;
 
@@ -8,32 +8,32 @@ use super::names::{Millis, Offset};
 use super::record::{Header, Record};
 use super::varint::{Cursor, put_varint, put_varlong, varint_bytes, varlong_bytes};
 
-/// A record whose bytes are somebody else's.
+/// A record with a borrowed key, value and headers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordView<'a> {
-    /// Its place in the partition.
+    /// The record's offset in the partition.
     pub offset: Offset,
-    /// Its time.
+    /// The create time or log append time, depending on the batch's timestamp type.
     pub timestamp: Millis,
-    /// What it is about.
+    /// The key, or `None` if it is null.
     pub key: Option<&'a [u8]>,
-    /// What it says. `None` with a key is a tombstone; an empty value is a value.
+    /// The value. A record with a key and a null value is a tombstone. An empty value is not null.
     pub value: Option<&'a [u8]>,
-    /// What came with it.
+    /// The record headers, in order.
     pub headers: Vec<HeaderView<'a>>,
 }
 
-/// A header of a record.
+/// A header of a [`RecordView`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HeaderView<'a> {
-    /// Its name. Bytes that are not UTF-8 are replaced as they are read, because Kafka holds it in a Java `String`.
+    /// The header's key. Invalid UTF-8 is replaced on reading, because Kafka stores the key in a Java `String`.
     pub key: Cow<'a, str>,
-    /// Its value.
+    /// The header's value, or `None` if it is null.
     pub value: Option<Cow<'a, [u8]>>,
 }
 
 impl<'a> RecordView<'a> {
-    /// Of a record.
+    /// Borrows an owned record.
     #[must_use]
     pub fn of(record: &'a Record) -> Self {
         let header = |header: &'a Header| HeaderView {
@@ -49,7 +49,7 @@ impl<'a> RecordView<'a> {
         }
     }
 
-    /// The record, with bytes of its own.
+    /// Copies the view into an owned record.
     #[must_use]
     pub fn to_record(&self) -> Record {
         let header = |header: &HeaderView<'_>| Header {
@@ -65,13 +65,13 @@ impl<'a> RecordView<'a> {
         }
     }
 
-    /// Whether it deletes its key.
+    /// True if the record has a key and a null value.
     #[must_use]
     pub const fn is_tombstone(&self) -> bool {
         self.key.is_some() && self.value.is_none()
     }
 
-    /// Reads the next record of a batch whose header has these bases.
+    /// Decodes the next record of a batch with this base offset and base timestamp.
     pub fn read(cursor: &mut Cursor<'a>, base_offset: Offset, base_timestamp: Millis) -> Result<Self, BatchError> {
         let start = cursor.position();
         let stated = cursor.varint()?;
@@ -86,7 +86,7 @@ impl<'a> RecordView<'a> {
 
     fn read_body(body: &'a [u8], base_offset: Offset, base_timestamp: Millis) -> Result<(Self, usize), BatchError> {
         let mut cursor = Cursor::new(body);
-        // The attributes of a record are not used; they are written as 0 again whatever they were.
+        // Record attributes are unused. They are ignored here and always written as 0.
         cursor.i8()?;
         let timestamp = base_timestamp.wrapping_add(Millis(cursor.varlong()?));
         let at = cursor.position();
@@ -108,7 +108,7 @@ impl<'a> RecordView<'a> {
         if count < 0 {
             return Err(BatchError::new(at, Fault::NegativeLength { what: "the list of headers", length: count }));
         }
-        // The count is a claim; the bytes that are there bound what is taken.
+        // The count may be corrupt, so do not preallocate from it.
         let mut headers = Vec::new();
         for _ in 0..count {
             let at = cursor.position();
@@ -122,14 +122,15 @@ impl<'a> RecordView<'a> {
         Ok(headers)
     }
 
-    /// Appends this record as one of a batch with these bases. The error is at byte 0: its offset is too far from the
-    /// base, or a part has more bytes than a length can tell.
+    /// Encodes the record for a batch with this base offset and base timestamp.
+    ///
+    /// Fails if the offset delta or a length does not fit in an `i32`. The error's position is 0.
     pub fn write(&self, out: &mut Vec<u8>, base_offset: Offset, base_timestamp: Millis) -> Result<(), BatchError> {
         let delta = self.offset.0.checked_sub(base_offset.0).and_then(|delta| i32::try_from(delta).ok());
         let Some(delta) = delta else {
             return Err(BatchError::new(0, Fault::OffsetOrder { offset: self.offset, previous: base_offset }));
         };
-        // Both lie in [-1, 2^63-1], or are what a reader made of wrapped deltas, which this takes back.
+        // Valid timestamps are in [-1, 2^63-1]. If the addition wrapped when the record was read, this wraps back.
         let age = self.timestamp.0.wrapping_sub(base_timestamp.0);
         let count = length(self.headers.len())?;
         let mut body = 1 + varlong_bytes(age) + varint_bytes(delta) + varint_bytes(count);

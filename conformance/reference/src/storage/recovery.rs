@@ -1,19 +1,19 @@
-//! Opening a log after whatever ended its last use (docs/compaction.md 2.8; Kafka's `LogLoader`).
+//! Opens a log, and recovers it after a crash (docs/compaction.md 2.8; Kafka's `LogLoader`).
 //!
-//! | What is found | What is done |
+//! | Found | Action |
 //! | --- | --- |
-//! | `.deleted` | removed |
-//! | `.cleaned` | removed, and every `.swap` whose base is not below the smallest of them |
-//! | `.swap` | the other files with a base in [smallest swap base, largest next offset of a swap) are removed, then the swaps get their final names |
-//! | an index without its log file | removed |
-//! | an index that is missing or does not read | rebuilt from the log file |
-//! | no clean stop | every segment from the recovery point on is checked batch by batch; it is cut at the first invalid one, and what follows is removed |
-//! | an end below the log's start | everything is removed |
-//! | a name that no log writes | left alone |
+//! | `.deleted` files | Remove them. |
+//! | `.cleaned` files | Remove them, and every `.swap` file at or above their lowest base offset. |
+//! | `.swap` files | Remove other files from the lowest swap's base offset up to the highest swap's next offset (exclusive). Then drop the suffix. |
+//! | an index without its log file | Remove it. |
+//! | a missing or corrupt index | Rebuild it from the log file. |
+//! | an unclean shutdown | Validate every segment from the recovery point on. Truncate the log at the first invalid batch. |
+//! | a log that ends below its log start offset | Remove all segments. |
+//! | a file with an unknown name | Ignore it. |
 //!
-//! The next offset of a swap is that of its content. If the end of its group was cleaned away, old segments that lie above
-//! it are not in the range and come back, if they had not been renamed. They are a suffix of the group: the log is less
-//! clean, and never one in which a newer record is gone and an older one back.
+//! A swap file's next offset comes from its contents. If the cleaner removed the end of the group, old segments above
+//! that offset survive unless they were already renamed. They form a suffix of the group. The log is then less clean,
+//! but an old record never outlives a newer record of its key.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -30,28 +30,28 @@ use super::producer_state::ProducerState;
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileName, FileStage};
 
-/// What is known of a log besides its files.
+/// The inputs for opening a log that are not stored in its directory.
 #[derive(Debug, Clone)]
 pub struct OpenLog {
-    /// Whose log it is.
+    /// The partition that the log belongs to.
     pub partition: TopicPartition,
-    /// Its configuration.
+    /// The topic configuration.
     pub config: LogConfig,
-    /// Its switches.
+    /// The variant of Kafka's behaviour to follow.
     pub rules: LogRules,
-    /// Its start, from the checkpoint; 0 if there is none.
+    /// The checkpointed log start offset, or 0.
     pub log_start: Offset,
-    /// Its recovery point, from the checkpoint; 0 if there is none.
+    /// The checkpointed recovery point, or 0.
     pub recovery_point: Offset,
-    /// Whether its last use was ended in an orderly way.
+    /// True if the last shutdown was clean.
     pub clean_shutdown: bool,
-    /// The time.
+    /// The current time.
     pub now: Millis,
 }
 
 impl Log {
-    /// Opens the log in a directory, which is made if it does not exist. The high watermark begins at the log's start:
-    /// it is not part of the log.
+    /// Opens the log in `directory`, which is created if necessary. The log does not store its high watermark, so that
+    /// starts at the log start offset.
     pub fn open(fs: SharedFs, directory: &Path, open: &OpenLog) -> Result<Self, LogError> {
         fs.create_dir(directory)?;
         finish_swaps(&*fs, directory, &open.config)?;
@@ -113,8 +113,8 @@ impl Log {
         Ok(())
     }
 
-    /// Makes the indexes of one segment anew. One that is durable and has an invalid batch is cut there, as Kafka does it;
-    /// one that may not be durable is looked at again, together with what follows it.
+    /// Rebuilds one segment's indexes. As in Kafka, a flushed segment is truncated at its first invalid batch. An
+    /// unflushed segment is left for `recover_from_recovery_point`, which also removes the segments after it.
     fn rebuild_segment(&mut self, base: Offset, next: Option<Offset>, open: &OpenLog) -> Result<Segment, LogError> {
         let (segment, _) = self.recover_segment(base, open)?;
         if open.clean_shutdown || next.is_some_and(|next| next <= open.recovery_point) {
@@ -123,8 +123,8 @@ impl Log {
         Ok(segment)
     }
 
-    /// Checks a segment batch by batch and rebuilds its indexes, with the producers as they were before it. How many
-    /// bytes are to be cut.
+    /// Validates a segment and rebuilds its indexes, starting from the producer state at its base offset. Returns the
+    /// segment and the number of invalid bytes at its end.
     fn recover_segment(&mut self, base: Offset, open: &OpenLog) -> Result<(Segment, u64), LogError> {
         let fs = self.fs.clone();
         self.producers =
@@ -148,8 +148,8 @@ impl Log {
             if cut == 0 {
                 continue;
             }
-            // After an invalid batch nothing can be trusted. What follows goes first, from the end, so that a stop in
-            // here leaves the invalid batch to be found again, and never a gap.
+            // Nothing after an invalid batch can be trusted. Delete the later segments first, last to first. A crash
+            // during this then leaves no gap, and the next recovery finds the same invalid batch.
             for base in bases.rev() {
                 if let Some(segment) = self.segments.remove(&base) {
                     self.delete_segment(segment, open.now, true)?;
@@ -164,7 +164,7 @@ impl Log {
         Ok(())
     }
 
-    /// Finds the end, and sees to it that there is an active segment.
+    /// Sets the log's offsets from the loaded segments, and ensures that there is an active segment.
     fn settle(&mut self, open: &OpenLog) -> Result<(), LogError> {
         let fs = self.fs.clone();
         let end = match self.segments.last_key_value() {
@@ -194,8 +194,8 @@ impl Log {
     }
 }
 
-/// Removes what was not finished and finishes what was. Each step is durable before the next, so that a crash in here is
-/// like the one before.
+/// Rolls back incomplete swaps and finishes complete ones. Each step is synced before the next, so this can safely run
+/// again after another crash.
 fn finish_swaps(fs: &dyn FileSystem, directory: &Path, config: &LogConfig) -> Result<(), LogError> {
     let names = || -> Result<Vec<FileName>, LogError> {
         Ok(fs.list(directory)?.iter().filter_map(|name| FileName::parse(name)).collect())
@@ -208,7 +208,7 @@ fn finish_swaps(fs: &dyn FileSystem, directory: &Path, config: &LogConfig) -> Re
     let at = |stage: FileStage| found.iter().filter(move |name| name.stage == stage);
     let smallest_cleaned = at(FileStage::Cleaned).map(|name| name.base_offset).min();
     let unfinished = at(FileStage::Swap).filter(|name| smallest_cleaned.is_some_and(|least| name.base_offset >= least));
-    // The swaps first: without its .cleaned files an unfinished one would look finished.
+    // Remove the `.swap` files first. Without its `.cleaned` files, an incomplete swap would look complete.
     for name in unfinished {
         remove(name)?;
     }
@@ -234,7 +234,8 @@ fn finish_swaps(fs: &dyn FileSystem, directory: &Path, config: &LogConfig) -> Re
         }
         fs.sync_dir(directory)?;
     }
-    // The log files first: while one is a swap, what has its final name counts as replaced, the new indexes too.
+    // Rename the log files first. While a `.log.swap` exists, the next recovery deletes the files with final names in
+    // its range, which would include the new indexes.
     let (logs, indexes): (Vec<&FileName>, Vec<&FileName>) = swaps(None).partition(|name| name.kind == FileKind::Log);
     for names in [logs, indexes] {
         for name in names {
@@ -245,7 +246,7 @@ fn finish_swaps(fs: &dyn FileSystem, directory: &Path, config: &LogConfig) -> Re
     Ok(())
 }
 
-/// The offset after the last batch of a `.swap`. Its index may have its final name already.
+/// Returns the offset after the last batch in a `.swap` segment. Its indexes may already have their final names.
 fn next_offset_of_swap(
     fs: &dyn FileSystem,
     directory: &Path,

@@ -1,11 +1,22 @@
-//! What a pass keeps: the three decision tables of docs/compaction.md 2.6, as functions of what they decide on (Kafka's
-//! `Cleaner#cleanInto`, `#shouldRetainRecord`, `#isBatchLastRecordOfProducer`, `MemoryRecords#filterTo`).
+//! The cleaner's retention rules: tables A to C of docs/compaction.md 2.6 (Kafka's `Cleaner#cleanInto`,
+//! `#shouldRetainRecord`, `#isBatchLastRecordOfProducer`, `MemoryRecords#filterTo`).
 //!
 //! ```text
-//! keep_header   is the batch its producer's last, or the last of all?       yes: a header stays if nothing else does
-//! Table A       judge_batch   the batch: its records are dropped, kept, or judged one by one
-//! Table B       judge_record  the record
-//! Table C       judge_output  what is written: nothing, a header, the same bytes, or a batch built anew
+//! judge_batch    table A   drops a batch's records, keeps them, or leaves them to table B
+//! judge_record   table B   keeps or drops one record
+//! judge_output   table C   writes nothing, an empty batch, the original bytes or a rebuilt batch
+//! keep_header              keeps an empty batch if it is the last of its producer or of the log
+//! ```
+//!
+//! To *stamp* a batch is to set its delete horizon to the round's start time plus `delete.retention.ms`. Only a later
+//! round can remove its tombstones or marker. With a retention of 100, where `a=-` is a tombstone:
+//!
+//! ```text
+//! offset          0     1
+//! as written      a=v   a=-
+//! round at 5000         a=-  horizon 5100
+//! round at 5099         a=-  horizon 5100
+//! round at 5100
 //! ```
 
 use std::borrow::Cow;
@@ -19,41 +30,42 @@ use super::offset_map::OffsetMap;
 use super::record_view::{HeaderView, RecordView};
 use super::rules::{LastOfRound, LegacyBatches, Removal, Rules, Stamping};
 
-/// What is last known of a producer that has not expired (Kafka's `LastRecord`).
+/// The state of an unexpired producer that the cleaner needs (Kafka's `LastRecord`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct LastRecord {
-    /// The last offset of its last data batch, if there was one since its epoch changed.
+    /// The last offset of the producer's last data batch, or `None` if its current epoch has no data.
     pub last_data_offset: Option<Offset>,
-    /// Its epoch.
+    /// The producer's current epoch.
     pub producer_epoch: ProducerEpoch,
 }
 
-/// The producers that have not expired, as they are when a group of segments begins.
+/// The unexpired producers at the time when the cleaner starts a group of segments.
 pub type ActiveProducers = BTreeMap<ProducerId, LastRecord>;
 
-/// What a pass over one source segment decides with.
+/// The inputs to the retention rules while the cleaner copies one source segment.
 #[derive(Debug, Clone, Copy)]
 pub struct Pass<'a> {
-    /// The rules.
+    /// The variant of the cleaner's rules, including any mutant.
     pub rules: Rules,
-    /// The clock, read once when the round began.
+    /// The time at which the round started.
     pub now: Millis,
-    /// `delete.retention.ms`, read once a source segment.
+    /// `delete.retention.ms`, read once per source segment.
     pub delete_retention: Millis,
-    /// F: what lies below was clean before the round.
+    /// The first dirty offset. The log below it was clean before this round.
     pub first_dirty: Offset,
     /// The highest offset that the offset map covers.
     pub mapped: Offset,
-    /// The bound of the round.
+    /// The round's exclusive upper bound.
     pub upper_bound: Offset,
-    /// The high watermark, read once a source segment.
+    /// The high watermark, read once per source segment.
     pub high_watermark: Offset,
-    /// Whether the file of the source segment is younger than the legacy horizon (docs/compaction.md 4.1).
+    /// True if the source segment was modified recently enough to keep its tombstones under the rule from before
+    /// KIP-534 (docs/compaction.md 4.1).
     pub young_file: bool,
-    /// What is known of when the log became clean; looked at under [`Removal::CheckpointPair`] and its list alone.
+    /// The times of earlier rounds. Only [`Removal::CheckpointPair`] and [`Removal::CheckpointList`] use them.
     pub clean_times: &'a CleanTimes,
-    /// What lies at or above this is not on every replica, and is not removed for its age: the repair of 6.2. The largest
-    /// offset where nobody is waited for.
+    /// Tombstones and markers at or above this offset do not expire, because some replica lacks them
+    /// (docs/compaction.md 6.2). It is `i64::MAX` unless the cleaner waits for replicas.
     pub replicated: Offset,
     /// The producers that have not expired.
     pub producers: &'a ActiveProducers,
@@ -69,28 +81,37 @@ impl Pass<'_> {
     }
 }
 
-/// Whether a header of this batch stays if nothing else of it does (docs/compaction.md 2.6 and 3.4).
+/// True if the batch must stay as an empty header when it loses all its records (docs/compaction.md 2.6 and 3.4).
 #[must_use]
 pub fn keep_header(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+    // Mutant: removes a marker's header even if the producer state depends on it.
     if batch.is_control() && pass.slips(Mutation::MarkersDroppedAtOnce) {
         return false;
     }
     last_of_producer(batch, pass) || last_of_round(batch, pass)
 }
 
+/// True if a replica that replays the log needs this batch to restore its producer's state.
 fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+    // Mutant: `ProducerNotKept` keeps no header for any producer.
     if batch.producer_id() <= ProducerId::NONE || pass.slips(Mutation::ProducerNotKept) {
         return false;
     }
+    // Mutant: keeps the header of every data batch of an active producer, not only the last.
     if pass.slips(Mutation::ProducerByFirstSequence) && !batch.is_control() {
         return pass.producers.contains_key(&batch.producer_id());
     }
     match pass.producers.get(&batch.producer_id()) {
+        // The producer has expired, so there is no state to restore.
         None => false,
+        // The last data batch has the producer's epoch and last sequence number (KAFKA-5490).
         Some(LastRecord { last_data_offset: Some(offset), .. }) => {
+            // Mutant: `LastDataOfProducerDropped` loses that sequence number.
             batch.last_offset() == *offset && !pass.slips(Mutation::LastDataOfProducerDropped)
         }
+        // The current epoch has no data, so only a marker shows that older epochs are fenced (KAFKA-8335).
         Some(LastRecord { last_data_offset: None, producer_epoch }) => {
+            // Mutant: `LastMarkerOfProducerDropped` loses that epoch.
             batch.is_control()
                 && batch.producer_epoch() == *producer_epoch
                 && !pass.slips(Mutation::LastMarkerOfProducerDropped)
@@ -98,47 +119,66 @@ fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
     }
 }
 
+/// True if a replica needs this batch to reach the end of the log. Without it, the replica's log could end below the
+/// high watermark (KAFKA-17076).
 fn last_of_round(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+    // Mutant: lets compaction remove the end of the log.
     if pass.slips(Mutation::LastBatchNotKept) {
         return false;
     }
     match pass.rules.last_of_round {
         LastOfRound::Off => false,
+        // The original fix, which leaves an empty batch at the bound of every round.
         LastOfRound::UpperBound => batch.next_offset() == pass.upper_bound,
+        // Below the high watermark, a later batch already moves a replica past the gap (KAFKA-20452).
         LastOfRound::HighWatermark => batch.next_offset() == pass.high_watermark,
     }
 }
 
-/// What happens to the records of a batch.
+/// The cleaner's decision on a batch's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum BatchVerdict {
-    /// They go.
+    /// Remove all records.
     DropRecords,
-    /// They stay.
+    /// Keep all records.
     KeepRecords,
-    /// They stay, and the horizon of the batch is to be set.
+    /// Keep all records, and set the batch's delete horizon.
     StampRecords,
-    /// Table B judges each.
+    /// Decide for each record with [`judge_record`].
     JudgeRecords,
 }
 
-/// Table A.
+/// Decides what happens to a batch's records (table A).
+///
+/// `can_discard` comes from the transaction tracker. It is true for aborted data, and for a marker whose transaction
+/// has no data in this round. A marker is therefore removed in three steps:
+///
+/// ```text
+/// round 1                   data ABORT   removes the data, and keeps the marker because it read that data
+/// round 2                        ABORT   finds no data, and sets the marker's delete horizon
+/// a round at the horizon         ABORT   removes the marker
+/// ```
 #[must_use]
 pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> BatchVerdict {
     use BatchVerdict::{DropRecords, JudgeRecords, KeepRecords, StampRecords};
     let slip = |mutation| pass.slips(mutation);
     match (batch.is_control(), can_discard) {
-        // A1
+        // Mutant: compacts aborted records like committed ones.
         (false, true) if slip(Mutation::AbortedRecordsKept) => JudgeRecords,
+        // Mutant: keeps aborted data and gives it a delete horizon.
         (false, true) if slip(Mutation::AbortedDataStamped) => StampRecords,
+        // Aborted data is invisible to `read_committed` consumers, so remove it immediately (A1).
         (false, true) => DropRecords,
-        // A2
+        // Other data is compacted by key (A2).
         (false, false) => JudgeRecords,
+        // Mutant: compacts markers by key, although all markers of one type have the same key.
         (true, _) if slip(Mutation::ControlRecordsKeyed) => JudgeRecords,
+        // Mutant: removes a marker even while its transaction has data.
         (true, _) if slip(Mutation::MarkersDroppedAtOnce) => DropRecords,
-        // A3 and A8
+        // A marker must outlive its transaction's data, or consumers could not tell how the transaction ended (A3).
+        // Other control records are never removed (A8).
         (true, false) => KeepRecords,
-        // Before KIP-534 a marker went with the tombstones of its segment.
+        // Before KIP-534, and in the rejected designs, a marker expires by its segment's modification time.
         (true, true) if pass.rules.removal != Removal::DeleteHorizon => {
             if pass.young_file {
                 KeepRecords
@@ -147,60 +187,75 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
             }
         }
         (true, true) => match batch.delete_horizon() {
-            // A4, and A7: stamping an empty batch does nothing.
+            // Mutant: removes the marker without waiting for `delete.retention.ms`.
             None if slip(Mutation::MarkerNotStamped) => DropRecords,
+            // A consumer that read the data may not have reached the marker yet, so start the retention period now
+            // (A4). An empty control batch has no record to keep, so it is not stamped (A7).
             None => StampRecords,
-            // A5
+            // The retention period has not ended (A5).
+            // Mutant: `MarkerIgnoresHorizon` removes the marker anyway.
             Some(horizon) if horizon > pass.now && !slip(Mutation::MarkerIgnoresHorizon) => KeepRecords,
+            // Mutant: keeps the marker exactly at its horizon, when it has already expired.
             Some(horizon)
                 if horizon == pass.now
                     && (slip(Mutation::MarkerStaysAtHorizon) || slip(Mutation::StaysAtTheHorizon)) =>
             {
                 KeepRecords
             }
+            // A replica that missed the marker would leave the transaction open (docs/compaction.md 6.2).
             Some(_) if batch.base_offset() >= pass.replicated => KeepRecords,
-            // A6
+            // The data is gone, and consumers have had a full retention period to read the marker (A6).
             Some(_) => DropRecords,
         },
     }
 }
 
-/// Table B: whether a record of a batch stays that Table A leaves to it.
+/// Returns true if the cleaner keeps `record` (table B). It applies to batches with [`BatchVerdict::JudgeRecords`].
 #[must_use]
 pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn OffsetMap, pass: &Pass<'_>) -> bool {
     let slip = |mutation| pass.slips(mutation);
-    // B1
+    // The round did not map this record, so older values of its key may remain. Leave it for a later round (B1).
+    // Mutant: `UnmappedJudged` cleans it anyway.
     if record.offset > pass.mapped && !slip(Mutation::UnmappedJudged) {
         return true;
     }
-    // B2
+    // A compacted log has no use for a record without a key (B2).
+    // Mutant: `UnkeyedKept` keeps it.
     let Some(key) = record.key else { return slip(Mutation::UnkeyedKept) };
-    // B3
+    // A newer record supersedes this one, even a tombstone, because consumers will read the newer record (B3).
+    // Mutant: `SupersededTombstoneWaits` keeps a tombstone until its horizon.
     if map.get(key).is_some_and(|newest| newest > record.offset)
         && !(slip(Mutation::SupersededTombstoneWaits) && record.is_tombstone())
     {
         return false;
     }
     match (record.value, batch.is_legacy(), pass.horizon(batch)) {
-        // B4
+        // This is the newest value of its key (B4).
+        // Mutant: `EmptyValueIsTombstone` confuses an empty value with null.
         (Some(value), ..) if !(value.is_empty() && slip(Mutation::EmptyValueIsTombstone)) => true,
-        // B8, and every format before KIP-534
+        // Only tombstones get this far. Formats v0 and v1 cannot store a horizon, so they expire by the segment's
+        // modification time (B8).
         (_, true, _) => pass.young_file,
+        // A replica that missed the tombstone would keep the deleted key (docs/compaction.md 6.2).
         _ if record.offset >= pass.replicated => true,
+        // These variants have no delete horizons.
         _ if !pass.rules.removal.has_horizons() => stays_by_rejected_rule(record, pass),
-        // B5
+        // The retention period has not started. `judge_output` starts it by stamping the batch (B5).
+        // Mutant: `UnstampedTombstoneDropped` removes the tombstone before any consumer can see it.
         (_, false, None) => !slip(Mutation::UnstampedTombstoneDropped),
-        // B6
+        // A consumer that read an older value may not have reached the tombstone yet (B6).
+        // Mutant: `TombstoneIgnoresHorizon` removes it anyway.
         (_, false, Some(horizon)) if pass.now < horizon => !slip(Mutation::TombstoneIgnoresHorizon),
-        // B7
+        // Consumers have had a full retention period to read the tombstone, so remove it (B7).
         (_, false, Some(horizon)) => {
+            // Mutant: keeps the tombstone exactly at its horizon, when it has already expired.
             let stays = slip(Mutation::TombstoneStaysAtHorizon) || slip(Mutation::StaysAtTheHorizon);
             pass.now == horizon && stays
         }
     }
 }
 
-/// Whether a tombstone stays by a rule that is older than KIP-534, or that was rejected for it.
+/// True if a tombstone is kept under the rule from before KIP-534, or under one of the KIP's rejected designs.
 fn stays_by_rejected_rule(record: &RecordView<'_>, pass: &Pass<'_>) -> bool {
     let young = |since: Millis| pass.now < since.wrapping_add(pass.delete_retention);
     match pass.rules.removal {
@@ -210,18 +265,19 @@ fn stays_by_rejected_rule(record: &RecordView<'_>, pass: &Pass<'_>) -> bool {
     }
 }
 
-/// The header of a tombstone that tells when the round began that found it clean ([`Removal::RecordHeader`]).
+/// The record header that stores the start time of the first round that found a tombstone clean
+/// ([`Removal::RecordHeader`]).
 pub const CLEAN_SINCE_HEADER: &str = "__deleteHorizonMs";
 
-/// What that header of a record says.
+/// Reads the time in [`CLEAN_SINCE_HEADER`].
 fn clean_since(record: &RecordView<'_>) -> Option<Millis> {
     let header = record.headers.iter().find(|header| header.key == CLEAN_SINCE_HEADER)?;
     let bytes: [u8; 8] = header.value.as_deref()?.try_into().ok()?;
     Some(Millis(i64::from_be_bytes(bytes)))
 }
 
-/// Gives the tombstones of a batch that are clean by now, and do not say since when, their header. Whether it changed
-/// something.
+/// Under [`Removal::RecordHeader`], adds [`CLEAN_SINCE_HEADER`] to each tombstone up to the first dirty offset that
+/// lacks it. Returns true if any record changed.
 pub fn note_clean_tombstones(batch: &LogBatch<'_>, retained: &mut [RecordView<'_>], pass: &Pass<'_>) -> bool {
     let mut changed = false;
     if pass.rules.removal == Removal::RecordHeader
@@ -240,23 +296,24 @@ pub fn note_clean_tombstones(batch: &LogBatch<'_>, retained: &mut [RecordView<'_
     changed
 }
 
-/// What is written of a batch.
+/// The form in which the cleaner writes a batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// Nothing.
+    /// The batch is removed.
     Nothing,
-    /// A header without records, and without a horizon.
+    /// An empty batch: the header, without records or a delete horizon.
     Header,
-    /// The bytes that were read.
+    /// The original bytes, unchanged.
     Verbatim,
-    /// What is retained, built anew with this horizon.
+    /// A new batch with the retained records.
     Rebuild {
-        /// The horizon; none, if below 0 (a sum that wrapped).
+        /// The new batch's delete horizon. A negative value, from an overflow, counts as `None`.
         horizon: Option<Millis>,
     },
 }
 
-/// Table C.
+/// Decides how to write a batch, given its `retained` records (table C). `all_retained` is true if no record was
+/// removed or changed.
 #[must_use]
 pub fn judge_output(
     batch: &LogBatch<'_>,
@@ -268,36 +325,47 @@ pub fn judge_output(
     if retained.is_empty() {
         return if keep_header(batch, pass) { Output::Header } else { Output::Nothing };
     }
+    // Mutant: `HorizonLostInRebuild` drops the existing horizon, which restarts the retention period.
     let old = pass.horizon(batch).filter(|_| !pass.slips(Mutation::HorizonLostInRebuild));
     let same_format = match (batch, pass.rules.legacy) {
         (LogBatch::V2(_), _) => true,
         (LogBatch::Legacy(_), LegacyBatches::Convert) => false,
-        // KAFKA-4298: what is inside may be of the other old format.
+        // A wrapper whose inner records have a different magic must be rewritten (KAFKA-4298).
         (LogBatch::Legacy(legacy), LegacyBatches::PassThrough) => {
             pass.slips(Mutation::InnerMagicIgnored) || !legacy.mixes_formats()
         }
     };
+    // A retained tombstone or a discardable marker needs a horizon, or it would never expire.
     let starts_clock = verdict == BatchVerdict::StampRecords || has_stamping_tombstone(batch, retained, pass);
+    // Mutant: replaces the horizon in every round, so frequent rounds keep a tombstone forever.
     let renewed = pass.slips(Mutation::HorizonRenewed);
+    // Only a v2 batch can store a horizon, and an existing horizon must never move.
     let can_be_stamped = pass.rules.removal.has_horizons()
         && (!batch.is_legacy() || pass.rules.legacy == LegacyBatches::Convert)
         && (batch.delete_horizon().is_none() || renewed);
     match (starts_clock && can_be_stamped, all_retained && same_format) {
+        // Nothing changes, so copy the bytes.
         (false, true) => Output::Verbatim,
+        // The batch lost records or changes format. The remaining tombstones keep their horizon.
         (false, false) => Output::Rebuild { horizon: old },
+        // Mutant: counts from the record timestamps, so an old tombstone expires as soon as it is stamped.
         (true, _) if pass.slips(Mutation::HorizonFromRecordTimes) => {
             Output::Rebuild { horizon: Some(batch.max_timestamp().wrapping_add(pass.delete_retention)) }
         }
+        // Count from the round's start, because older values of the key were readable until this round.
         (true, _) => Output::Rebuild { horizon: Some(pass.now.wrapping_add(pass.delete_retention)) },
     }
 }
 
-/// Whether something that is retained starts the clock. The test looks at the value alone: a record without a key, which
-/// only lies above what is mapped, counts too.
+/// True if a retained record requires a delete horizon. Only the value is tested, so a record with a null key and a
+/// null value counts too. Such a record is retained only above the last mapped offset.
 fn has_stamping_tombstone(batch: &LogBatch<'_>, retained: &[RecordView<'_>], pass: &Pass<'_>) -> bool {
     let in_place = match pass.rules.stamping {
+        // Kafka also stamps unmapped tombstones, so their retention runs while older values are still readable (N1).
         Stamping::WhereverRetained => true,
+        // A mapped tombstone's older values are removed by this round (the fix for N1).
         Stamping::OnlyIfMapped => batch.last_offset() <= pass.mapped,
+        // An earlier round has removed the older values, so a slow round cannot shorten the retention (the fix for N3).
         Stamping::OnlyIfClean => batch.last_offset() < pass.first_dirty,
     };
     in_place && retained.iter().any(|record| record.value.is_none())

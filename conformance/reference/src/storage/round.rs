@@ -1,15 +1,17 @@
-//! A round of the cleaner over one partition, from the first segment that it maps to the last group that it replaces
+//! One cleaning round on one partition: builds the offset map, then copies and replaces the segments
 //! (docs/compaction.md 2.3 to 2.7; Kafka's `Cleaner#doClean`).
 //!
 //! ```text
-//!  log start            F (first dirty)       X (mapped)    U (bound)
-//!     │ clean section      │ map: newest offset of each key  │
-//!     ├────────────────────┴──────────────┤ recopy, in groups: each group's segments become one, and are replaced
-//!                                         E = X + 1: the next F
+//! log start       first dirty offset       last mapped offset     upper bound
+//!     │ clean              │ dirty                  │ dirty, not mapped │
+//!                          ├── 1. map each key ─────┤
+//!     ├── 2. copy; each group becomes one segment ──┤
 //! ```
 //!
-//! The round holds no file and no clock. It asks a [`RoundStorage`] for bytes, a chunk at a time, and hands it what it
-//! keeps; the storage may be files or memory, and may stop it at each [`Progress`].
+//! Mapping stops before the upper bound only if the map fills up. The next round starts after the last mapped offset.
+//!
+//! A round does no I/O and reads no clock. It reads and writes one chunk at a time through a [`RoundStorage`], which
+//! can use files or memory. The storage can stop the round at each [`Progress`] report.
 
 use std::collections::VecDeque;
 
@@ -30,115 +32,117 @@ use super::transaction_tracker::{AbortedTxn, TransactionTracker, collect_aborted
 
 pub use super::grouping::SourceSegment;
 
-/// Where a round is. It is told before the work that it names.
+/// The next unit of work in a round, reported before that work starts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Progress {
-    /// About to map this segment.
+    /// The round is about to map the segment with this base offset.
     MapSegment(Offset),
-    /// About to read a chunk of this segment for the map, so many bytes into it.
+    /// The round is about to map a chunk, identified by the segment's base offset and a byte position.
     MapChunk(Offset, u64),
-    /// About to read a chunk of this segment to copy it, so many bytes into it.
+    /// The round is about to copy a chunk, identified by the segment's base offset and a byte position.
     RecopyChunk(Offset, u64),
 }
 
-/// What is kept of one chunk.
+/// The retained part of one chunk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Recopied {
-    /// Whole batches.
+    /// Complete encoded batches.
     pub bytes: Vec<u8>,
-    /// The largest offset that they stand for in an index.
+    /// The largest offset in these batches, for indexing.
     pub largest_offset: Offset,
 }
 
-/// A group of segments that became one.
+/// A group of segments that has been merged into one cleaned segment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FinishedGroup {
-    /// The base of the new segment, which is the first one's of the group.
+    /// The new segment's base offset, which is that of the group's first segment.
     pub base: Offset,
-    /// The segments that it replaces, ascending.
+    /// The base offsets of the replaced segments, in ascending order.
     pub sources: Vec<Offset>,
-    /// The transaction index of the new segment, by marker.
+    /// The new segment's transaction index, ordered by marker offset.
     pub aborted: Vec<AbortedTxn>,
-    /// When the new segment counts as modified: as the last of the group.
+    /// The new segment's modification time, which is that of the group's last segment.
     pub mtime: Millis,
 }
 
-/// The partition that is cleaned. Segments are named by their base offset.
+/// A round's access to the partition that it cleans. Segments are identified by their base offset.
 pub trait RoundStorage {
-    /// What can go wrong with it, and how it stops a round.
+    /// A storage failure, or a request to stop the round.
     type Error;
 
-    /// All segments, ascending, with the active one.
+    /// All segments in offset order, including the active one.
     fn segments(&self) -> Vec<SourceSegment>;
 
-    /// Where to begin to read a segment for this offset, as its offset index has it: at a batch that ends at or below
-    /// it, or at 0.
+    /// Looks up `offset` in the segment's offset index. Returns the position of a batch that ends at or below `offset`,
+    /// or 0.
     fn position_of(&mut self, segment: Offset, offset: Offset) -> Result<u64, Self::Error>;
 
-    /// At most so many bytes of a segment; fewer at its end only.
+    /// Reads `bytes` bytes of a segment at `position`, or fewer if the segment ends first.
     fn read(&mut self, segment: Offset, position: u64, bytes: usize) -> Result<Vec<u8>, Self::Error>;
 
     /// The transaction index of a segment.
     fn aborted(&mut self, segment: Offset) -> Result<Vec<AbortedTxn>, Self::Error>;
 
-    /// `delete.retention.ms`, as it is now. Asked once a source segment, and before them for the legacy horizon.
+    /// The current `delete.retention.ms`. Called once per source segment, and once beforehand for the rule from before
+    /// KIP-534.
     fn delete_retention(&mut self) -> Millis;
 
-    /// The high watermark, as it is now. Asked once a source segment.
+    /// The current high watermark. Called once per source segment.
     fn high_watermark(&mut self) -> Offset;
 
-    /// When the log became clean, as far as that is written down. Asked once a round.
+    /// The recorded times of earlier rounds. Called once per round.
     fn clean_times(&mut self) -> Result<CleanTimes, Self::Error> {
         Ok(CleanTimes::default())
     }
 
-    /// Below this every replica has the log, where a removal waits for that; asked once a source segment.
+    /// The offset below which all replicas have the log, if the cleaner waits for replicas. Called once per source
+    /// segment.
     fn replicated(&mut self) -> Offset {
         Offset(i64::MAX)
     }
 
-    /// The producers that have not expired. Asked once a group.
+    /// The producers that have not expired. Called once per group.
     fn producers(&mut self) -> ActiveProducers;
 
-    /// Called once a mapped segment, once a chunk of it, and once a chunk of recopy: the place to throttle, to report,
-    /// and to stop the round with an error.
+    /// Called before mapping each segment, and before mapping or copying each chunk. An implementation can throttle,
+    /// report progress, or return an error to stop the round.
     fn check(&mut self, progress: Progress) -> Result<(), Self::Error>;
 
-    /// A new segment begins, to replace a group that begins with this base.
+    /// Starts a new segment, which will replace the group that starts at `base`.
     fn begin(&mut self, base: Offset) -> Result<(), Self::Error>;
 
     /// Appends to the new segment.
     fn append(&mut self, chunk: Recopied) -> Result<(), Self::Error>;
 
-    /// The new segment is complete: puts it in the place of its group.
+    /// Completes the new segment and swaps it in for its group.
     fn replace(&mut self, group: FinishedGroup) -> Result<(), Self::Error>;
 }
 
-/// What a round is given.
+/// The parameters of a cleaning round.
 #[derive(Debug, Clone, Copy)]
 pub struct RoundInput {
     /// The log start offset.
     pub log_start: Offset,
-    /// F: where mapping begins.
+    /// The first dirty offset, where mapping starts.
     pub first_dirty: Offset,
-    /// U: where the round ends at the latest; the base of a segment.
+    /// The round's exclusive upper bound, which is a segment's base offset.
     pub upper_bound: Offset,
-    /// The clock, read once for the whole round.
+    /// The round's start time, which all of its decisions use.
     pub now: Millis,
-    /// The rules.
+    /// The variant of the cleaner's rules, including any mutant.
     pub rules: Rules,
-    /// How many bytes are read at a time.
+    /// The initial size of the read buffer.
     pub chunk_bytes: usize,
-    /// How far the buffer grows for a batch that is no larger than it should be; beyond that, to the batch's size.
+    /// The size up to which the read buffer doubles. For a larger batch, it grows to exactly that batch's size.
     pub max_batch_bytes: usize,
-    /// How many bytes the records of a batch may have when they are decompressed.
+    /// The limit on the decompressed size of one batch's records.
     pub max_decompressed_bytes: usize,
-    /// How large a merged segment may become.
+    /// The size limits for a merged segment.
     pub limits: GroupLimits,
 }
 
 impl RoundInput {
-    /// A round with Kafka's default sizes under these rules.
+    /// Creates the parameters with Kafka's default sizes and a log start offset of 0.
     #[must_use]
     pub const fn new(first_dirty: Offset, upper_bound: Offset, now: Millis, rules: Rules) -> Self {
         Self {
@@ -155,43 +159,43 @@ impl RoundInput {
     }
 }
 
-/// What a round did.
+/// The results and statistics of a round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RoundOutcome {
-    /// X: the highest offset that the map covers; none if there was nothing to map, and then nothing was copied.
+    /// The last mapped offset. If it is `None`, there was nothing to map and nothing was copied.
     pub mapped: Option<Offset>,
-    /// E: the next round's F.
+    /// The first dirty offset for the next round.
     pub cleaned_to: Offset,
-    /// How many keys were in the map.
+    /// The number of keys in the offset map.
     pub map_entries: usize,
-    /// How many groups were replaced.
+    /// The number of groups that were replaced.
     pub groups: usize,
-    /// How many bytes the copied segments had.
+    /// The total size of the copied segments before cleaning.
     pub bytes_read: u64,
-    /// How many bytes were kept of them.
+    /// The total size of the copied segments after cleaning.
     pub bytes_kept: u64,
 }
 
-/// Why a round ended early. What it replaced stays replaced.
+/// An error that ends a round. Groups that were already replaced stay replaced.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RoundError<E> {
     /// The storage failed, or stopped the round.
     #[error("{0}")]
     Storage(E),
-    /// Bytes of a segment that are no batch. The partition cannot be cleaned as long as they are there.
+    /// A segment has a malformed batch. The partition cannot be cleaned while that batch exists.
     #[error("segment {segment}, byte {position}: {error}")]
     Batch {
-        /// The segment.
+        /// The segment's base offset.
         segment: Offset,
-        /// Where the chunk begins that the error counts from.
+        /// The chunk's byte position in the segment. The position in `error` is relative to it.
         position: u64,
-        /// What was noticed.
+        /// The decoding error.
         error: BatchError,
     },
-    /// The offset map is too small for a segment (KAFKA-3894; only as a slip).
+    /// The offset map filled up in this segment. Only a mutant fails for that reason (KAFKA-3894).
     #[error("segment {0} has more keys than the offset map takes")]
     MapFull(Offset),
-    /// A chunk was read and looks as if it had not been (KAFKA-6854, KAFKA-7385; only as slips).
+    /// The round made no progress at this offset. Only mutants fail for that reason (KAFKA-6854, KAFKA-7385).
     #[error("segment {0}: a chunk without progress")]
     NoProgress(Offset),
 }
@@ -202,7 +206,8 @@ impl<E> From<E> for RoundError<E> {
     }
 }
 
-/// Runs a round. The caller chose F and U (docs/compaction.md 2.1, 2.2), and makes E the next F when it is over.
+/// Runs a whole round. The caller selects the range (docs/compaction.md 2.1, 2.2), and afterwards checkpoints
+/// [`RoundOutcome::cleaned_to`].
 pub fn run<S: RoundStorage>(
     storage: &mut S,
     input: &RoundInput,
@@ -213,8 +218,8 @@ pub fn run<S: RoundStorage>(
     Ok(round.outcome)
 }
 
-/// A round whose offset map is built, and some of whose groups may be replaced already. Whoever holds it may do other
-/// things with the partition between two groups, as a broker does.
+/// A round whose offset map is built and whose groups are replaced one at a time. As on a broker, the partition can be
+/// used between groups.
 #[derive(Debug)]
 pub struct MappedRound {
     input: RoundInput,
@@ -224,7 +229,7 @@ pub struct MappedRound {
     all: Vec<SourceSegment>,
     groups: VecDeque<Vec<SourceSegment>>,
     clean_times: CleanTimes,
-    /// One for the whole round (KAFKA-8351).
+    /// All groups share one tracker, because a transaction can span groups (KAFKA-8351).
     tracker: TransactionTracker,
 }
 
@@ -235,6 +240,7 @@ impl MappedRound {
         input: RoundInput,
         map: &mut dyn OffsetMap,
     ) -> Result<Self, RoundError<S::Error>> {
+        // Mutant: fails on a checkpoint below the log start offset instead of resetting it.
         if input.rules.slips(Mutation::CheckpointBelowStartFails) && input.first_dirty < input.log_start {
             return Err(RoundError::NoProgress(input.first_dirty));
         }
@@ -255,7 +261,7 @@ impl MappedRound {
             bytes_kept: 0,
         };
         let all = storage.segments();
-        // Where nothing is mapped, nothing is copied.
+        // If nothing was mapped, copy no segments.
         let end = if mapped.is_some() { outcome.cleaned_to } else { Offset(i64::MIN) };
         let source: Vec<_> = all.iter().copied().filter(|segment| segment.base < end).collect();
         let last_clean = all.iter().rfind(|segment| segment.base < input.first_dirty);
@@ -276,13 +282,14 @@ impl MappedRound {
         })
     }
 
-    /// What the round did so far.
+    /// The round's results so far.
     #[must_use]
     pub const fn outcome(&self) -> &RoundOutcome {
         &self.outcome
     }
 
-    /// Copies the next group and replaces it; false if there was none. `map` is the one that was built.
+    /// Cleans the next group and replaces it. Returns false if no group is left. `map` must be the one passed to
+    /// [`Self::build`].
     pub fn clean_group<S: RoundStorage>(
         &mut self,
         storage: &mut S,
@@ -290,6 +297,7 @@ impl MappedRound {
     ) -> Result<bool, RoundError<S::Error>> {
         let Some(group) = self.groups.pop_front() else { return Ok(false) };
         let (Some(first), Some(last)) = (group.first(), group.last()) else { return Ok(true) };
+        // Mutant: forgets transactions that span groups, so their markers look discardable.
         if self.input.rules.slips(Mutation::TrackerPerGroup) {
             self.tracker = TransactionTracker::within(self.input.max_decompressed_bytes);
         }
@@ -362,6 +370,7 @@ impl<S: RoundStorage> Recopy<'_, S> {
             let position = chunks.position();
             let chunk = chunks.read(self.storage)?;
             let at = |error| RoundError::Batch { segment: segment.base, position, error };
+            // Mutant: the extra pass moves the tracker ahead of the batches that are filtered next.
             if rules.slips(Mutation::ChunkFilteredTwice) {
                 self.filter(&chunk, &pass).map_err(at)?;
             }
@@ -369,6 +378,7 @@ impl<S: RoundStorage> Recopy<'_, S> {
             outcome.bytes_read = outcome.bytes_read.saturating_add(u64::try_from(chunk.len()).unwrap_or(u64::MAX));
             outcome.bytes_kept = outcome.bytes_kept.saturating_add(u64::try_from(bytes.len()).unwrap_or(u64::MAX));
             match (bytes.is_empty(), largest_offset) {
+                // Mutant: mistakes a fully removed chunk for a failed read.
                 (true, _) if rules.slips(Mutation::DiscardedChunkLooksSmall) => {
                     return Err(RoundError::NoProgress(segment.base));
                 }
@@ -380,7 +390,7 @@ impl<S: RoundStorage> Recopy<'_, S> {
         Ok(())
     }
 
-    /// What is kept of a chunk, and the largest offset in it.
+    /// Cleans one chunk. Returns the retained bytes and their largest offset.
     fn filter(&mut self, chunk: &[u8], pass: &Pass<'_>) -> Result<(Vec<u8>, Option<Offset>), BatchError> {
         let mut kept = Vec::with_capacity(chunk.len());
         let mut largest = None;
@@ -400,11 +410,12 @@ impl<S: RoundStorage> Recopy<'_, S> {
         }
     }
 
-    /// Tells the tracker of every aborted transaction that begins before the next segment, wherever its marker is
-    /// (KAFKA-13727).
+    /// Gives the tracker every aborted transaction that starts before the next segment, even if its marker is in a
+    /// later one. The whole segment is copied, so its unmapped part needs them too (KAFKA-13727).
     fn learn_of_aborted(&mut self, segment: &SourceSegment) -> Result<(), RoundError<S::Error>> {
         let next = self.all.iter().find(|other| other.base > segment.base);
         let mut until = next.map_or(self.input.upper_bound, |next| next.base);
+        // Mutant: omits the transactions that start in the unmapped part.
         if self.input.rules.slips(Mutation::AbortedListEndsAtMapped) {
             until = until.min(self.mapped.next());
         }
@@ -416,8 +427,8 @@ impl<S: RoundStorage> Recopy<'_, S> {
     }
 }
 
-/// The aborted transactions whose marker is at or above `from` and that begin below `until`, looked for from a segment
-/// on as far as need be.
+/// Collects the aborted transactions that start below `until` and whose marker is at or above `from`. The search starts
+/// at `segment`, and stops when no later index can have a match.
 pub(super) fn aborted_from<S: RoundStorage>(
     storage: &mut S,
     all: &[SourceSegment],

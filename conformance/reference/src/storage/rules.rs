@@ -1,129 +1,133 @@
-//! What differs between releases of Kafka's cleaner, what a repair would change, and what a fix undoes
-//! (docs/compaction.md 0.1, 4, 5.1, 5.3 and 7.3).
+//! The cleaner's rules that differ between Kafka releases, rejected designs and proposed fixes (docs/compaction.md 0.1,
+//! 4, 5.1 and 5.3).
 
 use super::mutation::Mutation;
 
-/// When a tombstone, and the marker of a transaction without data, may go.
+/// The rule for when a tombstone expires, and when a marker expires once its transaction's data is gone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Removal {
-    /// When the file of its segment is older than `delete.retention.ms` before the file of the last clean segment:
-    /// before KIP-534 (docs/compaction.md 4.1; KAFKA-4545, KAFKA-8522).
+    /// Both expire when their segment's modification time is at least `delete.retention.ms` before that of the last
+    /// clean segment. This is the rule from before KIP-534 (docs/compaction.md 4.1; KAFKA-4545, KAFKA-8522).
     SegmentMtime,
-    /// When the horizon of its batch has passed: KIP-534, Kafka 3.1 and later.
+    /// Both expire at their batch's delete horizon (KIP-534, Kafka 3.1 and later).
     DeleteHorizon,
-    /// Tombstones by the horizon of their batch, markers by the file of their segment.
+    /// Tombstones expire at their batch's delete horizon, and markers by their segment's modification time.
     DeleteHorizonOfTombstones,
-    /// Tombstones some time after the last round that went past them, of which one pair of first dirty offset and time is
-    /// kept; markers by the file of their segment. Rejected (docs/compaction.md 4.4).
+    /// A checkpoint stores the latest round's end offset and time. Tombstones below that offset expire
+    /// `delete.retention.ms` after that time. Markers expire by modification time. This design was rejected
+    /// (docs/compaction.md 4.4).
     CheckpointPair,
-    /// The same, with a list of pairs, so that a tombstone's time is that of the first round that went past it.
+    /// Like [`Self::CheckpointPair`], but with one pair per round. A tombstone's retention counts from the first round
+    /// that passed it.
     CheckpointList,
-    /// Tombstones some time after the start of the first round that found them clean, which a header of the record tells;
-    /// markers by the file of their segment. Rejected (docs/compaction.md 4.4).
+    /// A record header stores the start time of the first round that found the tombstone clean, and the retention
+    /// counts from then. Markers expire by modification time. This design was rejected (docs/compaction.md 4.4).
     RecordHeader,
 }
 
 impl Removal {
-    /// Whether batches have a horizon in their header.
+    /// True if the rule stores delete horizons in batch headers.
     #[must_use]
     pub const fn has_horizons(self) -> bool {
         matches!(self, Self::DeleteHorizon | Self::DeleteHorizonOfTombstones)
     }
 }
 
-/// What makes a log worth a round (docs/compaction.md 2.1).
+/// The conditions that make a log eligible for cleaning (docs/compaction.md 2.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Worth {
-    /// Its dirty bytes, or the age of its dirty records: all releases.
+    /// A high dirty ratio or an overdue dirty record, as in all Kafka releases.
     Dirty,
-    /// Those, or a horizon that has passed: a draft of PR 10914.
+    /// An expired delete horizon also makes the log eligible, as in a draft of PR 10914.
     PassedHorizon,
 }
 
-/// Which tombstones start the clock of their batch (N1 of docs/compaction.md 5.3).
+/// The rule for when a batch with a tombstone gets its delete horizon (N1 and N3 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Stamping {
-    /// All that the pass retains, also above what it mapped: KIP-534, all releases.
+    /// The first round that retains the tombstone sets it, even above the last mapped offset. All releases with KIP-534
+    /// do this.
     WhereverRetained,
-    /// Those of batches that the round has mapped to their end: the repair.
+    /// Only a round that has mapped the whole batch sets it. This fixes N1.
     OnlyIfMapped,
-    /// Those of batches that were clean before the round: the repair of N3, which counts from the start of the round while
-    /// the values that a tombstone deletes can still be read; it is one of N1 as well.
+    /// Only a round that finds the batch already clean sets it. The retention then cannot start while older values of
+    /// the key are still readable. This fixes both N1 and N3.
     OnlyIfClean,
 }
 
-/// Which batch is kept, emptied if need be, so that the end of the log can be learnt from its data (KAFKA-17076).
+/// The batch that the cleaner keeps, even if empty, so that replicas can reach the end of the log (KAFKA-17076).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LastOfRound {
-    /// None: Kafka 3.1 up to the backport of November 2025.
+    /// No batch is kept for this purpose, as in Kafka 3.1 up to the backport of November 2025.
     Off,
-    /// The one that ends at the bound of the round: KAFKA-17076.
+    /// The batch that ends at the round's upper bound is kept (KAFKA-17076).
     UpperBound,
-    /// The one that ends at the high watermark: KAFKA-20452, Kafka 4.4.
+    /// The batch that ends at the high watermark is kept (KAFKA-20452, Kafka 4.4).
     HighWatermark,
 }
 
-/// What the cleaner does with batches of formats 0 and 1.
+/// The cleaner's treatment of batches in message formats v0 and v1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LegacyBatches {
-    /// They are copied as they are and never stamped.
+    /// They keep their format, and never get a delete horizon.
     PassThrough,
-    /// They are written as format 2, and stamped in the same pass: Kafka 4.0 and later.
+    /// They are converted to v2, and can get a delete horizon in the same round, as in Kafka 4.4.
     Convert,
 }
 
-/// Which aborted transactions are known while the offset map is built (N2 of docs/compaction.md 5.3).
+/// The aborted transactions that the cleaner loads to build the offset map (N2 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum IndexFilter {
-    /// All whose marker is not below the log start offset: all releases.
+    /// Those whose marker is at or above the log start offset, as in all Kafka releases.
     LogStart,
-    /// Those whose marker is not below the first dirty offset: the repair.
+    /// Those whose marker is at or above the first dirty offset. This fixes N2.
     FirstDirty,
 }
 
-/// What a leader does with the horizon of a batch that a client sent (N6 of docs/compaction.md 5.3).
+/// A leader's treatment of a delete horizon that a client has set (N6 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ClientHorizon {
-    /// It stays: all releases, unless the batch is compressed anew.
+    /// The horizon stays unless the batch is recompressed, as in all releases with KIP-534.
     Kept,
-    /// It is cleared: the repair.
+    /// The leader clears the horizon. This fixes N6.
     Cleared,
 }
 
-/// When a truncation moves the cleaner's checkpoint back (N8 of docs/compaction.md 5.3).
+/// The condition for lowering the cleaner's checkpoint after a truncation (N8 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum CheckpointClamp {
-    /// While the topic's policy has `compact`: all releases.
+    /// Only if the cleanup policy includes `compact` and the truncation goes below the active segment, as in all Kafka
+    /// releases.
     WhileCompacting,
-    /// Whatever the policy: the repair.
+    /// After every truncation, under any cleanup policy. This fixes N8.
     Always,
 }
 
-/// The rules of one release, or of one with a repair.
+/// The cleaner's rules in one Kafka release or proposed fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// When a tombstone or a marker may go.
+    /// The rule for when tombstones and markers expire.
     pub removal: Removal,
-    /// What makes a log worth a round.
+    /// The conditions that make a log eligible for cleaning.
     pub worth: Worth,
-    /// Which tombstones start the clock.
+    /// The rule for when a tombstone gets its delete horizon.
     pub stamping: Stamping,
-    /// Which batch is kept for its end.
+    /// The batch that is kept to preserve the end of the log.
     pub last_of_round: LastOfRound,
-    /// What happens to old formats.
+    /// The treatment of v0 and v1 batches.
     pub legacy: LegacyBatches,
-    /// Which aborted transactions the map knows of.
+    /// The aborted transactions that are loaded to build the offset map.
     pub index_filter: IndexFilter,
-    /// What happens to a client's horizon.
+    /// The treatment of a delete horizon that a client has set.
     pub client_horizon: ClientHorizon,
-    /// When the checkpoint follows a truncation.
+    /// The condition for lowering the checkpoint after a truncation.
     pub checkpoint_clamp: CheckpointClamp,
-    /// One slip.
+    /// The mutant (planted bug) to enable, if any.
     pub mutation: Option<Mutation>,
 }
 
 impl Rules {
-    /// Before KIP-534: Kafka 3.0.
+    /// Kafka 3.0, the last release before KIP-534.
     #[must_use]
     pub const fn kafka_3_0() -> Self {
         Self {
@@ -139,13 +143,13 @@ impl Rules {
         }
     }
 
-    /// The first with KIP-534.
+    /// Kafka 3.1, the first release with KIP-534.
     #[must_use]
     pub const fn kafka_3_1() -> Self {
         Self { removal: Removal::DeleteHorizon, ..Self::kafka_3_0() }
     }
 
-    /// Kafka 4.0 before its `MemoryRecords` converted old formats, with KAFKA-17076.
+    /// Kafka 4.0, which has the fix for KAFKA-17076. These rules omit its conversion of v0 and v1 batches.
     #[must_use]
     pub const fn kafka_4_0() -> Self {
         Self { last_of_round: LastOfRound::UpperBound, ..Self::kafka_3_1() }
@@ -157,7 +161,7 @@ impl Rules {
         Self { last_of_round: LastOfRound::HighWatermark, legacy: LegacyBatches::Convert, ..Self::kafka_4_0() }
     }
 
-    /// The baseline with the repairs of N1, N2, N3, N6 and N8.
+    /// Kafka 4.4 with the fixes for the bugs N1, N2, N3, N6 and N8 (docs/compaction.md 5.3).
     #[must_use]
     pub const fn repaired() -> Self {
         Self {
@@ -169,7 +173,7 @@ impl Rules {
         }
     }
 
-    /// These rules with one slip.
+    /// Returns these rules with a mutant enabled.
     #[must_use]
     pub const fn with(self, mutation: Mutation) -> Self {
         Self { mutation: Some(mutation), ..self }

@@ -1,8 +1,8 @@
-//! A segment: a log file with its three indexes (Kafka's `LogSegment`).
+//! A segment: a log file with its offset, time and transaction indexes (Kafka's `LogSegment`).
 //!
-//! As in 4.4.0 each batch, not each append, may get an index entry: when more than `index.interval.bytes` were written
-//! since the last one. That holds for cleaned segments too (docs/compaction.md 2.4). How its indexes are made anew is in
-//! [`segment_recovery`](super::segment_recovery).
+//! As in Kafka 4.4.0, the indexes are updated per batch instead of per append. A batch gets an entry if more than
+//! `index.interval.bytes` were written since the last entry. Cleaned segments follow the same rule (docs/compaction.md
+//! 2.4). [`segment_recovery`](super::segment_recovery) rebuilds indexes.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -20,7 +20,7 @@ use super::segment_files::{FileKind, FileName, FileStage};
 use super::time_index::{TimeIndex, TimestampOffset};
 use super::transaction_index::TransactionIndex;
 
-/// A segment. See the module.
+/// One log file and its indexes.
 #[derive(Debug, Clone)]
 pub struct Segment {
     pub(super) directory: PathBuf,
@@ -34,13 +34,13 @@ pub struct Segment {
     pub(super) bytes_since_index: u64,
     /// Read from the time index on first use, as in Kafka. See [`Self::truncate_to`] for why that matters.
     pub(super) largest: OnceLock<Option<TimestampOffset>>,
-    /// The max timestamp of the first batch: the segment's age counts from it.
+    /// The first batch's max timestamp, from which the segment's age is measured.
     pub(super) first_timestamp: Option<Millis>,
     pub(super) created: Millis,
 }
 
 impl Segment {
-    /// An empty segment; files of its names are emptied.
+    /// Creates an empty segment, overwriting any files with the same names.
     pub fn create(
         fs: &dyn FileSystem,
         directory: &Path,
@@ -69,7 +69,7 @@ impl Segment {
         })
     }
 
-    /// The segment of these files. An index that is missing or does not read is an error; [`Self::rebuild`] repairs it.
+    /// Opens an existing segment. Fails if an index is missing or corrupt, which [`Self::rebuild`] can repair.
     pub fn open(
         fs: &dyn FileSystem,
         directory: &Path,
@@ -109,13 +109,13 @@ impl Segment {
         Ok(segment)
     }
 
-    /// The offset in its name: nothing in it is below.
+    /// The base offset, which is in the file names. No record in the segment has a lower offset.
     #[must_use]
     pub const fn base(&self) -> Offset {
         self.base
     }
 
-    /// The bytes of the log file.
+    /// The size of the log file in bytes.
     #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
@@ -143,23 +143,23 @@ impl Segment {
         &mut self.transaction_index
     }
 
-    /// The path of one of its files.
+    /// The path of one of the segment's files.
     #[must_use]
     pub fn path(&self, kind: FileKind) -> PathBuf {
         FileName::new(self.base, kind).at(self.stage).path(&self.directory)
     }
 
-    /// When the log file was last written: what the rule before KIP-534 decided by.
+    /// The log file's modification time, which determined tombstone expiry before KIP-534.
     pub fn modified(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
         Ok(fs.modified(&self.path(FileKind::Log))?)
     }
 
-    /// Sets that time; a cleaned segment has that of the last of its sources.
+    /// Sets the log file's modification time. A cleaned segment inherits that of its last source segment.
     pub fn set_modified(&self, fs: &dyn FileSystem, at: Millis) -> Result<(), LogError> {
         Ok(fs.set_modified(&self.path(FileKind::Log), at)?)
     }
 
-    /// The largest timestamp of its records, else the time of its last write (`LogSegment#largestTimestamp`).
+    /// The largest record timestamp, or the modification time if no record has one (`LogSegment#largestTimestamp`).
     pub fn largest_timestamp(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
         match self.load_largest() {
             Some(largest) if largest.timestamp.0 >= 0 => Ok(largest.timestamp),
@@ -183,7 +183,8 @@ impl Segment {
         }
     }
 
-    /// How long the segment has waited to be rolled, when a batch of `timestamp` arrives at `now`.
+    /// The segment's age in milliseconds for time-based rolling, when a batch with `timestamp` arrives at `now`. It
+    /// uses record timestamps if the first batch has one, and the clock otherwise.
     pub fn waited(&self, fs: &dyn FileSystem, now: Millis, timestamp: Millis) -> Result<i64, LogError> {
         Ok(match self.first_batch_timestamp(fs)? {
             Some(first) if first.0 >= 0 => timestamp.0.wrapping_sub(first.0),
@@ -191,13 +192,13 @@ impl Segment {
         })
     }
 
-    /// Whether the indexes can say this offset.
+    /// True if `offset` is 0 to 2^31-1 above the base offset, so that it fits in an index entry.
     #[must_use]
     pub fn can_hold(&self, offset: Offset) -> bool {
         relative_offset(self.base, offset).is_some()
     }
 
-    /// Appends whole batches, whose offsets are above all that are here.
+    /// Appends complete batches. Their offsets must be above all offsets in the segment.
     pub fn append(&mut self, fs: &dyn FileSystem, bytes: &[u8], now: Millis) -> Result<(), LogError> {
         let path = self.path(FileKind::Log);
         let mut batches = Vec::new();
@@ -216,7 +217,7 @@ impl Segment {
         Ok(())
     }
 
-    /// Notes a batch that is in the log file at `size`.
+    /// Updates the indexes and the size for a batch that is stored at position `self.size`.
     pub(super) fn index(&mut self, fs: &dyn FileSystem, batch: &LogBatch<'_>) -> Result<(), LogError> {
         let (timestamp, offset) = (batch.max_timestamp(), batch.last_offset());
         if self.size == 0 {
@@ -236,14 +237,16 @@ impl Segment {
         Ok(())
     }
 
-    /// The batches from a position, where one starts, to the end.
+    /// Iterates over the batches from byte position `start`, which must be a batch boundary.
     #[must_use]
     pub fn batches<'a>(&self, fs: &'a dyn FileSystem, start: u64) -> SegmentBatches<'a> {
         SegmentBatches::new(fs, &self.path(FileKind::Log), start, self.size)
     }
 
-    /// Where to start reading for an offset: at the batch of the last index entry at or below it, if that batch is there,
-    /// else at the start. An index has no checksum, and one that points wrongly must not hide a record.
+    /// The file position at which to start searching for `offset`.
+    ///
+    /// An index has no checksum, and a corrupt entry must not hide records. This therefore verifies the closest entry
+    /// at or below `offset` against the log file, and returns 0 if it is wrong or missing.
     pub fn start_of(&self, fs: &dyn FileSystem, offset: Offset) -> Result<u64, LogError> {
         match self.offset_index.entry_for(offset) {
             Some(entry) if self.is_right(fs, entry)? => Ok(u64::from(entry.position)),
@@ -251,12 +254,12 @@ impl Segment {
         }
     }
 
-    /// Whether a batch with this last offset starts where the entry says.
+    /// True if the batch at the entry's position has the entry's offset as its last offset.
     pub(super) fn is_right(&self, fs: &dyn FileSystem, entry: OffsetPosition) -> Result<bool, LogError> {
         let header = fs.read_at(&self.path(FileKind::Log), u64::from(entry.position), HEADER_BYTES)?;
         let at = |from: usize| header.get(from..).and_then(|rest| rest.first_chunk::<4>()).copied();
         let base = header.first_chunk::<8>().map_or(-1, |bytes| i64::from_be_bytes(*bytes));
-        // Formats 0 and 1 have the last offset of a batch in its first field.
+        // In formats v0 and v1, the first field is already the batch's last offset.
         let delta = match (header.get(MAGIC_AT), at(LAST_OFFSET_DELTA_AT)) {
             (Some(2), Some(delta)) => i64::from(i32::from_be_bytes(delta)),
             (Some(2), None) | (None, _) => return Ok(false),
@@ -277,7 +280,7 @@ impl Segment {
         Ok(None)
     }
 
-    /// The offset after the last batch: what was kept of the log decides, not what was ever written.
+    /// The offset after the last remaining batch, or the base offset if the segment is empty. Compaction can lower it.
     pub fn next_offset(&self, fs: &dyn FileSystem) -> Result<Offset, LogError> {
         let path = self.path(FileKind::Log);
         let mut next = self.base;
@@ -287,7 +290,7 @@ impl Segment {
         Ok(next)
     }
 
-    /// Notes an aborted transaction, and that it is over.
+    /// Completes a transaction in the producer state, and indexes it if it was aborted.
     pub(super) fn end_transaction(
         &mut self,
         fs: &dyn FileSystem,
@@ -302,7 +305,7 @@ impl Segment {
         Ok(())
     }
 
-    /// Drops everything of `offset` and above: a batch that spans it goes as a whole.
+    /// Removes all records at or above `offset`. A batch that spans `offset` is removed whole.
     ///
     /// As in Kafka, the segment loses its largest timestamp if that was not used since the segment was opened and the
     /// truncation empties the time index.
@@ -340,7 +343,7 @@ impl Segment {
         }
     }
 
-    /// Nothing more will be appended (for now): the largest timestamp gets its entry.
+    /// Adds the largest timestamp to the time index, when the segment is rolled or shut down.
     pub fn close(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         match self.load_largest() {
             Some(largest) => Ok(self.time_index.maybe_append(fs, largest, true)?),
@@ -348,7 +351,7 @@ impl Segment {
         }
     }
 
-    /// Makes its files durable, though not their names.
+    /// Syncs the segment's files. The caller must sync the directory.
     pub fn flush(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
         fs.sync(&self.path(FileKind::Log))?;
         self.offset_index.flush(fs)?;
@@ -356,7 +359,7 @@ impl Segment {
         Ok(self.transaction_index.flush(fs)?)
     }
 
-    /// Renames its files to another stage, the log file first. Those that are missing are passed over.
+    /// Renames the segment's files to the suffix of `stage`, starting with the log file. Missing files are skipped.
     pub fn change_stage(&mut self, fs: &dyn FileSystem, stage: FileStage) -> Result<(), LogError> {
         for kind in FileKind::OF_A_SEGMENT {
             let to = FileName::new(self.base, kind).at(stage).path(&self.directory);
@@ -365,7 +368,8 @@ impl Segment {
                 _ => {}
             }
             if kind == FileKind::Log && stage == FileStage::Final {
-                // A log file that is still a swap makes a recovery remove what has its final name, the new indexes too.
+                // Sync this rename first. If the `.log.swap` file survived a crash, recovery would delete the renamed
+                // indexes as replaced files.
                 fs.sync_dir(&self.directory)?;
             }
         }

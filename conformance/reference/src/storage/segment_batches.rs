@@ -1,7 +1,7 @@
-//! The batches of a log file, one after the other, with a bounded part of the file in memory.
+//! Iterates over the batches in a log file, with only a bounded part of the file in memory.
 //!
-//! A walk ends at the end of the range or at the first bytes that are no whole batch, which is an error with their
-//! position: whether that is the end of the log (after an unclean stop) or a corruption is for the caller to say.
+//! An incomplete or malformed batch ends the iteration with an error that gives its position. The caller decides
+//! whether that means corruption or a partial write before an unclean shutdown.
 
 use std::path::{Path, PathBuf};
 
@@ -9,22 +9,22 @@ use super::batch_reader::{BatchReader, LogBatch};
 use super::fs::FileSystem;
 use super::log_error::LogError;
 
-/// How much is read at once; a larger batch is read whole.
+/// The number of bytes per read. A larger batch is still read whole.
 const CHUNK_BYTES: usize = 64 << 10;
-/// Offset and length: what must be there to know the size of a batch.
+/// The size of the offset and length fields, which must be read to find a batch's size.
 const OVERHEAD_BYTES: usize = 12;
 
-/// A batch and where it is in its file.
+/// A batch and its position in the log file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredBatch {
-    /// The position of its first byte.
+    /// The position of the batch's first byte.
     pub position: u64,
-    /// The batch.
+    /// The encoded batch.
     pub bytes: Vec<u8>,
 }
 
 impl StoredBatch {
-    /// The batch, to be looked into. `path` is for the error.
+    /// Parses the batch's header. `path` is used only in errors.
     pub fn view(&self, path: &Path) -> Result<LogBatch<'_>, LogError> {
         match BatchReader::new(&self.bytes).next() {
             Some(Ok(batch)) if batch.size() == self.bytes.len() => Ok(batch),
@@ -34,27 +34,27 @@ impl StoredBatch {
     }
 }
 
-/// A walk over the batches between two positions.
+/// An iterator over the batches between two file positions.
 #[derive(Debug)]
 pub struct SegmentBatches<'a> {
     fs: &'a dyn FileSystem,
     path: PathBuf,
-    /// Where the next batch starts.
+    /// The file position of the next batch.
     position: u64,
     end: u64,
-    /// What was read from `position` on.
+    /// The bytes read ahead from `position`.
     buffer: Vec<u8>,
     failed: bool,
 }
 
 impl<'a> SegmentBatches<'a> {
-    /// The batches from `start`, where one starts, to `end`.
+    /// Iterates from `start`, which must be a batch boundary, to `end`.
     #[must_use]
     pub fn new(fs: &'a dyn FileSystem, path: &Path, start: u64, end: u64) -> Self {
         Self { fs, path: path.to_owned(), position: start, end, buffer: Vec::new(), failed: false }
     }
 
-    /// Where the next batch starts, or the first bytes that are none.
+    /// The position of the next batch. After an error, it is the position of the invalid bytes.
     #[must_use]
     pub const fn position(&self) -> u64 {
         self.position
@@ -98,7 +98,7 @@ impl<'a> SegmentBatches<'a> {
 }
 
 impl Iterator for SegmentBatches<'_> {
-    /// An error is the last item.
+    /// Iteration ends after an error.
     type Item = Result<StoredBatch, LogError>;
 
     fn next(&mut self) -> Option<Self::Item> {

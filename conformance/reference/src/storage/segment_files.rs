@@ -1,62 +1,62 @@
-//! The names of a partition's files (Kafka's `LogFileUtils`): the base offset in twenty digits, what it is, and in
-//! which state of a swap or a deletion.
+//! The names of a partition's files (Kafka's `LogFileUtils`). A name consists of the base offset in 20 digits, an
+//! extension, and an optional suffix for a swap or deletion in progress.
 //!
-//! | Name | What |
+//! | Name | Contents |
 //! | --- | --- |
-//! | `00000000000000000042.log` | the batches of the segment that starts at 42 |
-//! | `….index`, `….timeindex`, `….txnindex` | its indexes |
-//! | `….snapshot` | the producers as they were before offset 42 |
-//! | `….log.cleaned` | written by a cleaner that has not finished |
-//! | `….log.swap` | finished, and about to take the place of others |
-//! | `….log.deleted` | waits for its removal |
+//! | `00000000000000000042.log` | the batches of the segment with base offset 42 |
+//! | `….index`, `….timeindex`, `….txnindex` | the segment's indexes |
+//! | `….snapshot` | the producer state for the log below offset 42 |
+//! | `….log.cleaned` | a segment that the cleaner is still writing |
+//! | `….log.swap` | a complete cleaned segment that is about to replace others |
+//! | `….log.deleted` | a segment that will be unlinked |
 //!
-//! Everything else in the directory is none of the log's, and is left alone.
+//! The log ignores all other files in its directory.
 
 use std::path::{Path, PathBuf};
 
 use super::names::Offset;
 
-/// What a file holds.
+/// The type of a file, given by its extension.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FileKind {
-    /// The batches.
+    /// The log file, which has the batches.
     Log,
     /// The offset index.
     OffsetIndex,
     /// The time index.
     TimeIndex,
-    /// The aborted transactions.
+    /// The index of aborted transactions.
     TransactionIndex,
-    /// The producers.
+    /// A snapshot of the producer state.
     Snapshot,
 }
 
-/// Where a file is in a swap or a deletion.
+/// A file's stage in a swap or deletion, given by its suffix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FileStage {
-    /// In use.
+    /// The file is in use, and has no suffix.
     Final,
-    /// Being written by the cleaner.
+    /// The cleaner is writing the file (`.cleaned`).
     Cleaned,
-    /// Complete, to be renamed to its final name.
+    /// The file is complete and will get its final name (`.swap`).
     Swap,
-    /// To be removed.
+    /// The file will be unlinked (`.deleted`).
     Deleted,
 }
 
 /// The name of one file of a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileName {
-    /// The base offset; for a snapshot the offset that it stands before.
+    /// The segment's base offset. A snapshot covers the log below this offset.
     pub base_offset: Offset,
-    /// What is in it.
+    /// The file's type.
     pub kind: FileKind,
-    /// Where in its life it is.
+    /// The file's stage in a swap or deletion.
     pub stage: FileStage,
 }
 
 impl FileKind {
-    /// The files of a segment: a swap moves these four, in this order.
+    /// The four files of a segment, in the order in which a swap renames them.
     pub const OF_A_SEGMENT: [Self; 4] = [Self::Log, Self::OffsetIndex, Self::TimeIndex, Self::TransactionIndex];
 
     const fn extension(self) -> &'static str {
@@ -86,19 +86,19 @@ impl FileStage {
 }
 
 impl FileName {
-    /// The name of a file in use.
+    /// Creates a name without a suffix.
     #[must_use]
     pub const fn new(base_offset: Offset, kind: FileKind) -> Self {
         Self { base_offset, kind, stage: FileStage::Final }
     }
 
-    /// The same file at another stage.
+    /// Returns the name with the suffix of `stage`.
     #[must_use]
     pub const fn at(self, stage: FileStage) -> Self {
         Self { stage, ..self }
     }
 
-    /// Reads a name; `None` for one that no log writes.
+    /// Parses a file name. Returns `None` if it is not the name of a segment file or snapshot.
     #[must_use]
     pub fn parse(name: &str) -> Option<Self> {
         let stages = [FileStage::Cleaned, FileStage::Swap, FileStage::Deleted];
@@ -114,7 +114,7 @@ impl FileName {
         Some(Self { base_offset: Offset(digits.parse().ok()?), kind, stage })
     }
 
-    /// Where it is.
+    /// The file's path in `directory`.
     #[must_use]
     pub fn path(self, directory: &Path) -> PathBuf {
         directory.join(format!("{:020}.{}{}", self.base_offset.0, self.kind.extension(), self.stage.suffix()))

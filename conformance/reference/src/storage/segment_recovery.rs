@@ -1,9 +1,9 @@
-//! Making a segment's indexes anew from its log file, and finding where its valid batches end (Kafka's
+//! Rebuilds a segment's indexes from its log file, and finds the end of its valid batches (Kafka's
 //! `LogSegment#recover`).
 //!
-//! A rebuilt index that a stop left half done looks like a sparse one, and an empty transaction index like that of a segment
-//! without aborted transactions. So the offset index has no name on the disk while this goes on: a segment without one is
-//! rebuilt when it is opened.
+//! A crash during the rebuild must be detectable. A partial index looks like a sparse one, and an empty transaction
+//! index looks like a segment without aborted transactions. The offset index therefore has a temporary name until the
+//! rebuild is complete, and opening a log rebuilds any segment that lacks an offset index.
 
 use std::path::Path;
 use std::sync::OnceLock;
@@ -24,9 +24,8 @@ use super::time_index::TimeIndex;
 use super::transaction_index::TransactionIndex;
 
 impl Segment {
-    /// The segment of a log file whose indexes are empty and to be filled by [`Self::recover`]. Until
-    /// [`Self::finish_rebuild`] it has no offset index on the disk, so that a stop in between is noticed, and not taken for
-    /// a segment whose indexes are sparse and that has no aborted transaction.
+    /// Opens a segment with empty indexes, which [`Self::recover`] then fills. The offset index has a temporary name
+    /// until [`Self::finish_rebuild`], so a crash in between causes another rebuild.
     pub fn rebuild(fs: &dyn FileSystem, directory: &Path, base: Offset, config: &LogConfig) -> Result<Self, LogError> {
         let path = |kind| FileName::new(base, kind).path(directory);
         let max_bytes = config.segment_index_bytes;
@@ -49,7 +48,7 @@ impl Segment {
         })
     }
 
-    /// Makes the rebuilt files durable, and gives the offset index its name at last.
+    /// Syncs the rebuilt files, and then gives the offset index its final name.
     pub fn finish_rebuild(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         self.flush(fs)?;
         fs.sync_dir(&self.directory)?;
@@ -59,8 +58,8 @@ impl Segment {
         Ok(fs.sync_dir(&self.directory)?)
     }
 
-    /// Checks every batch from the first, rebuilds the indexes and folds the producers and leaders in, as far as the
-    /// batches are valid. How many bytes follow, for [`Self::cut_tail`].
+    /// Replays the segment up to its first invalid batch, rebuilding the indexes and updating `producers` and `epochs`.
+    /// Returns the number of remaining bytes, which [`Self::cut_tail`] removes.
     pub fn recover(
         &mut self,
         fs: &dyn FileSystem,
@@ -81,7 +80,7 @@ impl Segment {
                 break;
             }
             if let LogBatch::V2(v2) = &view {
-                // A producer's batch that cannot be understood is not valid either.
+                // A batch that cannot be applied to the producer state, such as a malformed marker, is invalid too.
                 let Ok(completed) = producers.append(AppendOrigin::Replay, v2) else { break };
                 if let Some(completed) = completed {
                     self.end_transaction(fs, producers, &completed)?;
@@ -98,7 +97,7 @@ impl Segment {
         Ok(whole - self.size)
     }
 
-    /// Cuts the file where [`Self::recover`] found the first invalid batch.
+    /// Truncates the log file at the first invalid batch that [`Self::recover`] found.
     pub fn cut_tail(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
         let path = self.path(FileKind::Log);
         if fs.len(&path)? > self.size {

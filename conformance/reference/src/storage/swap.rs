@@ -1,16 +1,17 @@
-//! Putting a cleaned segment in place of the segments that it was made of (docs/compaction.md 2.7; Kafka's
+//! Replaces a group of segments with their cleaned segment (docs/compaction.md 2.7; Kafka's
 //! `LocalLog#replaceSegments`).
 //!
 //! ```text
-//! 1  .cleaned files are complete and synced, and their names are
-//! 2  .cleaned -> .swap              from here on a crash finishes the swap instead of undoing it
-//! 3  old files -> .deleted          ascending
-//! 4  .swap -> final names           the log file first: until then a recovery takes the rest for replaced
+//! 1  sync the .cleaned files
+//! 2  .cleaned -> .swap        after this, recovery finishes the swap instead of undoing it
+//! 3  old files -> .deleted    in offset order
+//! 4  .swap -> final names     the log file first, or recovery would delete the new indexes as replaced
 //! ```
 //!
-//! Between the steps, and after each old segment, the directory is synced. Kafka does it once, after step 4, and trusts that a journal keeps the order of
-//! renames; without a journal old files could be gone that no `.swap` replaces, or come back beside it, or a
-//! later one be gone while an earlier one comes back. What is on the disk at a crash between steps is the same.
+//! The directory is synced after each step and after each old segment. Kafka syncs it only after step 4, and relies on
+//! the file system's journal to keep renames in order. Without a journal, old segments could vanish with no `.swap` to
+//! replace them, reappear beside it, or survive while a later one is gone. With a journal, both approaches leave the
+//! same files after a crash between steps.
 
 use super::log::Log;
 use super::log_error::LogError;
@@ -20,8 +21,10 @@ use super::segment::Segment;
 use super::segment_files::FileStage;
 
 impl Log {
-    /// Replaces the segments of these bases by `cleaned`, which is at stage `.cleaned` and whose base is the first of them.
-    /// Those that retention has removed meanwhile are passed over.
+    /// Replaces the segments with the base offsets in `old` by `cleaned`. Segments that retention has already deleted
+    /// are skipped.
+    ///
+    /// `cleaned` must have the `.cleaned` suffix and the first base offset in `old`.
     pub fn replace_segments(&mut self, mut cleaned: Segment, old: &[Offset], now: Millis) -> Result<(), LogError> {
         let fs = self.fs.clone();
         cleaned.flush(&*fs)?;
@@ -31,12 +34,13 @@ impl Log {
         fs.sync_dir(&self.directory)?;
         let base = cleaned.base();
         let mut old: Vec<_> = old.to_vec();
+        // Mutant: deletes the newest segment first, so a crash can keep an old value while its tombstone is gone.
         if self.rules.cleaner.slips(Mutation::OldFilesDeletedLastFirst) {
             old.reverse();
         }
         for offset in &old {
             if let Some(segment) = self.segments.remove(offset) {
-                // The segment of the same base lives on, and with it the snapshot.
+                // The cleaned segment takes over the first base offset, so keep the producer snapshot at that offset.
                 self.delete_segment(segment, now, *offset != base)?;
                 fs.sync_dir(&self.directory)?;
             }

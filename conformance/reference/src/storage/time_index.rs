@@ -1,8 +1,10 @@
-//! The time index of a segment (Kafka's `TimeIndex`): up to which offset no record is later than a time.
+//! A segment's time index (Kafka's `TimeIndex`). An entry guarantees that no record up to its offset has a later
+//! timestamp.
 //!
-//! An entry has 12 bytes: a timestamp (i64), and the last offset of the batch that has it, less the segment's base (i32).
-//! Timestamps rise strictly; an entry that would not rise is left out. Stamping a batch with a horizon does not change
-//! its max timestamp, so it changes nothing here (docs/compaction.md 1.6).
+//! An entry has 12 bytes: a timestamp (i64), and the last offset of the batch with that timestamp, relative to the
+//! segment's base offset (i32). Timestamps strictly increase, and entries that would break that order are omitted.
+//! Setting a delete horizon does not change a batch's max timestamp, so it does not affect this index
+//! (docs/compaction.md 1.6).
 
 use std::path::{Path, PathBuf};
 
@@ -11,19 +13,19 @@ use super::log_error::LogError;
 use super::names::{Millis, Offset};
 use super::offset_index::relative_offset;
 
-/// The bytes of an entry.
+/// The size of one entry.
 pub const ENTRY_BYTES: usize = 12;
 
-/// An entry: the largest timestamp so far, and the last offset of the batch that brought it.
+/// An entry in the time index.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TimestampOffset {
-    /// The timestamp.
+    /// The largest timestamp in the segment so far.
     pub timestamp: Millis,
-    /// The last offset of its batch.
+    /// The last offset of the first batch with that timestamp.
     pub offset: Offset,
 }
 
-/// The time index of one segment: its entries, and the file that has the same.
+/// One segment's time index, held in memory and written through to its file.
 #[derive(Debug, Clone)]
 pub struct TimeIndex {
     path: PathBuf,
@@ -33,13 +35,13 @@ pub struct TimeIndex {
 }
 
 impl TimeIndex {
-    /// An empty index, with an empty file.
+    /// Creates an empty index and its file.
     pub fn create(fs: &dyn FileSystem, path: &Path, base: Offset, max_bytes: usize) -> Result<Self, FsError> {
         fs.create(path)?;
         Ok(Self { path: path.to_owned(), base, max_entries: max_bytes / ENTRY_BYTES, entries: Vec::new() })
     }
 
-    /// Reads an index. Whatever cannot have been written by [`Self::maybe_append`] is an error, and the repair is to
+    /// Loads an index. Fails on any contents that [`Self::maybe_append`] could not have written. The caller should then
     /// rebuild the index from the log file.
     pub fn open(fs: &dyn FileSystem, path: &Path, base: Offset, max_bytes: usize) -> Result<Self, LogError> {
         let bytes = fs::read_all(fs, path)?;
@@ -64,32 +66,33 @@ impl TimeIndex {
         Ok(index)
     }
 
-    /// The entries, from the first.
+    /// The entries, in timestamp order.
     #[must_use]
     pub fn entries(&self) -> &[TimestampOffset] {
         &self.entries
     }
 
-    /// The last entry: the largest timestamp of the segment, once it is closed.
+    /// The last entry. In a closed segment, it has the segment's largest timestamp.
     #[must_use]
     pub fn last(&self) -> Option<TimestampOffset> {
         self.entries.last().copied()
     }
 
-    /// Whether another entry has no place. The last place is kept for the entry that closes the segment
+    /// True if at most one slot is free. That slot is reserved for the entry written when the segment is closed
     /// (`TimeIndex#isFull`).
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.entries.len() + 1 >= self.max_entries
     }
 
-    /// The bytes of the file.
+    /// The size of the file in bytes.
     #[must_use]
     pub fn size(&self) -> u64 {
         (self.entries.len() * ENTRY_BYTES) as u64
     }
 
-    /// Adds an entry if it has a later timestamp than the last. `closing` takes the place that is kept for it.
+    /// Adds an entry if there is room and its timestamp is later than the last one. If `closing` is true, it may use
+    /// the reserved slot.
     pub fn maybe_append(&mut self, fs: &dyn FileSystem, entry: TimestampOffset, closing: bool) -> Result<(), FsError> {
         let Some(relative) = relative_offset(self.base, entry.offset) else { return Ok(()) };
         let full = if closing { self.entries.len() >= self.max_entries } else { self.is_full() };
@@ -103,14 +106,14 @@ impl TimeIndex {
         Ok(())
     }
 
-    /// The last entry whose timestamp is at or before `timestamp`: a look-up by time starts after it.
+    /// The last entry at or before `timestamp`. A lookup by timestamp starts scanning the log there.
     #[must_use]
     pub fn lookup(&self, timestamp: Millis) -> Option<TimestampOffset> {
         let after = self.entries.partition_point(|entry| entry.timestamp <= timestamp);
         after.checked_sub(1).and_then(|nth| self.entries.get(nth)).copied()
     }
 
-    /// Drops the entries of `offset` and above.
+    /// Removes the entries at or above `offset`.
     pub fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), FsError> {
         let kept = self.entries.partition_point(|entry| entry.offset < offset);
         self.entries.truncate(kept);
@@ -122,7 +125,7 @@ impl TimeIndex {
         fs.sync(&self.path)
     }
 
-    /// Follows a rename of the file.
+    /// Updates the path after the file was renamed.
     pub(super) fn moved_to(&mut self, path: PathBuf) {
         self.path = path;
     }

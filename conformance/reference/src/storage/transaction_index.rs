@@ -1,8 +1,9 @@
-//! The transaction index of a segment (Kafka's `TransactionIndex`): the aborted transactions whose marker it holds.
+//! A segment's transaction index, which lists the aborted transactions whose marker is in the segment (Kafka's
+//! `TransactionIndex`).
 //!
-//! An entry has 34 bytes (docs/compaction.md 3.2): version (i16, 0), producer id, first offset, last offset (that of the
-//! ABORT marker), last stable offset as it was once the marker was written (i64 each). Last offsets rise strictly. There is
-//! a file only if there is an entry.
+//! An entry has 34 bytes (docs/compaction.md 3.2). An i16 version (0) precedes four i64 fields: the producer id, the
+//! first offset, the ABORT marker's offset, and the last stable offset after that marker. Marker offsets strictly
+//! increase. The file is created with its first entry.
 
 use std::path::{Path, PathBuf};
 
@@ -11,11 +12,11 @@ use super::log_error::LogError;
 use super::names::{Offset, ProducerId};
 use super::transaction_tracker::{AbortedTxn, collect_aborted};
 
-/// The bytes of an entry.
+/// The size of one entry.
 pub const ENTRY_BYTES: usize = 34;
 
 impl AbortedTxn {
-    /// Kafka's bytes.
+    /// Encodes the entry in Kafka's format.
     #[must_use]
     pub fn to_bytes(self) -> [u8; ENTRY_BYTES] {
         let mut bytes = [0; ENTRY_BYTES];
@@ -27,7 +28,7 @@ impl AbortedTxn {
         bytes
     }
 
-    /// Reads Kafka's bytes; `None` if they are of another version.
+    /// Decodes an entry in Kafka's format. Returns `None` if its version is not 0.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; ENTRY_BYTES]) -> Option<Self> {
         let (version, body) = bytes.split_first_chunk::<2>()?;
@@ -41,16 +42,16 @@ impl AbortedTxn {
     }
 }
 
-/// What a search in one segment's index found.
+/// The result of searching one segment's transaction index.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AbortedSearch {
     /// The transactions that overlap the range.
     pub transactions: Vec<AbortedTxn>,
-    /// Whether no later segment can have another one.
+    /// True if later segments cannot have another match.
     pub is_complete: bool,
 }
 
-/// The transaction index of one segment: its entries, and the file that has the same.
+/// One segment's transaction index, held in memory and written through to its file.
 #[derive(Debug, Clone)]
 pub struct TransactionIndex {
     path: PathBuf,
@@ -58,13 +59,14 @@ pub struct TransactionIndex {
 }
 
 impl TransactionIndex {
-    /// An empty index. A file of that name is removed; the first entry makes one.
+    /// Creates an empty index, and removes any existing file at `path`. The first append creates the file.
     pub fn create(fs: &dyn FileSystem, path: &Path) -> Result<Self, FsError> {
         fs::remove_if_exists(fs, path)?;
         Ok(Self { path: path.to_owned(), entries: Vec::new() })
     }
 
-    /// Reads an index, which may have no file. `base` is the segment's base: no marker lies below it.
+    /// Loads an index. A missing file has no entries. Fails if the file is corrupt, for example if a marker is below
+    /// the segment's `base` offset.
     pub fn open(fs: &dyn FileSystem, path: &Path, base: Offset) -> Result<Self, LogError> {
         let bytes = if fs.exists(path)? { fs::read_all(fs, path)? } else { Vec::new() };
         let mut index = Self { path: path.to_owned(), entries: Vec::new() };
@@ -94,7 +96,7 @@ impl TransactionIndex {
         &self.entries
     }
 
-    /// Adds an entry, if its marker comes after that of the last one.
+    /// Adds an entry. Fails unless its marker is after the last entry's marker.
     pub fn append(&mut self, fs: &dyn FileSystem, entry: AbortedTxn) -> Result<(), LogError> {
         if self.entries.last().is_some_and(|last| entry.last_offset <= last.last_offset) {
             let position = (self.entries.len() * ENTRY_BYTES) as u64;
@@ -108,8 +110,8 @@ impl TransactionIndex {
         Ok(())
     }
 
-    /// The transactions that overlap `[from, upper_bound)`: whose marker is at or after `from`, and whose data begin
-    /// before `upper_bound` (`TransactionIndex#collectAbortedTxns`).
+    /// Finds the transactions that overlap `[from, upper_bound)`: they start before `upper_bound`, and their marker is
+    /// at or after `from` (`TransactionIndex#collectAbortedTxns`).
     #[must_use]
     pub fn collect(&self, from: Offset, upper_bound: Offset) -> AbortedSearch {
         let mut transactions = Vec::new();
@@ -117,7 +119,7 @@ impl TransactionIndex {
         AbortedSearch { transactions, is_complete }
     }
 
-    /// Drops the entries whose marker is at `offset` or above.
+    /// Removes the entries whose marker is at or above `offset`.
     pub fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), FsError> {
         let kept = self.entries.partition_point(|entry| entry.last_offset < offset);
         if kept == self.entries.len() {
@@ -132,7 +134,7 @@ impl TransactionIndex {
         if self.entries.is_empty() && !fs.exists(&self.path)? { Ok(()) } else { fs.sync(&self.path) }
     }
 
-    /// Follows a rename of the file.
+    /// Updates the path after the file was renamed.
     pub(super) fn moved_to(&mut self, path: PathBuf) {
         self.path = path;
     }

@@ -1,8 +1,8 @@
-//! What a pass knows of the transactions whose batches it reads (docs/compaction.md 3.1; Kafka's
-//! `CleanedTransactionMetadata`).
+//! Tracks transactions while the cleaner scans a log (docs/compaction.md 3.1; Kafka's `CleanedTransactionMetadata`).
 //!
-//! It is told every batch in order, and answers whether the batch can be discarded: data of an aborted transaction, and a
-//! marker none of whose data this pass has seen. *Data* are batches, with records or without.
+//! The tracker receives every batch in order, and reports whether it is discardable. Aborted data is discardable, and
+//! so is a marker if the scan has seen no data of its transaction. Empty batches count as data, because replaying one
+//! opens a transaction that only the marker can close.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
@@ -15,23 +15,23 @@ use super::mutation::Mutation;
 use super::names::{Offset, ProducerId};
 use super::rules::Rules;
 
-/// An aborted transaction, as the index of the segment with its marker has it (34 bytes there).
+/// An aborted transaction. It is stored in the transaction index of the segment that has its marker.
 ///
-/// The order is that in which a pass learns of them: by first offset.
+/// Entries sort by first offset, which is the order in which a scan reaches them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct AbortedTxn {
-    /// The offset of its first record.
+    /// The offset of the transaction's first record.
     pub first_offset: Offset,
-    /// Who wrote it.
+    /// The transaction's producer.
     pub producer_id: ProducerId,
-    /// The offset of its marker.
+    /// The offset of the ABORT marker.
     pub last_offset: Offset,
-    /// The last stable offset once its marker was written: no transaction of a later entry began below it.
+    /// The last stable offset just after the marker was written. No later entry has a first offset below it.
     pub last_stable_offset: Offset,
 }
 
-/// Adds the entries of one segment's index that a reader of [`from`, `upper_bound`) needs. True when no later segment
-/// can hold another one (Kafka's `TransactionIndex#collectAbortedTxns`).
+/// Adds to `found` the entries of one segment's index that overlap `[from, upper_bound)`. Returns true if later
+/// segments cannot have another match (Kafka's `TransactionIndex#collectAbortedTxns`).
 pub fn collect_aborted(index: &[AbortedTxn], from: Offset, upper_bound: Offset, found: &mut Vec<AbortedTxn>) -> bool {
     for entry in index {
         if entry.last_offset >= from && entry.first_offset < upper_bound {
@@ -44,48 +44,50 @@ pub fn collect_aborted(index: &[AbortedTxn], from: Offset, upper_bound: Offset, 
     false
 }
 
-/// A pass's knowledge of transactions.
+/// The state of the transactions at the cleaner's position in the log.
 #[derive(Debug, Clone)]
 pub struct TransactionTracker {
-    /// How many bytes the records of a control batch may have when they are decompressed.
+    /// The limit on a control batch's decompressed size in bytes.
     limit: usize,
-    /// Not reached yet.
+    /// The aborted transactions that the scan has not reached yet.
     ahead: BinaryHeap<Reverse<AbortedTxn>>,
-    /// Reached, its marker not read yet; and whether data of it were seen.
+    /// The aborted transactions whose start the scan has passed, but not their marker. The flag is true if it has seen
+    /// their data.
     aborted: BTreeMap<ProducerId, (AbortedTxn, bool)>,
-    /// Producers with data that are not aborted, their marker not read yet.
+    /// The producers with committed transactional data whose marker the scan has not reached yet.
     committed: BTreeSet<ProducerId>,
-    /// Entries whose data this pass saw, for the index of the output segment.
+    /// The aborted transactions that still had data, and so need an entry in the cleaned segment's index.
     retained: Vec<AbortedTxn>,
 }
 
 impl TransactionTracker {
-    /// One that knows of nothing.
+    /// Creates an empty tracker with the default decompression limit.
     #[must_use]
     pub fn new() -> Self {
         Self::within(DEFAULT_LIMIT)
     }
 
-    /// One that knows of nothing, and decompresses control batches into at most `limit` bytes.
+    /// Creates an empty tracker that decompresses a control batch to at most `limit` bytes.
     #[must_use]
     pub fn within(limit: usize) -> Self {
         let (aborted, committed) = (BTreeMap::new(), BTreeSet::new());
         Self { limit, ahead: BinaryHeap::new(), aborted, committed, retained: Vec::new() }
     }
 
-    /// Tells it of aborted transactions. One that it knows of already may be told again.
+    /// Adds aborted transactions from a transaction index. Duplicates are allowed.
     pub fn add(&mut self, aborted: impl IntoIterator<Item = AbortedTxn>) {
         self.ahead.extend(aborted.into_iter().map(Reverse));
     }
 
-    /// Tells it the next batch. Answers whether the batch can be discarded as far as transactions go.
+    /// Processes the next batch. Returns true for aborted data, for a marker whose transaction had no data in this
+    /// scan, and for an empty control batch.
     pub fn read(&mut self, batch: &LogBatch<'_>, rules: Rules) -> Result<bool, BatchError> {
         while let Some(Reverse(entry)) = self.ahead.peek() {
             if entry.first_offset > batch.last_offset() {
                 break;
             }
             if let Some(Reverse(entry)) = self.ahead.pop() {
-                // An entry that comes for the second time finds its producer there and is dropped.
+                // A duplicate entry finds its producer already present, and is ignored.
                 self.aborted.entry(entry.producer_id).or_insert((entry, false));
             }
         }
@@ -96,6 +98,7 @@ impl TransactionTracker {
         if !batch.is_transactional() {
             return false;
         }
+        // Mutant: `EmptyBatchesAreNoData` lets a marker expire while an empty batch of its transaction remains.
         let counts = !(rules.slips(Mutation::EmptyBatchesAreNoData) && batch.is_empty());
         if let Some((_, saw_data)) = self.aborted.get_mut(&batch.producer_id()) {
             *saw_data |= counts;
@@ -110,32 +113,40 @@ impl TransactionTracker {
     fn read_control(&mut self, batch: &LogBatch<'_>, rules: Rules) -> Result<bool, BatchError> {
         let records = batch.records_within(self.limit)?;
         let Some(record) = records.first() else {
+            // Mutant: assumes that every control batch has a record.
             if rules.slips(Mutation::EmptyControlBatchRead) {
                 return Err(BatchError::new(0, Fault::Control("batch has no record")));
             }
+            // An earlier round has already removed the marker's record (KAFKA-7467).
             return Ok(true);
         };
         Ok(match ControlType::of(record)? {
             ControlType::Abort => match self.aborted.remove(&batch.producer_id()) {
+                // Consumers could read the aborted data until this round, so keep both the marker and its index entry.
                 Some((entry, true)) => {
                     // A second pass over a chunk can pair this marker with a later transaction.
                     let later = rules.slips(Mutation::ChunkFilteredTwice) && entry.last_offset > batch.last_offset();
                     if !later && !rules.slips(Mutation::AbortedEntryDropped) {
                         self.retained.push(entry);
                     }
+                    // Mutant: only `MarkerIgnoresData` makes this marker discardable.
                     rules.slips(Mutation::MarkerIgnoresData)
                 }
+                // An earlier round removed all data, or there was none. The index entry is dropped, and the marker can
+                // start to expire.
                 _ => true,
             },
             ControlType::Commit => {
+                // Committed data needs its marker, or the transaction would look open after a replay.
                 let saw_data = self.committed.remove(&batch.producer_id());
                 !saw_data
             }
+            // Other control records are kept forever, except by the mutant.
             ControlType::Other(_) => rules.slips(Mutation::OtherControlDiscarded),
         })
     }
 
-    /// The entries for the index of the segment that was written since the last call, in the order of their markers.
+    /// Removes and returns the transaction index entries collected since the last call, in marker order.
     pub fn take_retained(&mut self) -> Vec<AbortedTxn> {
         std::mem::take(&mut self.retained)
     }

@@ -1,14 +1,14 @@
-//! Reading bytes front to back: fixed-width big-endian numbers, and zig-zag variable-length ones (docs/compaction.md
-//! 1.3; Kafka's `ByteUtils#readVarint`, `#readVarlong`).
+//! Reads big-endian integers, and reads and writes zig-zag varints (docs/compaction.md 1.3; Kafka's
+//! `ByteUtils#readVarint`, `#readVarlong`).
 
 use super::error::{BatchError, Fault};
 
-/// The most bytes of a 32-bit number of variable length.
+/// The maximum encoded size of a 32-bit varint.
 pub const MAX_VARINT_BYTES: usize = 5;
-/// The most bytes of a 64-bit number of variable length.
+/// The maximum encoded size of a 64-bit varint.
 pub const MAX_VARLONG_BYTES: usize = 10;
 
-/// Bytes, and how far they were read.
+/// A read position in a byte slice.
 #[derive(Debug, Clone)]
 pub struct Cursor<'a> {
     bytes: &'a [u8],
@@ -16,31 +16,31 @@ pub struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// From the first byte on.
+    /// Creates a cursor at the start of `bytes`.
     #[must_use]
     pub const fn new(bytes: &'a [u8]) -> Self {
         Self { bytes, position: 0 }
     }
 
-    /// How many bytes were read.
+    /// The number of bytes read so far.
     #[must_use]
     pub const fn position(&self) -> usize {
         self.position
     }
 
-    /// How many bytes are left.
+    /// The number of unread bytes.
     #[must_use]
     pub const fn left(&self) -> usize {
         self.bytes.len().saturating_sub(self.position)
     }
 
-    /// An error at the next byte.
+    /// Creates an error at the current position.
     #[must_use]
     pub(crate) const fn fault(&self, fault: Fault) -> BatchError {
         BatchError::new(self.position, fault)
     }
 
-    /// The next `count` bytes.
+    /// Reads the next `count` bytes. Fails if fewer are left.
     pub fn take(&mut self, count: usize) -> Result<&'a [u8], BatchError> {
         let rest = self.bytes.get(self.position..).unwrap_or_default();
         let taken =
@@ -56,40 +56,40 @@ impl<'a> Cursor<'a> {
         Ok(array)
     }
 
-    /// The next byte.
+    /// Reads a signed byte.
     pub fn i8(&mut self) -> Result<i8, BatchError> {
         self.array().map(i8::from_be_bytes)
     }
 
-    /// The next two bytes.
+    /// Reads a big-endian `i16`.
     pub fn i16(&mut self) -> Result<i16, BatchError> {
         self.array().map(i16::from_be_bytes)
     }
 
-    /// The next four bytes.
+    /// Reads a big-endian `i32`.
     pub fn i32(&mut self) -> Result<i32, BatchError> {
         self.array().map(i32::from_be_bytes)
     }
 
-    /// The next four bytes, without a sign.
+    /// Reads a big-endian `u32`.
     pub fn u32(&mut self) -> Result<u32, BatchError> {
         self.array().map(u32::from_be_bytes)
     }
 
-    /// The next eight bytes.
+    /// Reads a big-endian `i64`.
     pub fn i64(&mut self) -> Result<i64, BatchError> {
         self.array().map(i64::from_be_bytes)
     }
 
-    /// The next variable-length number of 32 bits. As in Kafka, a longer form of a number is taken for the number.
+    /// Reads a 32-bit zig-zag varint. Like Kafka, this accepts encodings that are longer than necessary.
     pub fn varint(&mut self) -> Result<i32, BatchError> {
         let raw = self.groups(MAX_VARINT_BYTES)?;
-        // Kafka shifts the fifth group out at the top of its 32 bits.
+        // Kafka silently drops the bits of the fifth byte that do not fit in 32 bits.
         let raw = u32::try_from(raw & u64::from(u32::MAX)).unwrap_or_default();
         Ok((raw >> 1).cast_signed() ^ -((raw & 1).cast_signed()))
     }
 
-    /// The next variable-length number of 64 bits.
+    /// Reads a 64-bit zig-zag varint.
     pub fn varlong(&mut self) -> Result<i64, BatchError> {
         let raw = self.groups(MAX_VARLONG_BYTES)?;
         Ok((raw >> 1).cast_signed() ^ -((raw & 1).cast_signed()))
@@ -97,7 +97,7 @@ impl<'a> Cursor<'a> {
 
     fn groups(&mut self, most: usize) -> Result<u64, BatchError> {
         let start = self.position;
-        // Most numbers are small: one byte.
+        // Fast path: most values fit in one byte.
         if let Some(byte) = self.bytes.get(start)
             && byte & 0x80 == 0
         {
@@ -115,7 +115,7 @@ impl<'a> Cursor<'a> {
         Err(BatchError::new(start, Fault::LongVarint(most)))
     }
 
-    /// A length and as many bytes; `None` for length -1. A length below -1 is null too, as it is to Kafka.
+    /// Reads a varint length and that many bytes. As in Kafka, any negative length means null.
     pub fn nullable(&mut self) -> Result<Option<&'a [u8]>, BatchError> {
         match usize::try_from(self.varint()?) {
             Ok(length) => self.take(length).map(Some),
@@ -124,30 +124,31 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// Appends a variable-length number of 32 bits.
+/// Appends a 32-bit zig-zag varint.
 pub fn put_varint(out: &mut Vec<u8>, number: i32) {
     put_groups(out, zig_zag(i64::from(number)));
 }
 
-/// Appends a variable-length number of 64 bits.
+/// Appends a 64-bit zig-zag varint.
 pub fn put_varlong(out: &mut Vec<u8>, number: i64) {
     put_groups(out, zig_zag(number));
 }
 
-/// How many bytes [`put_varint`] appends.
+/// The number of bytes that [`put_varint`] would append.
 #[must_use]
 pub const fn varint_bytes(number: i32) -> usize {
     varlong_bytes(number as i64)
 }
 
-/// How many bytes [`put_varlong`] appends.
+/// The number of bytes that [`put_varlong`] would append.
 #[must_use]
 pub const fn varlong_bytes(number: i64) -> usize {
     let bits = u64::BITS - zig_zag(number).leading_zeros();
     if bits == 0 { 1 } else { bits.div_ceil(7) as usize }
 }
 
-/// Small numbers of either sign become small ones. Of a number of 32 bits it is the same in 64.
+/// Maps values of small magnitude to small unsigned values. The result is the same for an `i32` and its `i64`
+/// extension.
 const fn zig_zag(number: i64) -> u64 {
     ((number << 1) ^ (number >> 63)).cast_unsigned()
 }
@@ -165,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_have_the_bytes_that_protocol_buffers_give_them() {
+    fn varints_match_the_protocol_buffers_encoding() {
         for (number, bytes) in [
             (0, "00"),
             (-1, "01"),
@@ -194,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_that_does_not_end_is_an_error_at_its_first_byte() {
+    fn an_unterminated_varint_is_an_error_at_its_first_byte() {
         let error = Cursor::new(&[0x80; 11]).varint().unwrap_err();
         assert_eq!((error.position, error.fault), (0, Fault::LongVarint(5)));
         assert_eq!(Cursor::new(&[0x80; 11]).varlong().unwrap_err().fault, Fault::LongVarint(10));

@@ -1,4 +1,4 @@
-//! The client on the reference (docs/consumers.md): the tables, and a client among brokers under chosen faults.
+//! Tests of the reference consumer (docs/consumers.md): its decision tables, and random schedules with faults.
 
 mod properties;
 mod tables;

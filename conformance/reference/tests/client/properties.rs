@@ -1,4 +1,5 @@
-//! What holds of a client under chosen faults (docs/consumers.md 6), and that the checker sees what does not.
+//! Checks the consumer's properties under random schedules (docs/consumers.md 6), and shows that known bugs violate
+//! them.
 
 use fencepost_reference::client::rules::{ResetPolicy, Rules};
 use proptest::prelude::*;
@@ -38,14 +39,14 @@ fn run(mut world: World, ops: &[Op]) -> Result<World, String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 3000, ..ProptestConfig::default() })]
 
-    /// P5-told and P5-calm under the strict rule, whatever elections there are.
+    /// The fixed variant satisfies `truncation-reported` and `no-false-truncation`, even with unclean elections.
     #[test]
-    fn whoever_loses_what_it_has_read_is_told_and_nobody_else(policy in policies(), ops in ops()) {
+    fn truncation_is_reported_exactly_when_consumed_records_are_lost(policy in policies(), ops in ops()) {
         let world = World::new(Rules::STRICT, policy, Elections::Any);
         prop_assert!(run(world, &ops).is_ok_and(|mut world| world.settle() == Ok(true)));
     }
 
-    /// P5-CL under the rules that there are: with clean elections nothing that was read is replaced, and nobody is told.
+    /// With clean elections, both variants satisfy `consumed-record-kept` and report no truncation.
     #[test]
     fn under_clean_elections_nothing_is_replaced(policy in policies(), ops in ops(), strict in any::<bool>()) {
         let rules = if strict { Rules::STRICT } else { Rules::KIP_320 };
@@ -55,7 +56,8 @@ proptest! {
     }
 }
 
-/// Broker 0 writes two records of epoch 0, of which broker 1 has one; it leads uncleanly, writes one, and the client reads.
+/// Broker 0 writes two records in epoch 0, and broker 1 copies one. Broker 1 wins an unclean election and writes a
+/// second record. The client then reads both of its records.
 fn replaced() -> Vec<Op> {
     vec![
         Op::Append(0),
@@ -70,9 +72,9 @@ fn replaced() -> Vec<Op> {
 }
 
 #[test]
-fn the_checker_sees_s15() {
+fn kip_320_misses_a_replaced_record_that_the_fixed_variant_reports() {
     let mut ops = replaced();
-    // The next fetch to 1 is lost. Broker 0, which never heard of 1, leads again and has as many records.
+    // The next fetch to broker 1 is lost. Broker 0 never followed it, and leads again with a log that is long enough.
     ops.extend([Op::Elect(0), Op::Append(0), Op::Hear(2)]);
     ops.extend((0..4).flat_map(|_| [Op::Serve(1), Op::Answer(1), Op::Serve(0), Op::Answer(0)]));
     let found = run(World::new(Rules::KIP_320, ResetPolicy::None, Elections::Any), &ops);
@@ -81,14 +83,16 @@ fn the_checker_sees_s15() {
     assert_eq!((strict.told, strict.setup().policy), (1, ResetPolicy::None));
 }
 
-/// A committed pair has the epoch of a record, and not that of the leader under which it was read. A new process that hears of a
-/// leader from before that asks one who never had the record, and is told that it is gone; under clean elections too.
+/// A commit has the last record's epoch, but not the current leader epoch. After a restart, stale metadata can
+/// therefore name an earlier leader that never had the record. That leader reports a truncation, even with clean
+/// elections.
 #[test]
-fn a_new_process_that_hears_of_an_earlier_leader_is_alarmed_for_nothing() {
+fn a_restarted_client_with_stale_metadata_reports_a_false_truncation() {
     let ops = [
         Op::Append(0),
         Op::Follow(1),
-        // Broker 2 has nothing, and nothing is committed. Then broker 1 leads, and commits the record of epoch 0.
+        // Broker 2 leads with an empty log while nothing is committed. Then broker 1 leads, and commits the record from
+        // epoch 0.
         Op::Elect(2),
         Op::Elect(1),
         Op::Follow(0),
@@ -97,7 +101,7 @@ fn a_new_process_that_hears_of_an_earlier_leader_is_alarmed_for_nothing() {
         Op::Exchange(0),
         Op::Restart,
         Op::HearOld(1),
-        // The other request is of the process before.
+        // Request 0 was sent before the restart, so skip it.
         Op::Exchange(1),
     ];
     for rules in [Rules::KIP_320, Rules::STRICT] {
@@ -106,10 +110,10 @@ fn a_new_process_that_hears_of_an_earlier_leader_is_alarmed_for_nothing() {
     }
 }
 
-/// KIP-320, as Kafka has it, takes the committed epoch for nothing that metadata could be older than; the strict rule waits for
-/// a leader of that epoch or a later one.
+/// Kafka ignores a committed epoch that arrives before the first metadata. The fixed variant waits for a leader with
+/// that epoch or a later one.
 #[test]
-fn a_new_process_takes_the_committed_epoch_for_seen() {
+fn only_the_fixed_variant_rejects_metadata_older_than_the_committed_epoch() {
     let ops = [
         Op::Elect(1),
         Op::Append(1),
@@ -118,7 +122,7 @@ fn a_new_process_takes_the_committed_epoch_for_seen() {
         Op::HearNow,
         Op::Exchange(0),
         Op::Restart,
-        // Broker 0, which led in epoch 0 and has heard of nothing since.
+        // This metadata names broker 0, which still acts as the leader of epoch 0.
         Op::HearOld(0),
         Op::Exchange(1),
     ];
@@ -129,7 +133,7 @@ fn a_new_process_takes_the_committed_epoch_for_seen() {
 }
 
 #[test]
-fn without_epochs_nobody_is_told() {
+fn a_client_without_epochs_misses_a_truncation() {
     let mut ops = replaced();
     ops.extend([Op::Elect(0), Op::Append(0), Op::Hear(2)]);
     ops.extend((0..4).flat_map(|_| [Op::Serve(1), Op::Answer(1), Op::Serve(0), Op::Answer(0)]));
@@ -138,7 +142,7 @@ fn without_epochs_nobody_is_told() {
 }
 
 #[test]
-fn the_schedules_get_somewhere() {
+fn the_shared_schedule_returns_records_without_a_truncation() {
     let mut world = World::new(Rules::STRICT, ResetPolicy::None, Elections::Any);
     for op in replaced() {
         world.step(&op).expect("nothing is broken");

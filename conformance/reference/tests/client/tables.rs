@@ -1,4 +1,4 @@
-//! The tables of docs/consumers.md, row by row.
+//! Tests each row of the decision tables in docs/consumers.md.
 
 use fencepost_reference::client::fetching::{Fetching, OnFetchReply, on_fetch_reply};
 use fencepost_reference::client::history::{Divergence, History, divergence};
@@ -23,7 +23,7 @@ fn leader(leader: BrokerId, epoch: i32) -> LeaderAndEpoch {
     LeaderAndEpoch { leader: Some(leader), epoch: Some(LeaderEpoch(epoch)) }
 }
 
-/// At 5, behind a record of epoch 3, under A in epoch 4.
+/// Returns a position at offset 5 with offset epoch 3, and leader A in epoch 4.
 fn position() -> Position {
     Position { offset: Offset(5), offset_epoch: Some(LeaderEpoch(3)), leader: leader(A, 4), topic: None }
 }
@@ -36,9 +36,9 @@ fn entries(epochs: &[(i32, i64)]) -> impl Iterator<Item = EpochEntry> {
     epochs.iter().map(|(epoch, start)| EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) })
 }
 
-/// 1.
+/// See docs/consumers.md 1.
 #[test]
-fn what_may_follow_a_state() {
+fn fetch_states_allow_only_kafkas_transitions() {
     let all = [Initializing, Fetches, AwaitReset, AwaitValidation];
     let may = |from: FetchState| all.into_iter().filter(|to| from.may_become(*to)).collect::<Vec<_>>();
     assert_eq!(may(Initializing), [Fetches, AwaitReset, AwaitValidation]);
@@ -47,9 +47,9 @@ fn what_may_follow_a_state() {
     assert_eq!(may(AwaitValidation), [Fetches, AwaitReset, AwaitValidation]);
 }
 
-/// 2, and 8 for another topic.
+/// See docs/consumers.md 2 and 8.
 #[test]
-fn which_metadata_are_taken() {
+fn metadata_is_accepted_unless_it_is_stale() {
     let rules = |topic| Rules { topic, ..Rules::STRICT };
     let takes = |rules, epoch: Option<i32>, topic| {
         let heard = Heard { leader: Some(A), epoch: epoch.map(LeaderEpoch), topic: TopicId(topic) };
@@ -64,9 +64,9 @@ fn which_metadata_are_taken() {
     assert!(takes(Rules::NO_EPOCH, Some(0), 2));
 }
 
-/// 2.
+/// See docs/consumers.md 2.
 #[test]
-fn what_a_leader_that_is_known_brings_about() {
+fn a_new_leader_or_epoch_starts_validation() {
     let on = |state, position: Option<&Position>, now| on_leader(Rules::STRICT, state, position, true, now);
     let here = position();
     assert_eq!(on(Fetches, Some(&here), leader(A, 4)), OnLeader::Ignore);
@@ -105,9 +105,9 @@ fn validated_with(
     on_validation_reply(rules, asked, reply)
 }
 
-/// 3.
+/// See docs/consumers.md 3.
 #[test]
-fn what_an_answer_to_a_validation_brings_about() {
+fn validation_responses_match_their_decision_table() {
     use OnValidationReply::{Fetch, MoveTo, Reset, Retry, Throw};
     let (java, strict) = (Rules::KIP_320, Rules::STRICT);
     let (none, earliest, latest) = (ResetPolicy::None, ResetPolicy::Earliest, ResetPolicy::Latest);
@@ -123,7 +123,7 @@ fn what_an_answer_to_a_validation_brings_about() {
         assert_eq!(validated(rules, none, Ok(end(3, 5))), Fetch);
         assert_eq!(validated(rules, earliest, Ok(end(3, 9))), Fetch);
     }
-    // S15.
+    // The leader returns a lower epoch that ends beyond the position. The Java client misses this truncation.
     assert_eq!(validated(java, none, Ok(end(1, 8))), Fetch);
     assert_eq!(validated(strict, none, Ok(end(1, 8))), Throw(None));
     assert_eq!(validated(strict, earliest, Ok(end(1, 8))), Reset(ResetStrategy::Earliest));
@@ -131,9 +131,9 @@ fn what_an_answer_to_a_validation_brings_about() {
     assert_eq!(validated(cannot_tell, none, Ok(EpochEnd::UNDEFINED)), Fetch);
 }
 
-/// 3: an answer is of the position with all its three parts.
+/// The offset, offset epoch and leader must all be unchanged (docs/consumers.md 3).
 #[test]
-fn an_answer_about_another_position_is_ignored() {
+fn a_response_for_another_position_is_ignored() {
     let sent = position();
     let history = History::default();
     let moved = [
@@ -160,9 +160,9 @@ fn an_answer_about_another_position_is_ignored() {
     assert_eq!(on(Fetches, &sent), OnValidationReply::Ignore);
 }
 
-/// 7: where one pair does not tell.
+/// See docs/consumers.md 7j.
 #[test]
-fn where_a_client_goes_that_cannot_know() {
+fn each_variant_guesses_an_unknown_divergence_differently() {
     use OnValidationReply::{MoveTo, Reset};
     for (unknown, goes) in [
         (UnknownDivergence::FirstLargerEpoch, MoveTo(Offset(5), Some(LeaderEpoch(1)))),
@@ -176,9 +176,9 @@ fn where_a_client_goes_that_cannot_know() {
     }
 }
 
-/// 7c.
+/// See docs/consumers.md 7c.
 #[test]
-fn a_history_finds_where_the_logs_part() {
+fn the_epoch_history_finds_the_divergence() {
     let part = |history: &[(i32, i64)], offset, answer| {
         let Divergence { offset, finished } =
             divergence(&History::from_entries(entries(history)), Offset(offset), answer);
@@ -196,9 +196,9 @@ fn a_history_finds_where_the_logs_part() {
     assert_eq!(asks, OnValidationReply::AskAt(Offset(2), Some(LeaderEpoch(1))));
 }
 
-/// 7a.
+/// See docs/consumers.md 7a.
 #[test]
-fn a_leader_sees_a_larger_epoch_below_the_offset() {
+fn a_leader_detects_a_later_epoch_below_the_fetch_offset() {
     let sees = |epochs: &[(i32, i64)], offset, last: Option<i32>| {
         let cache = EpochCache::from_entries(entries(epochs)).expect("a cache");
         detect_truncation(&cache, Offset(offset), last.map(LeaderEpoch)).is_err()
@@ -211,9 +211,9 @@ fn a_leader_sees_a_larger_epoch_below_the_offset() {
     assert!(!sees(&[(0, 0), (1, 1), (2, 2)], 3, None));
 }
 
-/// 4.
+/// See docs/consumers.md 4.
 #[test]
-fn what_an_answer_to_a_fetch_brings_about() {
+fn fetch_responses_match_their_decision_table() {
     use OnFetchReply::{AskForMetadata, FetchAgain, HandOut, Ignore, LeaveReplica, Reset, ThrowOutOfRange, Validate};
     let sent = position();
     let on = |rules, position: &Position, policy, from_follower, error| {
@@ -226,7 +226,7 @@ fn what_an_answer_to_a_fetch_brings_about() {
     let elsewhere = Position { leader: leader(B, 5), ..sent };
     assert_eq!(on(Rules::STRICT, &sent, none, false, None), HandOut);
     assert_eq!(on(Rules::KIP_320, &moved, none, false, None), Ignore);
-    // S16.
+    // Only the fixed variant ignores a late response from the previous leader.
     assert_eq!(on(Rules::KIP_320, &elsewhere, none, false, None), HandOut);
     assert_eq!(on(Rules::STRICT, &elsewhere, none, false, None), Ignore);
     for code in [
@@ -254,9 +254,9 @@ fn what_an_answer_to_a_fetch_brings_about() {
     }
 }
 
-/// 7c: without a policy the application is told what the history finds.
+/// This applies to a client without a reset policy (docs/consumers.md 7c).
 #[test]
-fn a_history_says_where_the_logs_part() {
+fn the_exception_has_the_divergence_from_the_epoch_history() {
     let kept = Rules { memory: fencepost_reference::client::rules::EpochMemory::Kept, ..Rules::STRICT };
     let asked = |history, answer| validated_with(kept, ResetPolicy::None, history, Ok(answer));
     assert_eq!(asked(&[(1, 0), (3, 2)], end(1, 9)), OnValidationReply::Throw(Some(end(1, 2))), "S15");

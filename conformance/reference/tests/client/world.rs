@@ -1,8 +1,8 @@
-//! A client, three brokers, and what must hold of what the application is handed and told (docs/consumers.md 6): P5-told,
-//! P5-calm and P5-CL.
+//! Simulates a client and three brokers, and checks `truncation-reported`, `no-false-truncation` and
+//! `consumed-record-kept` (docs/consumers.md 6).
 //!
-//! Replication is one step here. Metadata may be old, and answers late or lost. What the application has read is forgotten by
-//! the checker when the application is told: by an exception, by a reset, or by a position that goes back.
+//! Replication takes one step. Metadata can be stale, and responses can be late or lost. An exception, a reset or a
+//! move backwards reports a truncation, and the checker then forgets the records consumed so far.
 
 use std::collections::BTreeMap;
 
@@ -17,20 +17,20 @@ use fencepost_reference::storage::epoch_cache::EpochCache;
 
 const BROKERS: i32 = 3;
 
-/// One step of a schedule. Numbers choose among what there is.
+/// One step of a schedule. The number selects a broker, leader or message, modulo their count.
 #[derive(Debug, Clone)]
 pub(crate) enum Op {
     Elect(u8),
     Follow(u8),
     Append(u8),
     RaiseHighWatermark(u8),
-    /// Metadata that may be old; but a new process hears none that are older than what the one before it knew.
+    /// Delivers metadata that may be stale, but not older than what the client had before its last restart.
     Hear(u8),
-    /// The same without that.
+    /// Delivers metadata of any age.
     HearOld(u8),
-    /// Metadata that are up to date.
+    /// Delivers the current metadata.
     HearNow,
-    /// A request is served, and its answer arrives at once.
+    /// Serves a request and delivers its response at once.
     Exchange(u8),
     Serve(u8),
     Answer(u8),
@@ -40,16 +40,16 @@ pub(crate) enum Op {
     Restart,
 }
 
-/// Which elections there are.
+/// The elections that a schedule allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Elections {
-    /// Of a broker that has everything below every high watermark there ever was.
+    /// The winner must have every committed record.
     Clean,
-    /// Of anybody, who is alone in sync then.
+    /// Any broker can win, and becomes the only in-sync replica.
     Any,
 }
 
-/// An answer on its way, and the log that it was given from.
+/// A response in flight, and the broker's log when it responded.
 #[derive(Debug, Clone)]
 struct Given {
     reply: Reply,
@@ -60,22 +60,22 @@ pub(crate) struct World {
     elections: Elections,
     setup: ClientSetup,
     brokers: BTreeMap<BrokerId, Broker>,
-    /// Who led, in the order of the epochs.
+    /// The leader of each epoch, in order.
     leaders: Vec<(BrokerId, LeaderEpoch)>,
     committed: Vec<Record>,
-    /// Which leaders the client has heard of, and those that a process before it had.
+    /// `heard` is the index of the newest leader delivered to the client. `known` is its value at the last restart.
     heard: usize,
     known: usize,
     client: Client,
     requests: Vec<Request>,
     answers: Vec<Given>,
-    /// What the application was handed since it was last told of anything.
+    /// The records consumed since the last reported truncation.
     read: Vec<Record>,
     position: Option<Offset>,
     written: u32,
-    /// How often the application was told.
+    /// The number of reported truncations.
     pub(crate) told: usize,
-    /// How many records it was handed.
+    /// The number of records returned to the application.
     pub(crate) handed_out: usize,
 }
 
@@ -125,7 +125,7 @@ impl World {
         self.leaders.push((id, epoch));
     }
 
-    /// Does a step, as far as there is something to do, and checks it.
+    /// Runs a step if it is possible, and checks the properties.
     pub(crate) fn step(&mut self, op: &Op) -> Result<(), String> {
         let of = |which: u8| BrokerId(i32::from(which) % BROKERS);
         match *op {
@@ -143,7 +143,7 @@ impl World {
             Op::Append(which) => {
                 self.written += 1;
                 let value = Entry::Value(format!("r{}", self.written));
-                // Whoever takes itself for the leader takes it.
+                // Any broker that acts as the leader appends, even a stale one.
                 let _ = self.brokers.get_mut(&of(which)).expect("a broker").append(vec![value], None);
                 Ok(())
             }
@@ -225,7 +225,7 @@ impl World {
         self.brokers.get_mut(&id).expect("a broker").follow(followed);
     }
 
-    /// Where elections are clean, what another broker has too may be committed, by who leads and nobody else.
+    /// With clean elections, commits the records that the current leader shares with the broker `with`.
     fn raise_high_watermark(&mut self, with: BrokerId) {
         let Some(&(leader, _)) = self.leaders.last() else { return };
         if self.elections == Elections::Any || with == leader {
@@ -244,7 +244,8 @@ impl World {
         self.read.clear();
     }
 
-    /// Hands the client an input; `log` is what an answer was given from.
+    /// Passes an input to the client and checks the result. For a response, `log` is the broker's log when it
+    /// responded.
     fn input(&mut self, input: Input, log: Option<&[Record]>) -> Result<(), String> {
         let Effects { requests, returned } = self.client.handle(input);
         self.requests.extend(requests);
@@ -268,7 +269,7 @@ impl World {
         Ok(())
     }
 
-    /// P5-told, and with clean elections P5-CL.
+    /// Checks `truncation-reported`, and with clean elections `consumed-record-kept`.
     fn check_records(&mut self, records: &[Record], log: &[Record]) -> Result<(), String> {
         if let Some(gone) = self.read.iter().find(|read| !log.contains(read)) {
             return Err(format!("P5-told: {records:?} follow {gone:?}, which is gone: {log:?}"));
@@ -287,7 +288,7 @@ impl World {
         self.told += 1;
         self.check_calm(log).map_err(|found| format!("{exception:?}: {found}"))?;
         self.told();
-        // The application goes back to where it is told, or to the start.
+        // The application seeks to the divergent offset, or to the start if there is none.
         let offset = match exception {
             Exception::LogTruncation { divergent: Some(end), .. } => end.end_offset,
             _ => Offset(0),
@@ -296,7 +297,7 @@ impl World {
         Ok(())
     }
 
-    /// P5-calm: who is told of something has lost something; and with clean elections nobody has.
+    /// Checks `no-false-truncation`: a consumed record must really be gone, which cannot happen with clean elections.
     fn check_calm(&self, log: Option<&[Record]>) -> Result<(), String> {
         let Some(log) = log.filter(|_| !self.read.is_empty()) else { return Ok(()) };
         if self.elections == Elections::Clean || self.read.iter().all(|read| log.contains(read)) {
@@ -305,7 +306,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether the leader is known as it is, and the client has all that it can read.
+    /// Stops the faults, and returns true if the client then catches up with the current leader.
     pub(crate) fn settle(&mut self) -> Result<bool, String> {
         self.requests.clear();
         self.answers.clear();

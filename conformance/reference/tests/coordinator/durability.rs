@@ -1,5 +1,5 @@
-//! What survives (docs/fencing.md 3.8, 4.2 and 4.3): answers that wait for the high watermark, fail-over, upgrade and rollback, and
-//! logs that compaction left in an odd order.
+//! Tests of durability (docs/fencing.md 3.8, 4.2 and 4.3): responses that wait for the high watermark, failover,
+//! upgrade and rollback, and loading compacted logs.
 
 use crate::group::{Group, T, U, at, g, named};
 use fencepost_reference::coordinator::log::{Entry, Log};
@@ -51,7 +51,7 @@ fn commit(member: &str, epoch: i32, offset: i64) -> Request {
 }
 
 #[test]
-fn writes_are_answered_in_order_when_the_high_watermark_passes_them() {
+fn writes_are_acknowledged_in_order_when_the_high_watermark_passes_them() {
     let mut coordinator = held();
     let joined = waits(&mut coordinator, &join("a"));
     let committed = waits(&mut coordinator, &commit("a", 2, 5));
@@ -64,7 +64,7 @@ fn writes_are_answered_in_order_when_the_high_watermark_passes_them() {
 }
 
 #[test]
-fn a_request_without_records_waits_for_what_was_written_before_it_and_for_nothing_else() {
+fn a_request_without_records_waits_only_for_earlier_writes() {
     let mut coordinator = held();
     waits(&mut coordinator, &join("a"));
     let heartbeat = waits(&mut coordinator, &beat("a", 2));
@@ -77,7 +77,7 @@ fn a_request_without_records_waits_for_what_was_written_before_it_and_for_nothin
 }
 
 #[test]
-fn an_error_is_answered_at_once_and_may_tell_of_what_is_then_lost() {
+fn an_error_is_immediate_and_can_reflect_state_that_a_failover_loses() {
     let mut coordinator = held();
     let script = std::collections::BTreeMap::from([("a".into(), vec![("t".into(), 0)])]);
     coordinator.set_target(&g(), fencepost_reference::coordinator::ScriptedTarget::Assign(script));
@@ -85,7 +85,7 @@ fn an_error_is_answered_at_once_and_may_tell_of_what_is_then_lost() {
     coordinator.replicate(None);
     waits(&mut coordinator, &join("b"));
     waits(&mut coordinator, &beat("a", 2));
-    // a is at 3 by now, though nobody was told.
+    // Member a is now at epoch 3, but that write is not replicated and its response is still waiting.
     let fetch = Request::OffsetFetch(OffsetFetchRequest::new("g", "a", 2, vec![named("t-0")]));
     assert_eq!(answered(&mut coordinator, &fetch), Err(ErrorCode::StaleMemberEpoch));
     coordinator.fail_over(Rules::kafka_4_4(), Survives::HighWatermark).expect("the log loads");
@@ -93,7 +93,7 @@ fn an_error_is_answered_at_once_and_may_tell_of_what_is_then_lost() {
 }
 
 #[test]
-fn a_fail_over_loses_what_is_above_the_high_watermark_and_nothing_below() {
+fn a_failover_can_lose_only_records_above_the_high_watermark() {
     for (survives, expected) in [(Survives::HighWatermark, 5), (Survives::All, 6)] {
         let mut coordinator = held();
         waits(&mut coordinator, &join("a"));
@@ -118,7 +118,7 @@ fn a_request_that_timed_out_may_have_been_written() {
 }
 
 #[test]
-fn a_coordinator_that_does_not_serve_says_why() {
+fn each_inactive_state_has_its_own_error() {
     let mut coordinator = held();
     for (activity, error) in [
         (Activity::Loading, ErrorCode::CoordinatorLoadInProgress),
@@ -131,7 +131,7 @@ fn a_coordinator_that_does_not_serve_says_why() {
 }
 
 #[test]
-fn a_target_whose_bump_was_lost_is_noticed_again() {
+fn an_epoch_bump_lost_in_a_failover_is_repeated() {
     let mut coordinator = held();
     waits(&mut coordinator, &join("a"));
     coordinator.replicate(None);
@@ -146,7 +146,7 @@ fn a_target_whose_bump_was_lost_is_noticed_again() {
 }
 
 #[test]
-fn timers_start_anew_with_a_new_coordinator() {
+fn a_failover_restarts_the_timers() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.coordinator.advance(40_000);
     group.fail_over();
@@ -155,7 +155,7 @@ fn timers_start_anew_with_a_new_coordinator() {
 }
 
 #[test]
-fn pending_offsets_and_the_epochs_of_producers_survive() {
+fn pending_transactional_offsets_survive_a_failover() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.txn_commit(9, "a", 2, &[("t-0", 10)]).expect("the offset is staged");
     group.fail_over();
@@ -213,8 +213,8 @@ fn load(rules: Rules, records: Vec<Record>) -> Result<Group, LoadError> {
 }
 
 #[test]
-fn h9_a_static_member_that_left_does_not_load_over_a_holder_that_compaction_left_behind() {
-    // b gave t-0 up and a got it, then a left for a while; the records between were compacted away.
+fn only_the_fixed_variant_loads_an_absent_static_member_over_a_compacted_release() {
+    // Member b released t-0, a received it, and then a left temporarily. Compaction removed the records in between.
     let log = || vec![has("b", 4, &[0]), has("a", -2, &[0]), has("b", 5, &[])];
     assert!(matches!(load(Rules::kafka_4_4(), log()), Err(LoadError::Replay { offset: 1, .. })));
     let group = load(Rules::assignment_epoch_owned(), log()).expect("the later record wins");
@@ -222,9 +222,9 @@ fn h9_a_static_member_that_left_does_not_load_over_a_holder_that_compaction_left
     assert!(group.member("b").assigned.is_empty());
 }
 
-/// KAFKA-17306, its second case.
+/// The second case in KAFKA-17306.
 #[test]
-fn kafka_17306_a_group_is_made_by_whichever_of_its_records_comes_first() {
+fn kafka_17306_any_record_of_a_group_creates_it() {
     let metadata =
         Record::ConsumerGroupMemberMetadata { key: key("a"), value: Some(ConsumerGroupMemberMetadataValue::default()) };
     let epoch = Record::ConsumerGroupMetadata {
@@ -237,7 +237,7 @@ fn kafka_17306_a_group_is_made_by_whichever_of_its_records_comes_first() {
     }
 }
 
-/// KAFKA-17306, its third case.
+/// The third case in KAFKA-17306.
 #[test]
 fn kafka_17306_a_simple_group_becomes_a_consumer_group_and_keeps_its_offsets() {
     let offset = Record::OffsetCommit {
@@ -248,9 +248,9 @@ fn kafka_17306_a_simple_group_becomes_a_consumer_group_and_keeps_its_offsets() {
     assert_eq!((group.stored("t-0"), group.has_member("a")), (5, true));
 }
 
-/// KAFKA-16371's and Redpanda #17260's neighbours: what an older record does not say is -1.
+/// Redpanda issue 17260 lost this epoch.
 #[test]
-fn the_leader_epoch_of_a_commit_comes_back_and_is_minus_one_where_there_was_none() {
+fn a_committed_leader_epoch_survives_a_failover_and_defaults_to_minus_one() {
     let mut group = Group::two(Rules::kafka_4_4());
     let partitions =
         vec![CommitPartition { leader_epoch: 7, ..CommitPartition::new("t", 0, 5) }, CommitPartition::new("t", 1, 6)];
@@ -263,7 +263,7 @@ fn the_leader_epoch_of_a_commit_comes_back_and_is_minus_one_where_there_was_none
 }
 
 #[test]
-fn a_topic_that_was_made_again_is_another_topic() {
+fn a_recreated_topic_inherits_neither_offsets_nor_ownership() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.commit("a", 2, &[("t-0", 5)]).expect("a commits");
     group.coordinator.delete_topic("t").expect("there is a topic t");
@@ -273,6 +273,6 @@ fn a_topic_that_was_made_again_is_another_topic() {
     group.beat("a", 2).expect("a is asked for the partitions of the old topic");
     assert_eq!(group.state("a"), MemberState::Unrevoked);
     assert_eq!(group.owning("a", 2, &[]).map(|(epoch, _)| epoch), Ok(3));
-    // 3.3 looks up by id: what a had of the old topic says nothing about the new one.
+    // The commit check compares topic ids, so owning the old topic's partition does not count.
     assert_eq!(group.commit("a", 2, &[("t-0", 6)]), Err(ErrorCode::StaleMemberEpoch));
 }

@@ -1,5 +1,5 @@
-//! The lives of members: timers (docs/fencing.md 2.9), classic members (2.11), subscriptions by expression, assignors, and the subtle
-//! cases H4 to H8 of section 7.
+//! Tests of membership: timers (docs/fencing.md 2.9), classic members (docs/fencing.md 2.11), regex subscriptions,
+//! assignors, and known hazards (docs/fencing.md 7).
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use fencepost_reference::coordinator::{
     ClassicGroup, ClassicGroupMember, Config, Epoch, ErrorCode, Rules, ScriptedTarget,
 };
 
-// 2.9
+// Timers
 
 #[test]
 fn timers_fire_in_the_order_in_which_they_are_due() {
@@ -33,7 +33,7 @@ fn timers_fire_in_the_order_in_which_they_are_due() {
 }
 
 #[test]
-fn of_timers_that_are_due_together_the_one_armed_first_fires_first() {
+fn timers_with_equal_deadlines_fire_in_start_order() {
     let mut group = Group::new(Rules::kafka_4_4());
     for member in ["c", "a", "b"] {
         group.join(member, &["t"]).expect("there is room");
@@ -43,7 +43,7 @@ fn of_timers_that_are_due_together_the_one_armed_first_fires_first() {
 }
 
 #[test]
-fn a_commit_does_not_keep_the_session() {
+fn a_commit_does_not_restart_the_session_timer() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.coordinator.advance(40_000);
     group.commit("a", 2, &[("t-0", 5)]).expect("a commits");
@@ -69,7 +69,7 @@ fn each_revocation_has_a_full_rebalance_timeout() {
 }
 
 #[test]
-fn the_timers_of_a_replaced_static_member_fire_for_nobody() {
+fn a_replaced_static_members_timer_has_no_effect() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.join_static("a", "i", &["t"]).expect("a joins");
     group.leave_static("a", "i", -2).expect("a leaves for a while");
@@ -80,7 +80,7 @@ fn the_timers_of_a_replaced_static_member_fire_for_nobody() {
 }
 
 #[test]
-fn a_static_member_that_does_not_come_back_is_removed_by_its_session() {
+fn a_static_member_that_does_not_return_is_removed_when_its_session_expires() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.join_static("a", "i", &["t"]).expect("a joins");
     group.leave_static("a", "i", -2).expect("a leaves for a while");
@@ -89,7 +89,7 @@ fn a_static_member_that_does_not_come_back_is_removed_by_its_session() {
     assert_eq!(group.join_static("b", "i", &["t"]), Ok(3));
 }
 
-// 2.11
+// Classic members
 
 #[test]
 fn a_classic_member_goes_through_a_rebalance() {
@@ -119,7 +119,7 @@ fn a_classic_member_goes_through_a_rebalance() {
 }
 
 #[test]
-fn a_classic_member_that_waits_is_told_when_what_it_wants_is_free() {
+fn a_waiting_classic_member_must_rejoin_once_its_partitions_are_free() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"])]);
     group.join("a", &["t"]).expect("a joins");
@@ -219,7 +219,7 @@ fn upgraded(rules: Rules) -> Group {
 }
 
 #[test]
-fn an_upgraded_classic_group_has_its_generation_everywhere() {
+fn an_upgraded_classic_groups_generation_becomes_every_epoch() {
     let mut group = upgraded(Rules::kafka_4_4());
     assert_eq!((group.group_epoch(), group.assignment_epoch(), group.epoch("c")), (5, 5, 5));
     assert_eq!((group.state("c"), group.assigned("c")), (MemberState::Stable, at(&[("t-0", 5), ("t-1", 5)])));
@@ -231,7 +231,7 @@ fn an_upgraded_classic_group_has_its_generation_everywhere() {
 }
 
 #[test]
-fn a_classic_member_that_heartbeats_becomes_a_consumer_and_keeps_what_it_has() {
+fn a_classic_member_keeps_its_partitions_when_it_switches_protocol() {
     let mut group = upgraded(Rules::kafka_4_4());
     assert_eq!(group.join("c", &["t"]), Ok(5));
     assert!(!group.member("c").classic);
@@ -247,15 +247,15 @@ fn a_static_classic_member_is_replaced_without_leaving_and_its_assignment_epochs
         |id: &str| JoinGroupRequest { instance_id: Some("i".into()), ..JoinGroupRequest::first("g", id, &["t"]) };
     assert_eq!(group.classic_join(as_i("c")), Ok(2));
     assert_eq!(group.assigned("c"), at(&[("t-0", 2)]));
-    // A consumer takes the classic member's place, though that did not leave.
+    // A member with the consumer protocol replaces the classic member, although that one has not left.
     assert_eq!(group.join_static("d", "i", &["t"]), Ok(2));
     assert_eq!((group.has_member("c"), group.assigned("d")), (false, at(&[("t-0", 2)])));
 }
 
-// 2.4, 2.10
+// Regex subscriptions and assignors
 
 #[test]
-fn an_expression_counts_as_no_topic_until_it_is_resolved() {
+fn a_regex_matches_no_topic_until_it_is_resolved() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"])]);
     let join = HeartbeatRequest {
@@ -271,7 +271,7 @@ fn an_expression_counts_as_no_topic_until_it_is_resolved() {
     assert_eq!(group.beat("a", known), Ok((before + 1, Some(set(&["t-0"])))));
     group.coordinator.resolve_regex(&g(), "t.*", &BTreeSet::from(["t".into()]));
     assert_eq!(group.group_epoch(), before + 1, "nothing changed");
-    // Clearing it is a change of the subscription.
+    // Clearing the regex is a subscription change.
     let cleared =
         HeartbeatRequest { subscribed_topic_regex: Some(String::new()), ..HeartbeatRequest::new("g", "a", before + 1) };
     group.heartbeat(cleared).expect("a clears its expression");
@@ -279,7 +279,7 @@ fn an_expression_counts_as_no_topic_until_it_is_resolved() {
 }
 
 #[test]
-fn another_preferred_assignor_bumps_the_group_epoch_in_4_4_alone() {
+fn a_new_preferred_assignor_bumps_the_group_epoch_in_4_4_but_not_4_3() {
     let prefers = |rules| {
         let mut group = Group::new(rules);
         group.join("a", &["t"]).expect("a joins");
@@ -301,10 +301,10 @@ fn an_assignor_that_fails_writes_nothing() {
     assert_eq!((group.records().len(), group.describe()), (records, before));
 }
 
-// Section 7
+// Known hazards
 
 #[test]
-fn h4_an_empty_report_releases_a_partition_that_the_client_is_about_to_take() {
+fn an_empty_owned_set_releases_a_partition_that_the_client_is_about_to_consume() {
     let mut group = Group::new(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"])]);
     group.join("b", &["t"]).expect("b joins");
@@ -316,7 +316,7 @@ fn h4_an_empty_report_releases_a_partition_that_the_client_is_about_to_take() {
 }
 
 #[test]
-fn h6_a_late_leave_removes_the_member_that_joined_again() {
+fn a_delayed_leave_removes_a_member_that_has_rejoined() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.leave("a").expect("a leaves");
     group.join("a", &["t"]).expect("a joins again");
@@ -325,13 +325,13 @@ fn h6_a_late_leave_removes_the_member_that_joined_again() {
 }
 
 #[test]
-fn h7_a_commit_from_before_a_rejoin_is_accepted_while_the_partition_never_moved() {
+fn a_commit_from_before_a_rejoin_is_accepted_if_the_partition_never_moved() {
     let mut group = Group::two(Rules::assignment_epoch_owned());
     group.target(&[("a", &["t-0", "t-1"])]);
     group.beat("a", 2).expect("a moves on, and does not hear of it");
     assert_eq!(group.beat("a", 2), Err(ErrorCode::FencedMemberEpoch));
     group.target(&[("a", &["t-0", "t-1"])]);
-    // The join reports nothing as owned, and nothing has to go, so everything is kept.
+    // The join reports no owned partitions, but the target removes none, so the member keeps its assignment epochs.
     assert_eq!(group.join("a", &["t"]), Ok(4));
     assert_eq!(group.assigned("a").get(&tp("t-0")), Some(&2));
     assert_eq!(group.commit("a", 2, &[("t-0", 5)]), Ok(()));

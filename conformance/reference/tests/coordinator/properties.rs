@@ -1,5 +1,5 @@
-//! What holds after any sequence of requests, and what a log is worth: S1, S5 and S8 of docs/fencing.md 8, the state as the fold of
-//! its records, the same after any legal compaction, and timers in due order.
+//! Property tests with random requests (docs/fencing.md 8). A partition has one owner, epochs are ordered, rejections
+//! change nothing, and timers fire in order. Replaying the log reproduces the state, even after compaction.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,14 +19,14 @@ use fencepost_reference::coordinator::{
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-/// One thing that happens.
+/// One step of a random schedule.
 #[derive(Debug, Clone)]
 enum Step {
-    /// A heartbeat of a member that follows the protocol: it knows its epoch and drops what it is asked for.
+    /// A heartbeat from a correct member, which has its current epoch and revokes partitions on request.
     Follows(usize, bool),
-    /// The same, and it changes what it subscribes to.
+    /// A heartbeat from a correct member that changes its subscription.
     Resubscribes(usize, usize),
-    /// A commit by a member that knows its epoch, plain or by a producer.
+    /// A commit with the member's current epoch. It is transactional if it has a producer id.
     Commits(usize, i32, Option<i64>),
     Ends(i64, bool),
     Joins(usize, bool),
@@ -151,7 +151,7 @@ fn request() -> impl Strategy<Value = Request> {
     prop_oneof![4 => heartbeat(), 3 => commit, 3 => txn, 2 => end, 2 => fetch, 1 => join, 1 => sync, 1 => beat, 1 => leave]
 }
 
-/// Each partition goes to one member at most, as from any assignor.
+/// Generates a target assignment in which each partition has at most one member.
 fn target() -> impl Strategy<Value = Vec<(usize, i32)>> {
     vec(0..4_usize, 6).prop_map(|owners| owners.into_iter().zip(0..).filter(|(owner, _)| *owner < 3).collect())
 }
@@ -179,7 +179,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// A coordinator, and three members that know what they were told.
+/// A coordinator with three members. Correct members read their state directly from it.
 struct World {
     coordinator: Coordinator,
     partitions: i32,
@@ -204,12 +204,12 @@ impl World {
         self.coordinator.describe(&g())?.members.remove(MEMBERS[member])
     }
 
-    /// Takes a step; gives the error if a request was refused.
+    /// Runs a step. Returns the error if it was a rejected request.
     fn take(&mut self, step: &Step) -> Option<ErrorCode> {
         match step {
             Step::Follows(member, full) => {
                 let known = self.member(*member)?;
-                // A member that has nothing to say says nothing, one that was asked for something says what it has left.
+                // A member reports its partitions only in a full heartbeat, or to acknowledge a revocation.
                 let owned = (*full || known.state == MemberState::Unrevoked)
                     .then(|| known.assigned.keys().copied().collect::<BTreeSet<_>>());
                 let request = HeartbeatRequest {
@@ -232,7 +232,7 @@ impl World {
             }
             Step::Commits(member, partition, producer) => {
                 let epoch = self.member(*member)?.member_epoch.0;
-                // Offsets of their own, so that it shows which of two commits was kept.
+                // Distinct offsets show which of two commits was kept.
                 let offset = i64::try_from(self.coordinator.log().end_offset()).expect("the log is short");
                 let partitions = vec![CommitPartition::new("t", *partition, offset)];
                 self.ask(&match producer {
@@ -265,7 +265,7 @@ impl World {
         }
     }
 
-    /// Takes a step that is no request.
+    /// Runs a step that is not a request.
     fn turn(&mut self, step: &Step) {
         match step {
             Step::Target(owners) => {
@@ -321,7 +321,7 @@ impl World {
     }
 }
 
-/// S1: at most one member has a partition, and not both ways.
+/// Checks `one-owner-per-partition`. A partition also cannot be both assigned and pending revocation.
 fn exclusive(group: &GroupDescription) -> Result<(), TestCaseError> {
     let mut holders: BTreeMap<TopicPartition, &MemberId> = BTreeMap::new();
     for (id, member) in &group.members {
@@ -333,7 +333,8 @@ fn exclusive(group: &GroupDescription) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// S5: assignment epoch of a partition <= member epoch <= assignment epoch <= group epoch, for live members.
+/// Checks `group-epochs-ordered` for active members: partition's assignment epoch <= member epoch <= target epoch <=
+/// group epoch.
 fn ordered(group: &GroupDescription) -> Result<(), TestCaseError> {
     prop_assert!(group.assignment_epoch <= group.group_epoch);
     for (id, member) in group.members.iter().filter(|(_, member)| member.member_epoch > Epoch::JOIN) {
@@ -345,7 +346,7 @@ fn ordered(group: &GroupDescription) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// The refusals that fence; `REBALANCE_IN_PROGRESS` is not one.
+/// Returns true for errors that reject the request. `REBALANCE_IN_PROGRESS` is not a rejection.
 fn changes_nothing(error: ErrorCode) -> bool {
     error != ErrorCode::RebalanceInProgress
 }
@@ -357,7 +358,7 @@ fn run(rules: &Rules, held: bool, delayed: bool, steps: &[Step]) -> Result<World
         let refused = world.take(step);
         let after = world.coordinator.describe(&g());
         if refused.is_some_and(changes_nothing) {
-            // S8.
+            // Check `rejection-changes-nothing`.
             prop_assert_eq!(written, world.coordinator.log().end_offset(), "refused with {:?} and wrote", refused);
             prop_assert_eq!(&before, &after, "refused with {:?} and changed", refused);
         }
@@ -369,7 +370,7 @@ fn run(rules: &Rules, held: bool, delayed: bool, steps: &[Step]) -> Result<World
     Ok(world)
 }
 
-/// Whether a coordinator that loads this log keeps what this one keeps.
+/// Checks that loading `log` gives the same state as `coordinator` has.
 fn loads_to(coordinator: &Coordinator, log: &Log) -> Result<(), TestCaseError> {
     let loaded = Coordinator::load(coordinator.rules().clone(), Config::default(), log)
         .map_err(|error| TestCaseError::fail(error.to_string()))?;
@@ -378,10 +379,10 @@ fn loads_to(coordinator: &Coordinator, log: &Log) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// A legal compaction: `drops` says for each entry whether the cleaner would like to drop it.
+/// Compacts the log as a correct cleaner could. An entry is removed if that is allowed and its flag in `drops` is set.
 ///
-/// A value may go if a later record of its key stands, where a record of a transaction counts only once that is committed; records of
-/// aborted transactions may go, those of open ones stay. A tombstone may go if nothing older of its key is left.
+/// A record may be removed if a later committed record has the same key, or if its transaction was aborted. Records of
+/// open transactions stay. A tombstone may be removed once no older record with its key remains.
 fn compacted(log: &Log, drops: &[bool]) -> Log {
     let entries = log.entries();
     let mut outcomes: Vec<Option<TxnOutcome>> = vec![None; entries.len()];
@@ -405,7 +406,7 @@ fn compacted(log: &Log, drops: &[bool]) -> Log {
         Entry::Record { .. } => outcomes[position] == Some(TxnOutcome::Commit),
         Entry::Marker { .. } => false,
     };
-    // Beyond the first open transaction nothing is cleaned.
+    // The cleaner stops at the first open transaction.
     let cleanable = entries
         .iter()
         .enumerate()
@@ -442,12 +443,12 @@ fn compacted(log: &Log, drops: &[bool]) -> Log {
     Log::from_entries(kept)
 }
 
-/// The state is the fold of the log.
-fn is_the_fold(rules: &Rules, held: bool, delayed: bool, steps: &[Step]) -> Result<(), TestCaseError> {
+/// Checks that replaying the log reproduces the state.
+fn replays_to_same_state(rules: &Rules, held: bool, delayed: bool, steps: &[Step]) -> Result<(), TestCaseError> {
     let world = run(rules, held, delayed, steps)?;
     loads_to(&world.coordinator, world.coordinator.log())?;
 
-    // An ordinary fetch reads the fold of what is replicated, which is what a fail-over leaves.
+    // A fetch that does not require stable offsets sees exactly the state that survives a failover.
     let everything = Request::OffsetFetch(OffsetFetchRequest::anonymous("g", None));
     let mut here = world.coordinator;
     let replicated = here.handle(&everything).reply;
@@ -456,7 +457,7 @@ fn is_the_fold(rules: &Rules, held: bool, delayed: bool, steps: &[Step]) -> Resu
     Ok(())
 }
 
-/// C-REPLAY: compaction changes nothing, nor does compaction of what is left.
+/// Checks that compacting the log once or twice does not change the loaded state.
 fn survives_compaction(rules: &Rules, delayed: bool, steps: &[Step], drops: &[bool]) -> Result<(), TestCaseError> {
     let world = run(rules, false, delayed, steps)?;
     let once = compacted(world.coordinator.log(), drops);
@@ -472,7 +473,7 @@ proptest! {
     #![proptest_config(cases(96))]
 
     #[test]
-    fn any_requests_keep_s1_s5_and_s8(
+    fn owners_stay_unique_epochs_stay_ordered_and_rejections_change_nothing(
         steps in vec(step(), 1..60),
         held in any::<bool>(),
         delayed in any::<bool>(),
@@ -485,7 +486,7 @@ proptest! {
     }
 
     #[test]
-    fn the_state_is_the_fold_of_the_records(
+    fn replaying_the_log_reproduces_the_state(
         steps in vec(step(), 1..60),
         held in any::<bool>(),
         delayed in any::<bool>(),
@@ -493,7 +494,7 @@ proptest! {
             Just(Rules::kafka_4_2()), Just(Rules::kafka_4_4()), Just(Rules::assignment_epoch_owned()),
         ],
     ) {
-        is_the_fold(&rules, held, delayed, &steps)?;
+        replays_to_same_state(&rules, held, delayed, &steps)?;
     }
 
     #[test]
@@ -516,7 +517,7 @@ proptest! {
     }
 }
 
-/// Whether a property fails for some of the steps that it is tried with, the same ones each time.
+/// Returns true if the property fails for one of 400 schedules from a fixed seed.
 fn is_refuted(property: impl Fn(&[Step], &[bool]) -> Result<(), TestCaseError>) -> bool {
     let rng = proptest::test_runner::TestRng::deterministic_rng(proptest::test_runner::RngAlgorithm::ChaCha);
     let config = ProptestConfig { max_shrink_iters: 0, ..cases(400) };
@@ -525,7 +526,7 @@ fn is_refuted(property: impl Fn(&[Step], &[bool]) -> Result<(), TestCaseError>) 
 }
 
 #[test]
-fn the_properties_can_fail() {
+fn the_properties_detect_mutants() {
     use fencepost_reference::coordinator::Mutation;
     let with = |mutation| Rules::assignment_epoch_owned().with(mutation);
     for mutation in [Mutation::GrantedAtOnce, Mutation::RegrantForgetsOwner] {
@@ -534,7 +535,10 @@ fn the_properties_can_fail() {
     let bumps = with(Mutation::UnrevokedExitBumpsEpoch);
     assert!(is_refuted(|steps, _| run(&bumps, false, true, steps).map(|_| ())), "S5 misses the bump of KAFKA-19974");
     for mutation in [Mutation::OversizedMetadataLeavesPending, Mutation::LoadIgnoresAssignmentEpochs] {
-        assert!(is_refuted(|steps, _| is_the_fold(&with(mutation), false, false, steps)), "the fold misses {mutation}");
+        assert!(
+            is_refuted(|steps, _| replays_to_same_state(&with(mutation), false, false, steps)),
+            "the fold misses {mutation}"
+        );
     }
     for mutation in [Mutation::MarkerWins, Mutation::ReplayRefusesTakeover, Mutation::StaleInstanceMappingKept] {
         let refuted = is_refuted(|steps, drops| survives_compaction(&with(mutation), false, steps, drops));

@@ -1,11 +1,13 @@
-//! The records against Kafka's own bytes (docs/fencing.md 4.1 and 3.8).
+//! Compares the record encoding with Kafka's own bytes (docs/fencing.md 4.1 and 3.8).
 //!
-//! Every byte here was printed by Kafka's released classes, not by this crate: a Java program on the Maven artefact
-//! `org.apache.kafka:kafka-group-coordinator:4.4.0` built each record with `GroupCoordinatorRecordHelpers#new...Record`
-//! (or with the generated message classes in `org.apache.kafka.coordinator.group.generated`, where the test says so) and
-//! printed `GroupCoordinatorRecordSerde#serializeKey` and `#serializeValue` as hex. What the tests say of Kafka's reading
-//! was seen with `GroupCoordinatorRecordSerde#deserialize` of the same artefact. The bytes "of Kafka 4.2.1" come from the
-//! same program on `kafka-group-coordinator:4.2.1`.
+//! All expected bytes come from Kafka's released classes. A Java program used the Maven artefact
+//! `org.apache.kafka:kafka-group-coordinator:4.4.0` to build each record with
+//! `GroupCoordinatorRecordHelpers#new...Record`. Where a test names one, it used a generated class from
+//! `org.apache.kafka.coordinator.group.generated` instead. It printed `GroupCoordinatorRecordSerde#serializeKey` and
+//! `#serializeValue` as hex.
+//!
+//! Statements about Kafka's decoding come from `GroupCoordinatorRecordSerde#deserialize` in the same artefact. The
+//! bytes for Kafka 4.2.1 come from the same program with `kafka-group-coordinator:4.2.1`.
 
 use fencepost_reference::coordinator::records::{
     ClassicMemberMetadata, ClassicProtocol, ConsumerGroupCurrentMemberAssignmentValue,
@@ -21,7 +23,7 @@ const T2: Uuid = Uuid([17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 3
 const COMMIT_KEY: &str = "0001 000167 000174 00000001";
 const CURRENT_KEY: &str = "0008 000167 00016d";
 
-/// The bytes that hex digits stand for; spaces are for the reader.
+/// Decodes hex digits, ignoring whitespace.
 pub(crate) fn bytes(hex: &str) -> Vec<u8> {
     let digits: Vec<u8> =
         hex.chars().filter_map(|c| c.to_digit(16)).map(|digit| u8::try_from(digit).unwrap()).collect();
@@ -40,7 +42,7 @@ fn assert_encodes(record: &Record, format: RecordFormat, key: &str, value: Optio
     assert_eq!(record.key_bytes().unwrap(), bytes(key), "the key alone");
 }
 
-/// Encoding and decoding both, in the format of Kafka 4.4.0.
+/// Checks both encoding and decoding in the format of Kafka 4.4.0.
 #[track_caller]
 fn assert_bytes(record: &Record, key: &str, value: Option<&str>) {
     assert_encodes(record, RecordFormat::WithAssignmentEpochs, key, value);
@@ -61,7 +63,7 @@ fn commit_key() -> OffsetCommitKey {
     OffsetCommitKey { group_id: group_id(), topic: "t".to_owned(), partition: 1, legacy: false }
 }
 
-/// A commit with every field set that a plain commit has.
+/// Returns a commit with every field set except the expire timestamp.
 fn commit_value() -> OffsetCommitValue {
     OffsetCommitValue {
         offset: 10,
@@ -81,7 +83,7 @@ fn current(value: ConsumerGroupCurrentMemberAssignmentValue) -> Record {
     Record::ConsumerGroupCurrentMemberAssignment { key: member_key(), value: Some(value) }
 }
 
-/// A member at epoch 5 that gives up a partition; each partition has an assignment epoch of its own.
+/// Returns a member at epoch 5 that is revoking a partition. Each partition has a different assignment epoch.
 fn revoking() -> ConsumerGroupCurrentMemberAssignmentValue {
     ConsumerGroupCurrentMemberAssignmentValue {
         member_epoch: 5,
@@ -100,7 +102,7 @@ fn revoking() -> ConsumerGroupCurrentMemberAssignmentValue {
     }
 }
 
-/// A stable member with partitions 0 and 1 of one topic, and a list of assignment epochs of any kind.
+/// Returns a stable member with partitions 0 and 1 of one topic, and the given assignment epochs.
 fn stable_with(assignment_epochs: Option<Vec<i32>>) -> ConsumerGroupCurrentMemberAssignmentValue {
     ConsumerGroupCurrentMemberAssignmentValue {
         member_epoch: 5,
@@ -146,13 +148,13 @@ fn a_commit_with_an_expire_timestamp_is_written_in_version_1_and_loses_leader_ep
 }
 
 #[test]
-fn a_deleted_commit_is_a_key_alone() {
+fn a_commit_tombstone_has_only_a_key() {
     assert_bytes(&Record::OffsetCommit { key: commit_key(), value: None }, COMMIT_KEY, None);
 }
 
-/// `OffsetCommitValue` with every field set, written in each version.
+/// The bytes come from `OffsetCommitValue` with every field set, written in each version.
 #[test]
-fn each_older_version_of_a_commit_has_kafkas_bytes_and_reads_with_defaults_for_what_it_lacks() {
+fn each_commit_version_has_kafkas_bytes_and_defaults_its_missing_fields() {
     let full = OffsetCommitValue { expire_timestamp_ms: 2000, ..commit_value() };
     let oldest =
         OffsetCommitValue { leader_epoch: -1, topic_id: Uuid::ZERO, expire_timestamp_ms: -1, ..commit_value() };
@@ -179,14 +181,14 @@ fn each_older_version_of_a_commit_has_kafkas_bytes_and_reads_with_defaults_for_w
 }
 
 #[test]
-fn version_1_without_an_expire_timestamp_says_minus_one() {
+fn version_1_encodes_a_missing_expire_timestamp_as_minus_one() {
     const VALUE: &str = "0001 000000000000000a 00026d64 00000000000003e8 ffffffffffffffff";
     assert_eq!(commit_value().encode_as(1).unwrap(), bytes(VALUE));
     let read = OffsetCommitValue { leader_epoch: -1, topic_id: Uuid::ZERO, ..commit_value() };
     assert_eq!(decode(COMMIT_KEY, VALUE), commit(read));
 }
 
-/// `LegacyOffsetCommitKey` and `LegacyOffsetCommitValue`.
+/// The bytes come from `LegacyOffsetCommitKey` and `LegacyOffsetCommitValue`.
 #[test]
 fn a_legacy_commit_has_the_same_fields_under_another_kind() {
     let value = OffsetCommitValue { leader_epoch: -1, topic_id: Uuid::ZERO, ..commit_value() };
@@ -232,11 +234,11 @@ fn a_hash_of_zero_is_not_written() {
 }
 
 #[test]
-fn a_deleted_group_is_a_key_alone() {
+fn a_group_tombstone_has_only_a_key() {
     assert_bytes(&Record::ConsumerGroupMetadata { group_id: group_id(), value: None }, "0003 000167", None);
 }
 
-/// `ConsumerGroupPartitionMetadataValue`: no helper writes it any more.
+/// The bytes come from `ConsumerGroupPartitionMetadataValue`, because no helper writes this record any more.
 #[test]
 fn the_obsolete_partition_metadata_can_still_be_read_and_written() {
     let partition = PartitionMetadata { partition: 1, racks: vec!["r0".to_owned(), "r1".to_owned()] };
@@ -260,7 +262,7 @@ fn the_obsolete_partition_metadata_can_still_be_read_and_written() {
 }
 
 #[test]
-fn deleted_partition_metadata_is_a_key_alone() {
+fn a_partition_metadata_tombstone_has_only_a_key() {
     assert_bytes(&Record::ConsumerGroupPartitionMetadata { group_id: group_id(), value: None }, "0004 000167", None);
 }
 
@@ -270,7 +272,7 @@ fn member(value: ConsumerGroupMemberMetadataValue) -> Record {
     Record::ConsumerGroupMemberMetadata { key: member_key(), value: Some(value) }
 }
 
-/// A member with nothing that is optional.
+/// Returns a member without optional fields.
 fn plain_member() -> ConsumerGroupMemberMetadataValue {
     ConsumerGroupMemberMetadataValue {
         client_id: "c".to_owned(),
@@ -283,7 +285,7 @@ fn plain_member() -> ConsumerGroupMemberMetadataValue {
 }
 
 #[test]
-fn a_member_with_everything_optional_has_kafkas_bytes() {
+fn a_member_with_all_optional_fields_has_kafkas_bytes() {
     let value = ConsumerGroupMemberMetadataValue {
         instance_id: Some("i".to_owned()),
         rack_id: Some("r".to_owned()),
@@ -300,9 +302,9 @@ fn a_member_with_everything_optional_has_kafkas_bytes() {
     );
 }
 
-/// The helper writes an empty expression for a member that has none, because that is what the member's object holds.
+/// Kafka's member object has an empty regex by default, so the helper writes that instead of null.
 #[test]
-fn a_plain_member_has_an_empty_expression_and_null_for_the_rest() {
+fn a_plain_member_has_an_empty_regex_and_null_optional_fields() {
     let value = plain_member();
     assert_bytes(
         &member(value),
@@ -325,10 +327,10 @@ fn a_classic_member_carries_its_protocols_in_a_tagged_field() {
     );
 }
 
-/// `ConsumerGroupMemberMetadataValue#setClassicMemberMetadata` with a new structure, which is Kafka's default of the
-/// field; all that is nullable is the empty string, as in a new value.
+/// The bytes come from `ConsumerGroupMemberMetadataValue#setClassicMemberMetadata` with a new structure, which is the
+/// field's default. The nullable strings also have their default, the empty string.
 #[test]
-fn classic_metadata_of_defaults_is_not_written_and_is_what_an_absent_field_reads_as() {
+fn default_classic_metadata_is_encoded_as_an_absent_field() {
     let empty = Some(String::new());
     let value = ConsumerGroupMemberMetadataValue {
         instance_id: empty.clone(),
@@ -341,7 +343,7 @@ fn classic_metadata_of_defaults_is_not_written_and_is_what_an_absent_field_reads
 }
 
 #[test]
-fn a_removed_member_is_a_key_alone() {
+fn a_member_tombstone_has_only_a_key() {
     assert_bytes(&Record::ConsumerGroupMemberMetadata { key: member_key(), value: None }, "0005 000167 00016d", None);
 }
 
@@ -365,7 +367,7 @@ fn a_timestamp_of_zero_is_not_written() {
 }
 
 #[test]
-fn a_deleted_target_assignment_is_a_key_alone() {
+fn a_target_assignment_tombstone_has_only_a_key() {
     assert_bytes(
         &Record::ConsumerGroupTargetAssignmentMetadata { group_id: group_id(), value: None },
         "0006 000167",
@@ -405,7 +407,7 @@ fn an_empty_target_is_not_a_tombstone() {
 }
 
 #[test]
-fn a_removed_members_target_is_a_key_alone() {
+fn a_member_target_tombstone_has_only_a_key() {
     assert_bytes(
         &Record::ConsumerGroupTargetAssignmentMember { key: member_key(), value: None },
         "0007 000167 00016d",
@@ -430,12 +432,12 @@ fn an_empty_current_assignment_has_kafkas_bytes() {
 }
 
 #[test]
-fn a_removed_members_current_assignment_is_a_key_alone() {
+fn a_current_assignment_tombstone_has_only_a_key() {
     assert_bytes(&Record::ConsumerGroupCurrentMemberAssignment { key: member_key(), value: None }, CURRENT_KEY, None);
 }
 
-/// `ConsumerGroupCurrentMemberAssignmentValue` with one epoch for two partitions: Kafka writes and reads it, and it is
-/// the loader that replaces it.
+/// The bytes come from `ConsumerGroupCurrentMemberAssignmentValue` with one epoch for two partitions. Kafka encodes and
+/// decodes that list, and only its loader replaces it.
 #[test]
 fn a_list_of_assignment_epochs_of_the_wrong_length_is_kept_as_it_is() {
     assert_bytes(
@@ -448,9 +450,10 @@ fn a_list_of_assignment_epochs_of_the_wrong_length_is_kept_as_it_is() {
     );
 }
 
-/// `setAssignmentEpochs(List.of())`. What Kafka 4.4.0 prints of a record without the field is `assignmentEpochs=[]`.
+/// The bytes come from `setAssignmentEpochs(List.of())`. Kafka 4.4.0 prints a record without the field as
+/// `assignmentEpochs=[]`.
 #[test]
-fn empty_assignment_epochs_are_not_written_and_are_what_an_absent_field_reads_as() {
+fn empty_assignment_epochs_are_encoded_as_an_absent_field() {
     assert_bytes(
         &current(stable_with(Some(vec![]))),
         CURRENT_KEY,
@@ -458,7 +461,7 @@ fn empty_assignment_epochs_are_not_written_and_are_what_an_absent_field_reads_as
     );
 }
 
-/// `setAssignmentEpochs(null)`.
+/// The bytes come from `setAssignmentEpochs(null)`.
 #[test]
 fn null_assignment_epochs_are_written_as_null() {
     assert_bytes(
@@ -468,9 +471,9 @@ fn null_assignment_epochs_are_written_as_null() {
     );
 }
 
-/// No Kafka writes this; 4.4.0 reads it.
+/// Kafka never writes these bytes, but 4.4.0 accepts them.
 #[test]
-fn empty_assignment_epochs_that_are_written_read_as_empty() {
+fn an_explicit_empty_list_of_assignment_epochs_decodes_as_empty() {
     assert_eq!(
         decode(
             CURRENT_KEY,
@@ -480,9 +483,9 @@ fn empty_assignment_epochs_that_are_written_read_as_empty() {
     );
 }
 
-/// What the loader makes of such a state is its own matter (docs/fencing.md 1.2).
+/// Only the loader maps such a value to UNKNOWN (docs/fencing.md 1.2).
 #[test]
-fn a_state_that_kafka_does_not_know_is_kept_as_it_is() {
+fn an_unknown_member_state_is_preserved() {
     let value = ConsumerGroupCurrentMemberAssignmentValue {
         member_epoch: 5,
         previous_member_epoch: 4,
@@ -508,13 +511,13 @@ fn a_resolved_regular_expression_has_kafkas_bytes() {
 
 // Upgrade and rollback (docs/fencing.md 3.8)
 
-/// The bytes of Kafka 4.2.1 for the member of [`revoking`].
+/// The expected bytes are Kafka 4.2.1's encoding of [`revoking`].
 #[test]
 fn a_coordinator_before_kip_1251_writes_no_assignment_epochs() {
     assert_encodes(&current(revoking()), RecordFormat::WithoutAssignmentEpochs, CURRENT_KEY, Some(REVOKING_4_2_1));
 }
 
-/// The bytes of Kafka 4.2.1, whose helper is called `newConsumerGroupTargetAssignmentEpochRecord` and takes no timestamp.
+/// The bytes come from Kafka 4.2.1's `newConsumerGroupTargetAssignmentEpochRecord`, which takes no timestamp.
 #[test]
 fn a_coordinator_before_kip_1251_writes_no_assignment_timestamp() {
     assert_encodes(
@@ -536,7 +539,7 @@ fn an_older_coordinators_record_reads_without_assignment_epochs() {
     assert_eq!(value.partitions_pending_revocation[0].assignment_epochs, Some(vec![]));
 }
 
-/// `GroupCoordinatorRecordSerde#deserialize` of Kafka 4.2.1 takes the bytes of 4.4.0 and skips the tagged fields.
+/// Kafka 4.2.1's `GroupCoordinatorRecordSerde#deserialize` accepts the bytes of 4.4.0 and skips the tagged fields.
 #[test]
 fn an_older_coordinator_that_rewrites_a_newer_record_drops_the_assignment_epochs() {
     let read = decode(CURRENT_KEY, REVOKING_4_4_0).known_to(RecordFormat::WithoutAssignmentEpochs);
@@ -552,9 +555,9 @@ fn a_coordinator_before_kip_1251_writes_everything_else_as_later_ones_do() {
     );
 }
 
-// Ids
+// Topic ids
 
-/// What `Uuid#toString` prints for the two topics, in the records' own `toString`.
+/// The expected strings come from Kafka's `Uuid#toString`, as printed by the records' `toString`.
 #[test]
 fn an_id_is_shown_as_kafka_shows_it() {
     assert_eq!(T1.to_string(), "AQIDBAUGBwgJCgsMDQ4PEA");

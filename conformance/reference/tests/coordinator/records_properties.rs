@@ -1,5 +1,5 @@
-//! What holds for all records and all bytes: what is written reads back equal, and no bytes make the reader panic
-//! (docs/fencing.md 4.1). The bytes themselves are held against Kafka's in `records_kafka_bytes.rs`.
+//! Property tests of the record encoding (docs/fencing.md 4.1): every record round-trips, and no input makes the
+//! decoder panic. `records_kafka_bytes.rs` compares the bytes with Kafka's.
 
 use fencepost_reference::coordinator::records::{
     ClassicMemberMetadata, ClassicProtocol, ConsumerGroupCurrentMemberAssignmentValue,
@@ -25,7 +25,7 @@ fn member_key() -> impl Strategy<Value = MemberKey> {
     (text(), text()).prop_map(|(group_id, member_id)| MemberKey { group_id, member_id })
 }
 
-/// Commits with only such fields as the version that they are written in has.
+/// Generates commits that set only the fields of the version in which they will be written.
 fn commit() -> impl Strategy<Value = Record> {
     let key = (text(), text(), any::<i32>(), any::<bool>())
         .prop_map(|(group_id, topic, partition, legacy)| OffsetCommitKey { group_id, topic, partition, legacy });
@@ -172,7 +172,7 @@ fn decode(encoded: &EncodedRecord) -> Result<Record, fencepost_reference::coordi
 
 proptest! {
     #[test]
-    fn what_is_written_reads_back_as_what_the_writer_knew(record in record(), format in format()) {
+    fn a_record_round_trips_with_the_fields_of_its_format(record in record(), format in format()) {
         let encoded = record.encode(format).unwrap();
         prop_assert_eq!(&encoded.key, &record.key_bytes().unwrap());
         prop_assert_eq!(encoded.value.is_none(), record.is_tombstone());
@@ -180,7 +180,7 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_are_a_record_or_an_error(
+    fn arbitrary_bytes_never_panic_the_decoder(
         kind in prop_oneof![-1..20_i16, any::<i16>()],
         version in prop_oneof![0..5_i16, any::<i16>()],
         key in vec(any::<u8>(), 0..40),
@@ -193,9 +193,9 @@ proptest! {
         let _ = Record::decode(&value, Some(&key));
     }
 
-    /// Random bytes seldom get beyond a key; under a key that is good, every value is looked into.
+    /// Random bytes rarely form a valid key, so this test supplies one to reach the value's decoder.
     #[test]
-    fn any_bytes_under_a_good_key_are_a_value_or_an_error(
+    fn arbitrary_values_under_a_valid_key_never_panic_the_decoder(
         record in record(),
         version in 0..5_i16,
         value in vec(prop_oneof![0..4_u8, any::<u8>()], 0..200),
@@ -206,9 +206,9 @@ proptest! {
         }
     }
 
-    /// One that reads after all is written without a panic too, and reads back.
+    /// If the damaged record still decodes, it must also encode and decode again.
     #[test]
-    fn a_record_with_any_one_byte_changed_is_a_record_or_an_error(record in record(), change in 1..=u8::MAX) {
+    fn changing_one_byte_never_panics_the_decoder(record in record(), change in 1..=u8::MAX) {
         let good = record.encode(RecordFormat::WithAssignmentEpochs).unwrap();
         let value = good.value.as_deref().unwrap_or_default();
         for at in 0..good.key.len() + value.len() {
@@ -224,9 +224,9 @@ proptest! {
         }
     }
 
-    /// No schema here ends in something optional, so what is cut is seen wherever it is cut.
+    /// No schema ends with an optional field, so every truncation is detected.
     #[test]
-    fn a_record_cut_anywhere_is_an_error(record in record()) {
+    fn a_record_truncated_anywhere_is_an_error(record in record()) {
         let good = record.encode(RecordFormat::WithAssignmentEpochs).unwrap();
         for length in 0..good.key.len() {
             prop_assert!(Record::decode(&good.key[..length], good.value.as_deref()).is_err());

@@ -1,8 +1,8 @@
-//! What is not a record: each kind of damage, and the error that says what and where (docs/fencing.md 4.1).
+//! Tests that each kind of malformed record gets an error with the right defect and position (docs/fencing.md 4.1).
 //!
-//! Each damaged record is one of Kafka's (see `records_kafka_bytes.rs`) with one thing changed. Where Kafka 4.4.0 takes
-//! what is refused here, or takes it differently, the test says so: that was seen with
-//! `GroupCoordinatorRecordSerde#deserialize` of the Maven artefact `org.apache.kafka:kafka-group-coordinator:4.4.0`.
+//! Each input is a record from `records_kafka_bytes.rs` with one change. A comment notes where Kafka 4.4.0 behaves
+//! differently, as observed with `GroupCoordinatorRecordSerde#deserialize` in the Maven artefact
+//! `org.apache.kafka:kafka-group-coordinator:4.4.0`.
 
 use fencepost_reference::coordinator::records::{ConsumerGroupMetadataValue, Fault, Part, Record, RecordError};
 
@@ -42,7 +42,7 @@ fn assert_hash(value: &str, metadata_hash: i64) {
 }
 
 #[test]
-fn an_error_says_where_which_field_and_what() {
+fn an_error_names_the_position_field_and_defect() {
     assert_eq!(
         error(GROUP_KEY, Some("0000 000003")).to_string(),
         "value, byte 2, field Epoch: 4 bytes are needed, 3 are left"
@@ -51,16 +51,16 @@ fn an_error_says_where_which_field_and_what() {
 
 // Kinds and versions
 
-/// Kafka knows kind 2, the group of the classic protocol; 64 it does not know, and its loader skips that.
+/// In Kafka, kind 2 is a classic group. Kind 64 is unknown to Kafka too, and its loader skips it.
 #[test]
-fn a_kind_that_is_not_known_here_is_told_apart_from_damage() {
+fn an_unknown_record_type_has_its_own_error() {
     for (key, kind) in [("0002 000167", 2), ("0040 000167", 64), ("ffff 000167", -1)] {
         assert_eq!(error(key, None), RecordError::UnknownKind { kind });
     }
 }
 
 #[test]
-fn a_version_that_no_kafka_wrote_is_refused() {
+fn an_unknown_version_is_refused() {
     for (version, hex) in [(1, "0001 00000003 00"), (-1, "ffff 00000003 00")] {
         assert_eq!(error(GROUP_KEY, Some(hex)), RecordError::UnknownVersion { kind: 3, version });
     }
@@ -78,17 +78,17 @@ fn a_commit_has_versions_0_to_4() {
 }
 
 #[test]
-fn a_legacy_commit_has_version_0_alone() {
+fn a_legacy_commit_has_only_version_0() {
     assert_eq!(
         error("0000 000167 000174 00000001", Some("0001 000000000000000a 00026d64 00000000000003e8 00000000000007d0")),
         RecordError::UnknownVersion { kind: 0, version: 1 }
     );
 }
 
-// Bytes missing and left over
+// Missing and extra bytes
 
 #[test]
-fn a_key_or_a_value_without_its_number_is_refused() {
+fn a_missing_record_type_or_version_is_refused() {
     assert_malformed("", None, Part::Key, "kind", 0, Fault::Truncated { needed: 2, left: 0 });
     assert_malformed("00", None, Part::Key, "kind", 0, Fault::Truncated { needed: 2, left: 1 });
     assert_value_malformed("", "version", 0, Fault::Truncated { needed: 2, left: 0 });
@@ -99,33 +99,33 @@ fn a_string_that_goes_beyond_the_end_is_refused() {
     assert_malformed("0003 000267", None, Part::Key, "GroupId", 4, Fault::Truncated { needed: 2, left: 1 });
 }
 
-/// Kafka ignores them.
+/// Kafka ignores trailing bytes.
 #[test]
-fn bytes_left_over_behind_the_key_or_the_value_are_refused() {
+fn trailing_bytes_after_the_key_or_value_are_refused() {
     assert_malformed("0003 000167 ff", None, Part::Key, "end of the key", 5, Fault::LeftOver { left: 1 });
     assert_value_malformed("0000 00000003 00 ff", "end of the value", 7, Fault::LeftOver { left: 1 });
 }
 
 #[test]
-fn a_tombstones_key_is_read_as_strictly() {
+fn a_tombstones_key_is_also_validated() {
     assert_malformed("0008 000167", None, Part::Key, "MemberId", 5, Fault::Truncated { needed: 2, left: 0 });
 }
 
 // Lengths
 
 #[test]
-fn a_null_string_is_refused_where_none_may_be_null() {
+fn null_in_a_non_nullable_string_is_refused() {
     assert_malformed("0003 ffff", None, Part::Key, "GroupId", 4, Fault::Null);
     assert_malformed(MEMBER_KEY, Some("0000 00 00 00"), Part::Value, "ClientId", 5, Fault::Null);
 }
 
-/// Kafka takes it for null.
+/// Kafka reads any negative length as null.
 #[test]
-fn a_negative_length_is_impossible() {
+fn a_length_below_minus_one_is_refused() {
     assert_malformed("0003 fffe", None, Part::Key, "GroupId", 4, Fault::ImpossibleLength { length: -2, left: 0 });
 }
 
-/// The count promises four thousand million topics. Kafka takes it for null, and refuses that.
+/// The count claims about four billion topics. Kafka reads it as null, and rejects that.
 #[test]
 fn a_count_beyond_the_end_is_refused_before_anything_is_allocated() {
     assert_malformed(
@@ -156,7 +156,7 @@ fn a_compact_string_longer_than_kafkas_longest_is_refused() {
     );
 }
 
-/// Kafka puts a replacement character into the id, so that two groups could become one.
+/// Kafka inserts a replacement character, which could merge two groups.
 #[test]
 fn a_string_that_is_not_utf_8_is_refused() {
     assert_malformed("0003 0001ff", None, Part::Key, "GroupId", 4, Fault::NotUtf8);
@@ -167,15 +167,15 @@ fn a_varint_of_more_than_five_bytes_is_refused() {
     assert_value_malformed("0000 00000003 808080808000", "tagged fields", 11, Fault::VarintTooLong);
 }
 
-/// Kafka drops the bits beyond the 32nd.
+/// Kafka ignores the bits beyond the 32nd.
 #[test]
 fn a_varint_of_more_than_32_bits_is_refused() {
     assert_value_malformed("0000 00000003 8080808010", "tagged fields", 11, Fault::VarintTooLong);
 }
 
-/// So does Kafka.
+/// Kafka accepts it too.
 #[test]
-fn a_varint_with_needless_bytes_is_read() {
+fn a_varint_with_redundant_bytes_is_accepted() {
     assert_hash("0000 00000003 8000", 0);
 }
 
@@ -187,9 +187,9 @@ fn a_tagged_field_that_is_not_known_is_skipped() {
     assert_hash("0000 00000003 02 00 08 0000000000000001 05 01 99", 1);
 }
 
-/// Kafka takes the last.
+/// Kafka uses the last value.
 #[test]
-fn a_tag_that_stands_twice_is_refused() {
+fn a_repeated_tag_is_refused() {
     assert_value_malformed(
         "0000 00000003 02 00 08 0000000000000001 00 08 0000000000000002",
         "tagged fields",
@@ -198,7 +198,7 @@ fn a_tag_that_stands_twice_is_refused() {
     );
 }
 
-/// Kafka reads them.
+/// Kafka accepts tags in any order.
 #[test]
 fn tags_out_of_order_are_refused() {
     assert_value_malformed(
@@ -209,9 +209,9 @@ fn tags_out_of_order_are_refused() {
     );
 }
 
-/// Kafka does not look at the size of a field that it knows, and would read on behind it.
+/// Kafka ignores the declared size of a known field, and continues after the bytes that it has read.
 #[test]
-fn a_tagged_field_must_have_the_size_that_it_says() {
+fn a_tagged_field_must_have_its_declared_size() {
     assert_value_malformed(
         "0000 00000003 01 00 09 0000000000000001 00",
         "tagged fields",
@@ -242,9 +242,9 @@ fn an_unknown_tagged_field_beyond_the_end_is_refused() {
     );
 }
 
-/// Kafka takes 2 for "there".
+/// Kafka reads 2 as "present".
 #[test]
-fn a_structure_is_marked_as_null_or_as_there_and_nothing_else() {
+fn a_nullable_structure_must_start_with_0_or_1() {
     assert_malformed(
         MEMBER_KEY,
         Some("0000 00 00 0263 032f68 01 00 000003e8 00 01 00 07 02 00001770 01 00"),

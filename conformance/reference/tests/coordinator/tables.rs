@@ -1,4 +1,5 @@
-//! The tables of docs/fencing.md row by row, by the public decisions where those decide, by requests where not.
+//! Tests each row of the decision tables in docs/fencing.md. A test calls the decision function if it is public, and
+//! otherwise sends requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,10 +30,10 @@ fn member(state: MemberState, epoch: i32, assigned: &[(&str, i32)], pending: &[(
     }
 }
 
-// 2.1
+// Request validation (docs/fencing.md 2.1)
 
 #[test]
-fn a_heartbeat_that_contradicts_itself_is_refused() {
+fn a_heartbeat_with_missing_or_inconsistent_fields_is_refused() {
     let beat = |epoch| HeartbeatRequest::new("g", "a", epoch);
     let join = || HeartbeatRequest::join("g", "a", &["t"]);
     let nobody = |epoch| HeartbeatRequest { member_id: "".into(), ..beat(epoch) };
@@ -71,10 +72,10 @@ fn version_0_may_join_without_an_id_and_gets_one() {
     assert_eq!(group.heartbeat(request).map(|response| response.member_id), Ok("made".into()));
 }
 
-// 2.2
+// Finding the member (docs/fencing.md 2.2)
 
 #[test]
-fn there_is_a_group_for_whoever_joins_and_for_nobody_else() {
+fn only_a_join_creates_a_group_or_member() {
     let mut group = Group::new(Rules::kafka_4_4());
     assert_eq!(group.beat("a", 1), Err(ErrorCode::GroupIdNotFound));
     assert_eq!(group.leave("a"), Err(ErrorCode::GroupIdNotFound));
@@ -84,7 +85,7 @@ fn there_is_a_group_for_whoever_joins_and_for_nobody_else() {
 }
 
 #[test]
-fn a_static_member_is_known_by_both_of_its_ids() {
+fn a_static_members_instance_id_and_member_id_must_both_match() {
     let mut group = Group::new(Rules::kafka_4_4());
     assert_eq!(group.join_static("a", "i", &["t"]), Ok(1));
     let by = |member: &str, instance: &str, epoch| HeartbeatRequest {
@@ -95,14 +96,14 @@ fn a_static_member_is_known_by_both_of_its_ids() {
     assert_eq!(group.heartbeat(by("b", "i", 1)), Err(ErrorCode::FencedInstanceId));
     assert_eq!(group.heartbeat(by("a", "i", 2)), Err(ErrorCode::FencedMemberEpoch));
     assert_eq!(group.heartbeat(by("a", "i", 1)).map(|response| group.as_written(response.member_epoch)), Ok(1));
-    // H5: not even the same member is excepted.
+    // Kafka rejects even the same member's repeated join.
     assert_eq!(group.join_static("a", "i", &["t"]), Err(ErrorCode::UnreleasedInstanceId));
 }
 
-// 2.3
+// The epoch check (docs/fencing.md 2.3)
 
 #[test]
-fn the_epoch_check_row_by_row() {
+fn the_previous_epoch_is_accepted_only_if_all_owned_partitions_are_assigned() {
     let rules = Rules::kafka_4_4();
     let at_5 = CurrentAssignment {
         previous_member_epoch: Epoch(3),
@@ -125,7 +126,7 @@ fn the_epoch_check_row_by_row() {
 }
 
 #[test]
-fn a_fenced_member_may_join_again_since_4_2_alone() {
+fn a_fenced_member_can_rejoin_only_since_4_2() {
     for (rules, expected) in [
         (Rules::kafka_4_1(), Err(ErrorCode::FencedMemberEpoch)),
         (Rules::kafka_4_2(), Ok(3)),
@@ -139,7 +140,7 @@ fn a_fenced_member_may_join_again_since_4_2_alone() {
     }
 }
 
-// 2.5
+// Reconciliation (docs/fencing.md 2.5)
 
 struct Case<'a> {
     member: CurrentAssignment,
@@ -183,7 +184,7 @@ fn stable<'a>(epoch: i32, assigned: &[(&str, i32)], target_epoch: i32, target: &
 }
 
 #[test]
-fn next_gives_what_is_free_and_waits_for_the_rest() {
+fn reconciliation_grants_free_partitions_and_waits_for_the_rest() {
     let rules = Rules::kafka_4_4();
     let case = Case { taken: &["t-0", "t-2"], ..stable(4, &[("t-0", 3)], 6, &["t-0", "t-1", "t-2"]) };
     let after = case.reconcile(&rules).expect("not fenced");
@@ -207,7 +208,7 @@ fn next_gives_what_is_free_and_waits_for_the_rest() {
 }
 
 #[test]
-fn next_asks_back_first_and_gives_nothing_meanwhile() {
+fn reconciliation_grants_nothing_until_the_revocation_is_complete() {
     let rules = Rules::kafka_4_4();
     let case = stable(4, &[("t-0", 3), ("t-1", 4)], 6, &["t-0", "t-2"]);
     let after = case.reconcile(&rules).expect("not fenced");
@@ -231,7 +232,7 @@ fn a_revocation_blocks_until_it_is_acknowledged() {
         let case = revoking(owned);
         assert_eq!(case.reconcile(&rules), Ok(case.member.clone()), "ignores a newer target");
     }
-    // Acknowledged: t-0 is asked for next, at the same epoch, or at the one after it before 4.2.
+    // Once t-1 is released, t-0 must be revoked next. The epoch stays, but it rose by one before Kafka 4.2.
     let case = revoking(Some(&["t-0"]));
     assert_eq!(
         case.reconcile(&rules).map(|after| (after.state, after.member_epoch)),
@@ -239,13 +240,13 @@ fn a_revocation_blocks_until_it_is_acknowledged() {
     );
     let bumped = Rules { unrevoked_exit: UnrevokedExit::EpochBumped, ..rules.clone() };
     assert_eq!(case.reconcile(&bumped).map(|after| after.member_epoch), Ok(Epoch(5)));
-    // Acknowledged, and t-1 comes back at a new assignment epoch.
+    // If both are released, t-1 is granted again with a new assignment epoch.
     let after = revoking(Some(&[])).reconcile(&rules).expect("not fenced");
     assert_eq!((after.state, after.assigned), (MemberState::Stable, epochs(&[("t-1", 9)])));
 }
 
 #[test]
-fn strip_asks_back_what_is_not_subscribed_to_any_more() {
+fn partitions_of_unsubscribed_topics_are_revoked_without_a_new_target() {
     let rules = Rules::kafka_4_4();
     let case = Case {
         subscription: Subscription::Changed,
@@ -270,7 +271,7 @@ fn strip_asks_back_what_is_not_subscribed_to_any_more() {
 }
 
 #[test]
-fn strip_leaves_the_previous_epoch_alone_before_4_3() {
+fn revoking_unsubscribed_topics_keeps_the_previous_epoch_before_4_3() {
     let case = Case {
         subscription: Subscription::Changed,
         subscribed: &["u"],
@@ -283,7 +284,7 @@ fn strip_leaves_the_previous_epoch_alone_before_4_3() {
 }
 
 #[test]
-fn an_unknown_state_is_left_with_nothing_owned_alone() {
+fn a_member_in_an_unknown_state_is_fenced_unless_it_owns_nothing() {
     let rules = Rules::kafka_4_4();
     let unknown = |owned| Case {
         member: member(MemberState::Unknown, 4, &[("t-0", 3)], &[]),
@@ -298,9 +299,9 @@ fn an_unknown_state_is_left_with_nothing_owned_alone() {
     assert_eq!((after.state, after.member_epoch), (MemberState::Stable, Epoch(6)));
 }
 
-// 3.3
+// The commit check (docs/fencing.md 3.3)
 
-/// The answer for one partition of a commit.
+/// Runs both stages of the commit check for one partition.
 fn decide(
     rules: &Rules,
     empty: bool,
@@ -312,7 +313,7 @@ fn decide(
 }
 
 #[test]
-fn the_commit_check_row_by_row() {
+fn the_commit_check_matches_its_decision_table() {
     let (assigned, pending) = (epochs(&[("t-0", 3), ("t-1", 5)]), epochs(&[("t-2", 4)]));
     let consumer = CommitMember {
         member_epoch: Epoch(7),
@@ -368,7 +369,7 @@ fn the_commit_check_row_by_row() {
 }
 
 #[test]
-fn a_revocation_epoch_accepts_what_is_after_it_and_is_strict_where_it_is_not_known() {
+fn an_older_epoch_must_be_above_a_known_revocation_epoch() {
     let (assigned, pending) = (epochs(&[("t-0", 3)]), epochs(&[]));
     let member = |revocation_epoch| CommitMember {
         member_epoch: Epoch(7),
@@ -393,7 +394,7 @@ fn a_revocation_epoch_accepts_what_is_after_it_and_is_strict_where_it_is_not_kno
     assert_eq!(decided(None, 7), Ok(()));
 }
 
-// 1.1, 2.7, 2.8
+// Group states, static members and removal (docs/fencing.md 1.1, 2.7 and 2.8)
 
 #[test]
 fn a_group_goes_through_its_states() {
@@ -410,7 +411,7 @@ fn a_group_goes_through_its_states() {
 }
 
 #[test]
-fn two_targets_before_a_heartbeat_are_one_bump_and_so_is_a_target_with_a_changed_subscription() {
+fn several_changes_before_a_heartbeat_bump_the_group_epoch_once() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"])]);
     group.target(&[("a", &["t-0", "t-1"])]);
@@ -430,7 +431,7 @@ fn a_member_that_comes_back_gets_fresh_assignment_epochs() {
 }
 
 #[test]
-fn a_full_group_takes_a_static_member_back_since_4_4_alone() {
+fn a_full_group_readmits_a_static_member_in_4_4_but_not_earlier_variants() {
     let comes_back = |rules| {
         let mut group = Group::configured(rules, Config { max_group_size: 1, ..Config::default() });
         group.target(&[("a", &["t-0"])]);
@@ -458,7 +459,7 @@ fn a_static_member_keeps_its_partitions_over_a_restart_without_a_new_epoch() {
 }
 
 #[test]
-fn the_default_assignor_shares_out_as_members_come() {
+fn the_default_assignor_rebalances_when_a_member_joins() {
     let mut group = Group::new(Rules::kafka_4_4());
     assert_eq!(group.join("a", &["t"]), Ok(1));
     assert_eq!(group.assigned("a").len(), 4);

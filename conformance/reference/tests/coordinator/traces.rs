@@ -1,12 +1,13 @@
-//! Whole traces: the hand-over of docs/fencing.md 0, the holes of section 7, the race and the rejected alternatives of section 5,
-//! each under the rules that have it and under those that do not.
+//! End-to-end scenarios: a normal handover (docs/fencing.md 0), the race that KIP-1251 fixes and its rejected designs
+//! (docs/fencing.md 5), and late commits (docs/fencing.md 7). Each runs under affected and unaffected variants.
 
 use crate::group::{Group, at, set};
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::request::TxnOutcome;
 use fencepost_reference::coordinator::{Config, ErrorCode, Rules};
 
-/// H1, section 7: a goes from one revocation into the next, and its epoch stays. Ends with the late commit.
+/// Member a revokes t-1 and then t-0, and b takes over t-1. Returns the result of a's late commit for t-1 (H1 in
+/// docs/fencing.md 7).
 fn h1(rules: Rules, transactional: bool) -> (Group, Result<(), ErrorCode>) {
     let mut group = Group::two(rules);
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -31,7 +32,7 @@ fn h1(rules: Rules, transactional: bool) -> (Group, Result<(), ErrorCode>) {
 }
 
 #[test]
-fn h1_a_late_commit_overwrites_the_new_owner_where_the_epoch_is_kept() {
+fn a_late_commit_overwrites_the_new_owner_if_revocations_keep_the_epoch() {
     for rules in [Rules::kafka_4_2(), Rules::kafka_4_3(), Rules::kafka_4_4(), Rules::revocation_epoch_kept()] {
         for transactional in [false, true] {
             let (mut group, late) = h1(rules.clone(), transactional);
@@ -43,7 +44,7 @@ fn h1_a_late_commit_overwrites_the_new_owner_where_the_epoch_is_kept() {
 }
 
 #[test]
-fn h1_is_refused_where_an_equal_epoch_has_to_own_the_partition() {
+fn the_fixed_variant_rejects_a_late_commit_after_two_revocations() {
     for transactional in [false, true] {
         let (group, late) = h1(Rules::assignment_epoch_owned(), transactional);
         assert_eq!((late, group.stored("t-1")), (Err(ErrorCode::StaleMemberEpoch), 100));
@@ -51,7 +52,7 @@ fn h1_is_refused_where_an_equal_epoch_has_to_own_the_partition() {
 }
 
 #[test]
-fn h1_is_refused_where_the_exit_from_unrevoked_bumps_the_epoch() {
+fn a_late_commit_is_rejected_if_revocations_bump_the_epoch() {
     for rules in [Rules::kafka_4_0(), Rules::kafka_4_1()] {
         let (group, late) = h1(rules.clone(), false);
         assert_eq!((late, group.stored("t-1")), (Err(ErrorCode::StaleMemberEpoch), 100));
@@ -63,7 +64,7 @@ fn h1_is_refused_where_the_exit_from_unrevoked_bumps_the_epoch() {
 }
 
 #[test]
-fn h1_needs_the_second_target() {
+fn a_late_commit_after_a_single_revocation_is_rejected() {
     for rules in [Rules::kafka_4_1(), Rules::kafka_4_2(), Rules::kafka_4_3(), Rules::kafka_4_4()] {
         let mut group = Group::two(rules);
         group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -76,7 +77,8 @@ fn h1_needs_the_second_target() {
     }
 }
 
-/// H2, section 7: a gives a topic up while the target is delayed; STRIP releases it at an unchanged epoch.
+/// Member a unsubscribes from t while the next target is delayed, so it releases t-0 without a new epoch. Returns the
+/// result of its late commit for t-0 (H2 in docs/fencing.md 7).
 fn h2(rules: Rules) -> (Group, Result<(), ErrorCode>) {
     let config = Config { assignment_interval_ms: Some(1000), ..Config::default() };
     let mut group = Group::configured(rules, config);
@@ -99,7 +101,7 @@ fn h2(rules: Rules) -> (Group, Result<(), ErrorCode>) {
 }
 
 #[test]
-fn h2_a_late_commit_after_strip_overwrites_the_new_owner() {
+fn a_late_commit_after_unsubscribing_overwrites_the_new_owner() {
     for rules in [Rules::kafka_4_3(), Rules::kafka_4_4()] {
         let (group, late) = h2(rules);
         assert_eq!((late, group.stored("t-0")), (Ok(()), 50));
@@ -109,7 +111,7 @@ fn h2_a_late_commit_after_strip_overwrites_the_new_owner() {
 }
 
 #[test]
-fn a_commit_stamped_before_a_bump_is_accepted_for_a_partition_still_owned_and_again_after_a_fail_over() {
+fn an_owners_commit_with_an_older_epoch_is_accepted_even_after_a_failover() {
     let trace = |rules: Rules| {
         let mut group = Group::two(rules);
         group.target(&[("a", &["t-0", "t-1"]), ("b", &[])]);
@@ -131,7 +133,7 @@ fn a_commit_stamped_before_a_bump_is_accepted_for_a_partition_still_owned_and_ag
 }
 
 #[test]
-fn one_revocation_epoch_a_member_refuses_a_legal_commit() {
+fn one_revocation_epoch_per_member_rejects_a_valid_commit() {
     let trace = |rules: Rules| {
         let mut group = Group::two(rules);
         group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -168,7 +170,7 @@ fn without_fencing_the_previous_owner_moves_the_offset_back() {
 fn a_partition_changes_hands_without_loss() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
-    // Steps 2 to 8 of docs/fencing.md 0.1.
+    // The handover in docs/fencing.md 0, from its second step.
     assert_eq!(group.beat("a", 2), Ok((2, Some(set(&["t-0"])))));
     assert_eq!((group.state("a"), group.pending("a")), (MemberState::Unrevoked, at(&[("t-1", 2)])));
     assert_eq!(group.commit("a", 2, &[("t-1", 7)]), Ok(()));

@@ -1,5 +1,5 @@
-//! The epoch cache (docs/replication.md 1.3), with the vectors of Kafka's `LeaderEpochFileCacheTest` and of public reports,
-//! and its file (1.4, 1.8).
+//! Tests of the epoch cache and its file (docs/replication.md 1.3, 1.4 and 1.8). The cases come from Kafka's
+//! `LeaderEpochFileCacheTest` and public bug reports.
 
 use std::path::Path;
 
@@ -22,7 +22,7 @@ fn entries(cache: &EpochCache) -> Vec<(i32, i64)> {
 }
 
 #[test]
-fn an_entry_drops_what_contradicts_it() {
+fn assigning_an_epoch_removes_conflicting_entries() {
     let rows: &[(Entries, (i32, i64), Entries)] = &[
         (&[], (0, 0), &[(0, 0)]),
         (&[(2, 6)], (2, 7), &[(2, 6)]),
@@ -41,7 +41,7 @@ fn an_entry_drops_what_contradicts_it() {
 }
 
 #[test]
-fn neither_epoch_nor_offset_is_negative() {
+fn a_negative_epoch_or_offset_is_rejected() {
     let mut cache = EpochCache::default();
     assert!(cache.assign(LeaderEpoch(-1), Offset(0)).is_err());
     assert!(cache.assign(LeaderEpoch(0), Offset(-1)).is_err());
@@ -49,7 +49,7 @@ fn neither_epoch_nor_offset_is_negative() {
 }
 
 #[test]
-fn under_kip_101_what_contradicts_an_entry_is_not_noted() {
+fn under_kip_101_a_conflicting_entry_is_ignored() {
     for (entry, after) in
         [((2, 5), [(2, 6)].as_slice()), ((1, 9), &[(2, 6)]), ((3, 5), &[(2, 6)]), ((3, 9), &[(2, 6), (3, 9)])]
     {
@@ -77,7 +77,7 @@ fn advancing_the_start_keeps_the_epoch_that_wrote_it() {
 }
 
 #[test]
-fn cutting_the_end_drops_the_epochs_that_begin_there_or_later() {
+fn truncating_drops_the_epochs_that_begin_at_or_after_the_offset() {
     let rows: &[(i64, Entries)] = &[
         (8, &[(2, 6)]),
         (9, &[(2, 6), (3, 8)]),
@@ -115,8 +115,8 @@ fn an_epoch_ends_where_the_next_one_begins_and_the_latest_at_the_end_of_the_log(
 }
 
 #[test]
-fn an_epoch_above_all_has_no_end_and_one_in_a_gap_that_of_the_one_below_redpanda_11864() {
-    // 0 to 4 of epoch 1, 5 to 9 of epoch 3.
+fn a_future_epoch_has_no_end_and_a_skipped_one_ends_with_its_predecessor_redpanda_11864() {
+    // Offsets 0 to 4 have epoch 1, and 5 to 9 have epoch 3.
     let cache = cache(&[(1, 0), (3, 5)]);
     let end_of = |epoch| cache.end_offset_for(LeaderEpoch(epoch), Offset(10));
     assert_eq!(end_of(7), EpochEnd::UNDEFINED);
@@ -125,7 +125,7 @@ fn an_epoch_above_all_has_no_end_and_one_in_a_gap_that_of_the_one_below_redpanda
 }
 
 #[test]
-fn under_kip_101_an_epoch_before_all_has_no_end() {
+fn under_kip_101_an_epoch_below_the_first_entry_has_no_end() {
     let cache = cache(&[(2, 100)]);
     assert_eq!(cache.end_offset_before_7415(LeaderEpoch(1), Offset(120)), EpochEnd::UNDEFINED);
     assert_eq!(cache.end_offset_before_7415(LeaderEpoch(2), Offset(120)).end_offset, Offset(120));
@@ -145,7 +145,7 @@ fn opened(fs: &MemoryFs) -> Result<LeaderEpochs, LogError> {
 }
 
 #[test]
-fn what_is_added_is_in_the_file_at_once_and_what_is_cut_later() {
+fn a_new_epoch_is_written_at_once_and_a_truncation_at_the_next_flush() {
     let fs = MemoryFs::new();
     let mut epochs = opened(&fs).expect("no file");
     epochs.assign(&fs, LeaderEpoch(0), Offset(0)).expect("written");
@@ -153,7 +153,7 @@ fn what_is_added_is_in_the_file_at_once_and_what_is_cut_later() {
     assert_eq!(read_all(&fs, Path::new(FILE)).expect("a file"), b"0\n2\n0 0\n3 17\n");
     epochs.truncate_from_end(Offset(17));
     assert_eq!(epochs.latest(), Some(LeaderEpoch(0)));
-    // A crash here leaves one entry too many, which the end of the log takes away.
+    // A crash here leaves an extra entry, which startup removes because it is at or beyond the log end.
     assert_eq!(opened(&fs).expect("readable").latest(), Some(LeaderEpoch(3)));
     epochs.flush(&fs).expect("written");
     assert_eq!(opened(&fs).expect("readable"), epochs);
@@ -162,7 +162,7 @@ fn what_is_added_is_in_the_file_at_once_and_what_is_cut_later() {
 }
 
 #[test]
-fn a_file_is_read_as_a_row_of_assignments() {
+fn loading_the_file_assigns_each_entry_and_rejects_corruption() {
     let fs = MemoryFs::new();
     fs.create_dir(Path::new("/logs/t-0")).expect("a directory");
     fs.create(Path::new(FILE)).expect("a file");

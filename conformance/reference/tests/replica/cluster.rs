@@ -1,4 +1,4 @@
-//! A few brokers and a controller in one process, and the messages between them, which a test delivers one by one.
+//! A test fixture: brokers and a controller in one process. The test delivers each message explicitly.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,7 +22,7 @@ pub(crate) const A: BrokerId = BrokerId(0);
 pub(crate) const B: BrokerId = BrokerId(1);
 pub(crate) const C: BrokerId = BrokerId(2);
 
-/// The rules that are right.
+/// Returns the fixed variant's rules.
 pub(crate) const fn oracle() -> Rules {
     ReplicationRules::ProposalKept.rules()
 }
@@ -35,7 +35,7 @@ pub(crate) const fn epoch(epoch: i32) -> LeaderEpoch {
     LeaderEpoch(epoch)
 }
 
-/// A partition's record, as the next that the broker hears.
+/// Creates a partition record whose partition epoch follows the receiver's.
 pub(crate) fn record(leader: Option<BrokerId>, leader_epoch: i32, isr: &[BrokerId]) -> MetadataRecord {
     MetadataRecord::Partition(PartitionRecord {
         leader,
@@ -47,7 +47,7 @@ pub(crate) fn record(leader: Option<BrokerId>, leader_epoch: i32, isr: &[BrokerI
     })
 }
 
-/// The same with its partition epoch.
+/// Creates a partition record with an explicit partition epoch.
 pub(crate) fn record_at(
     partition_epoch: i32,
     leader: Option<BrokerId>,
@@ -67,14 +67,14 @@ pub(crate) struct Cluster {
     pub(crate) brokers: BTreeMap<BrokerId, Broker>,
     pub(crate) controller: Controller,
     pub(crate) mail: Vec<Message>,
-    /// What the clients were told, in order.
+    /// The responses to produce requests, in order.
     pub(crate) answers: Vec<(u64, Result<i64, ErrorCode>)>,
     pub(crate) truncated_below: Vec<(BrokerId, TruncatedBelow)>,
     next_produce: u64,
 }
 
 impl Cluster {
-    /// Brokers `A`, `B`, ... that are up, each with these rules.
+    /// Starts `count` brokers, named `A`, `B` and so on, with the same rules.
     pub(crate) fn new(count: i32, min_isr: usize, rules: Rules) -> Self {
         Self::with_setup(count, min_isr, rules, |_| {})
     }
@@ -110,7 +110,7 @@ impl Cluster {
         self.brokers.get_mut(&id).expect("a broker")
     }
 
-    /// One input; its messages go to the mail, its answers to the list.
+    /// Passes an input to a broker, and collects its messages and produce responses.
     pub(crate) fn input(&mut self, at: BrokerId, input: Input) -> Effects {
         let effects = self.broker(at).handle(input).expect("handled");
         self.mail.extend(effects.sends.iter().cloned());
@@ -125,14 +125,14 @@ impl Cluster {
         self.input(at, Input::Metadata(records))
     }
 
-    /// All of them hear of a leader.
+    /// Announces a new leader to each broker in `hearers`.
     pub(crate) fn lead(&mut self, hearers: &[BrokerId], leader: BrokerId, leader_epoch: i32, isr: &[BrokerId]) {
         for hearer in hearers {
             self.metadata(*hearer, vec![record(Some(leader), leader_epoch, isr)]);
         }
     }
 
-    /// One batch of these values. The number by which its answer is known.
+    /// Produces the values as one batch. Returns the request's id for `answer`.
     pub(crate) fn produce(&mut self, at: BrokerId, values: &[&str], acks: Acks) -> u64 {
         let id = self.next_produce;
         self.next_produce += 1;
@@ -146,7 +146,7 @@ impl Cluster {
         id
     }
 
-    /// The leader alone is waited for, one batch a value.
+    /// Produces each value as its own batch, with `acks=1`.
     pub(crate) fn write(&mut self, at: BrokerId, values: &[&str]) {
         for value in values {
             self.produce(at, &[value], Acks::Leader);
@@ -157,7 +157,7 @@ impl Cluster {
         self.answers.iter().find(|(of, _)| *of == id).map(|(_, answer)| *answer)
     }
 
-    /// Delivers the oldest message between two, if there is one. Whether there was.
+    /// Delivers the oldest message from one node to another. Returns false if there is none.
     pub(crate) fn deliver(&mut self, from: impl Into<Party>, to: impl Into<Party>) -> bool {
         let (from, to) = (from.into().0, to.into().0);
         let found = self.mail.iter().position(|message| message.from == from && message.to == to);
@@ -189,24 +189,24 @@ impl Cluster {
         effects
     }
 
-    /// Request and reply between two.
+    /// Delivers a follower's request and then the leader's response.
     pub(crate) fn exchange(&mut self, follower: BrokerId, leader: BrokerId) {
         assert!(self.deliver(follower, leader), "{follower} asks {leader}");
         assert!(self.deliver(leader, follower), "{leader} answers {follower}");
     }
 
-    /// The reply that lies between a leader and its follower, and the follower's next request.
+    /// Delivers a leader's response and then the follower's next request.
     pub(crate) fn exchange_reply(&mut self, leader: BrokerId, follower: BrokerId) {
         assert!(self.deliver(leader, follower), "{leader} answers {follower}");
         assert!(self.deliver(follower, leader), "{follower} asks {leader} again");
     }
 
-    /// Delivers between these until nothing is left.
+    /// Delivers messages between these brokers until none remain.
     pub(crate) fn settle(&mut self, among: &[BrokerId]) {
         assert!(self.settles_within(among, 1000), "the exchange does not end: {:#?}", self.mail);
     }
 
-    /// Whether nothing is left between these after so many deliveries.
+    /// Like `settle`, but returns false if that takes `limit` or more deliveries.
     pub(crate) fn settles_within(&mut self, among: &[BrokerId], limit: usize) -> bool {
         let is_among = |node: Node| matches!(node, Node::Broker(broker) if among.contains(&broker));
         for _ in 0..limit {
@@ -218,7 +218,7 @@ impl Cluster {
         false
     }
 
-    /// The followers fetch until they have all, and once more what the high watermark is then: their fetch waits no longer.
+    /// Lets the followers catch up, and then expires their parked fetches so that they learn the high watermark.
     pub(crate) fn replicate(&mut self, leader: BrokerId, followers: &[BrokerId]) {
         let mut all = followers.to_vec();
         all.push(leader);
@@ -229,7 +229,7 @@ impl Cluster {
         self.settle(&all);
     }
 
-    /// The leader's waiting fetch of this follower runs out, so that it hears of the high watermark.
+    /// Expires this follower's parked fetch, so that the leader sends it the high watermark.
     pub(crate) fn refetch(&mut self, leader: BrokerId, follower: BrokerId) {
         let last = self.last_fetch(leader, follower);
         if let Some(correlation) = last {
@@ -237,7 +237,7 @@ impl Cluster {
         }
     }
 
-    /// The reply to this follower's waiting fetch when its time is over, with another high watermark in it.
+    /// Expires this follower's parked fetch, and takes the response with its high watermark replaced.
     pub(crate) fn take_parked_reply(&mut self, leader: BrokerId, follower: BrokerId, high_watermark: i64) -> Message {
         self.refetch(leader, follower);
         let mut message = self.take(leader, follower);
@@ -283,7 +283,7 @@ impl Cluster {
         self.brokers[&at].observe().expect("readable").expect("it is up")
     }
 
-    /// The log as `value/epoch`.
+    /// Returns each record as `value/epoch`.
     pub(crate) fn log(&self, at: BrokerId) -> Vec<String> {
         let text = |record: &fencepost_reference::replica::records::LogRecord| {
             format!("{}/{}", String::from_utf8_lossy(&record.value), record.epoch)
@@ -303,14 +303,14 @@ impl Cluster {
         self.state(at).epochs.iter().map(|entry| (entry.epoch.0, entry.start_offset.0)).collect()
     }
 
-    /// What lies between two, without being delivered.
+    /// Returns the undelivered messages from one node to another.
     pub(crate) fn in_flight(&self, from: impl Into<Party>, to: impl Into<Party>) -> Vec<Content> {
         let (from, to) = (from.into().0, to.into().0);
         let between = self.mail.iter().filter(|message| message.from == from && message.to == to);
         between.map(|message| message.content.clone()).collect()
     }
 
-    /// Takes the oldest message between two out of the mail.
+    /// Removes and returns the oldest message from one node to another.
     pub(crate) fn take(&mut self, from: impl Into<Party>, to: impl Into<Party>) -> Message {
         let (from, to) = (from.into().0, to.into().0);
         let found = self.mail.iter().position(|message| message.from == from && message.to == to);

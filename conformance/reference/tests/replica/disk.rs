@@ -1,4 +1,4 @@
-//! What a start makes of what is on the disk (docs/replication.md 1.4, 1.5, 1.8, 1.9).
+//! Tests of recovery at startup (docs/replication.md 1.4, 1.5, 1.8 and 1.9).
 
 use std::path::Path;
 use std::sync::Arc;
@@ -13,7 +13,8 @@ use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use crate::cluster::{A, B, Cluster, epoch, oracle, record};
 
-/// B has records of epochs 0, 2 and 5, two of each; it stops or crashes, and the file of its epochs suffers.
+/// Follower B has two records in each of the epochs 0, 2 and 5. It stops or crashes, and restarts with a damaged epoch
+/// file.
 fn restarted(rules: Rules, orderly: bool, fault: EpochFileFault) -> Cluster {
     let mut cluster = Cluster::new(2, 1, rules);
     for leader_epoch in [0, 2, 5] {
@@ -34,13 +35,13 @@ fn restarted(rules: Rules, orderly: bool, fault: EpochFileFault) -> Cluster {
 }
 
 #[test]
-fn after_a_crash_the_batches_tell_the_epochs_that_the_file_lacks_if_they_are_later() {
+fn crash_recovery_restores_only_newer_epochs_from_the_batches() {
     let all = vec![(0, 0), (2, 2), (5, 4)];
     for (fault, epochs) in [
         (EpochFileFault::Missing, all.clone()),
         (EpochFileFault::Empty, all.clone()),
         (EpochFileFault::WithoutNewest, all),
-        // What is older than the latest is no news.
+        // Recovery restores only epochs above the file's latest.
         (EpochFileFault::WithoutOldest, vec![(2, 2), (5, 4)]),
     ] {
         assert_eq!(restarted(oracle(), false, fault).epochs(B), epochs, "{fault:?}");
@@ -48,7 +49,7 @@ fn after_a_crash_the_batches_tell_the_epochs_that_the_file_lacks_if_they_are_lat
 }
 
 #[test]
-fn after_an_orderly_stop_the_file_is_believed() {
+fn after_a_clean_shutdown_the_epoch_file_is_trusted() {
     for (fault, epochs) in [
         (EpochFileFault::Missing, vec![]),
         (EpochFileFault::Empty, vec![]),
@@ -69,8 +70,8 @@ fn a_follower_without_its_newest_epoch_agrees_with_its_leader_again() {
             cluster.metadata(B, vec![record(Some(A), 5, &[A, B])]);
             cluster.settle(&[A, B]);
             assert_eq!(cluster.log(B), cluster.log(A), "{fault:?}");
-            // Without the newest entry its records look like those of the epoch before, which ends earlier on the leader: the
-            // file is not damaged without a price, and records that are committed are fetched again.
+            // Without the newest entry, B's last records seem to belong to the previous epoch, which ends earlier on
+            // the leader. B therefore truncates committed records and fetches them again.
             let too_deep = orderly && fault == EpochFileFault::WithoutNewest;
             let below = cluster.truncated_below.iter().map(|(_, below)| (below.to.0, below.high_watermark.0));
             assert_eq!(below.collect::<Vec<_>>(), if too_deep { vec![(4, 6)] } else { vec![] }, "{fault:?}");
@@ -80,8 +81,8 @@ fn a_follower_without_its_newest_epoch_agrees_with_its_leader_again() {
 
 type Turn<'a> = (BrokerId, &'a [&'a str]);
 
-/// A and B have some records in common, and then have written in turns, each without having heard the other; B stops, its file
-/// suffers, and it follows A. The logs, once B has all that A has.
+/// A and B share the `common` records, and then lead in turns without replicating. B restarts with a damaged epoch file
+/// and follows A. Returns both logs after B has caught up.
 fn reconciled(common: &[&str], turns: &[Turn<'_>], fault: Option<EpochFileFault>) -> (Vec<String>, Vec<String>) {
     let mut cluster = Cluster::new(2, 1, oracle());
     if !common.is_empty() {
@@ -103,9 +104,9 @@ fn reconciled(common: &[&str], turns: &[Turn<'_>], fault: Option<EpochFileFault>
     (cluster.log(A), cluster.log(B))
 }
 
-/// P2 and P3 need each replica's own epochs: clean elections do not make up for a file that is believed and is wrong.
+/// Matching logs depend on each replica's epoch cache. Clean elections do not compensate for a wrong one.
 #[test]
-fn a_follower_without_its_newest_or_its_oldest_epoch_may_keep_what_its_leader_never_had() {
+fn a_follower_that_lost_an_epoch_entry_can_keep_divergent_records() {
     let newest: (&[&str], &[Turn<'_>]) = (&["x"], &[(A, &["a1", "a2"]), (B, &["b1", "b2"])]);
     let oldest: (&[&str], &[Turn<'_>]) = (&[], &[(A, &["a0", "a1", "a2"]), (B, &["b0", "b1"]), (B, &["b2", "b3"])]);
     for ((common, turns), fault) in [(newest, EpochFileFault::WithoutNewest), (oldest, EpochFileFault::WithoutOldest)] {
@@ -118,9 +119,9 @@ fn a_follower_without_its_newest_or_its_oldest_epoch_may_keep_what_its_leader_ne
     }
 }
 
-/// Nothing is asked about, so that P3 rests on the high watermark, and P3' does not hold.
+/// The follower stays a prefix of the leader, but can truncate more than necessary.
 #[test]
-fn a_follower_without_any_epoch_keeps_what_is_below_its_high_watermark_and_no_more() {
+fn a_follower_without_epochs_truncates_to_its_high_watermark() {
     let turns: &[Turn<'_>] = &[(A, &["a1", "a2"]), (B, &["b1", "b2"])];
     for fault in [EpochFileFault::Missing, EpochFileFault::Empty] {
         let (leader, follower) = reconciled(&["x"], turns, Some(fault));
@@ -133,7 +134,7 @@ fn a_follower_without_any_epoch_keeps_what_is_below_its_high_watermark_and_no_mo
 }
 
 #[test]
-fn a_leader_without_its_oldest_epoch_tells_where_what_is_older_ends() {
+fn a_leader_that_lost_its_oldest_epoch_ends_it_at_its_first_entry() {
     let mut cluster = restarted(oracle(), true, EpochFileFault::WithoutOldest);
     cluster.metadata(B, vec![record(Some(B), 6, &[B])]);
     let answer = crate::serving::ask_epoch(&mut cluster, B, 0, None);
@@ -168,7 +169,7 @@ fn a_crash_loses_the_high_watermark_since_the_checkpoint_and_a_stop_does_not() {
 }
 
 #[test]
-fn a_high_watermark_above_what_is_left_of_the_log_is_at_its_end() {
+fn a_checkpointed_high_watermark_is_limited_to_the_recovered_log_end() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
@@ -183,7 +184,7 @@ fn a_high_watermark_above_what_is_left_of_the_log_is_at_its_end() {
 }
 
 #[test]
-fn an_epoch_of_which_the_records_are_lost_is_not_kept() {
+fn an_epoch_whose_records_are_lost_is_removed() {
     let mut cluster = Cluster::new(1, 1, oracle());
     cluster.lead(&[A], A, 0, &[A]);
     cluster.write(A, &["r0"]);
@@ -195,8 +196,8 @@ fn an_epoch_of_which_the_records_are_lost_is_not_kept() {
 }
 
 #[test]
-fn a_stale_entry_of_a_late_write_may_survive_a_crash() {
-    // A truncation's write is late, and appends of an older epoch that is in the file already write nothing.
+fn a_truncated_epoch_can_return_after_a_crash_if_the_flush_is_late() {
+    // The truncation is not flushed, and appends in an epoch that is already in the file do not rewrite it.
     let mut cluster = Cluster::with_setup(2, 1, oracle(), |setup| setup.flushes_epochs_late = true);
     cluster.lead(&[A, B], A, 2, &[A, B]);
     cluster.write(A, &["r0"]);
@@ -214,7 +215,7 @@ fn a_stale_entry_of_a_late_write_may_survive_a_crash() {
     cluster.crash(B);
     cluster.start(B);
     assert_eq!(cluster.epochs(B), [(2, 0), (3, 1)], "records 1 and 2 are of epoch 2");
-    // It costs one truncation too deep, and they are fetched again.
+    // The stale entry makes B truncate too far once, and it fetches the records again.
     cluster.metadata(B, vec![record(Some(A), 4, &[A])]);
     cluster.settle(&[A, B]);
     assert_eq!((cluster.log(B), cluster.epochs(B)), (cluster.log(A), vec![(2, 0)]));

@@ -1,4 +1,5 @@
-//! Claims of what a follower does with replies (docs/replication.md 2.5 to 2.8, 3.6), each of which a slip breaks.
+//! Tests how a follower handles responses (docs/replication.md 2.5 to 2.8 and 3.6). The functions that return `bool`
+//! are claims, which `slips.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::epoch_cache::{EpochCache, EpochEnd, EpochEntry};
@@ -12,7 +13,7 @@ use fencepost_reference::replica::truncation::{OwnLog, truncation_target};
 use crate::cluster::{A, B, Cluster, epoch, offset, record};
 use crate::truncating::reconnect;
 
-/// A log of ten records of epochs 1, 3 and 5 with a high watermark of 3: where it is cut by an answer.
+/// Returns the truncation offset for a log with ten records, a high watermark of 3 and the given epoch cache.
 fn cut_by(rules: Rules, entries: &[(i32, i64)], answer: (i32, i64)) -> i64 {
     let entry = |(of, at): &(i32, i64)| EpochEntry { epoch: epoch(*of), start_offset: offset(*at) };
     let epochs = EpochCache::from_entries(entries.iter().map(entry)).expect("entries");
@@ -21,17 +22,17 @@ fn cut_by(rules: Rules, entries: &[(i32, i64)], answer: (i32, i64)) -> i64 {
     truncation_target(own, answer, rules.truncation, rules.slip).offset.0
 }
 
-/// PR #4882: a follower that knows no epoch goes by the leader's offset.
-pub(crate) fn without_own_epochs_the_leaders_offset_counts(rules: Rules) -> bool {
+/// Kafka PR 4882: a follower with an empty cache truncates to the leader's offset, not to its high watermark.
+pub(crate) fn a_follower_without_epochs_uses_the_leaders_offset(rules: Rules) -> bool {
     cut_by(rules, &[], (2, 6)) == 6
 }
 
-/// PR #4882: no cut is above the end of the log.
-pub(crate) fn no_cut_is_above_the_end(rules: Rules) -> bool {
+/// Kafka PR 4882: an intermediate truncation is limited by the log end offset.
+pub(crate) fn no_truncation_is_above_the_log_end(rules: Rules) -> bool {
     cut_by(rules, &[(1, 0), (3, 4), (5, 8)], (4, 60)) <= 10
 }
 
-/// PR #4882, mixed versions: the leader is old, and the follower has the new code under the old protocol.
+/// Kafka PR 4882: the leader is old, and the follower runs new code with the old inter-broker protocol.
 pub(crate) fn a_new_follower_gets_past_truncation_at_an_old_leader(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.stop(A);
@@ -40,7 +41,7 @@ pub(crate) fn a_new_follower_gets_past_truncation_at_an_old_leader(rules: Rules)
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, B]);
-    // It has an epoch now, and has to ask about it.
+    // B now has an epoch, so after the restart it must ask where that epoch ends.
     cluster.crash(B);
     cluster.start(B);
     cluster.metadata(B, vec![record(Some(A), 0, &[A, B])]);
@@ -52,7 +53,7 @@ pub(crate) fn a_new_follower_gets_past_truncation_at_an_old_leader(rules: Rules)
     cluster.log(B) == ["r0/0", "r1/0"]
 }
 
-/// KAFKA-15510: a reply without records changes nothing of what the follower knows of its end.
+/// KAFKA-15510: an empty response does not change the last fetched epoch.
 pub(crate) fn an_empty_reply_leaves_the_last_epoch(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 3, &[A, B]);
@@ -66,7 +67,7 @@ pub(crate) fn an_empty_reply_leaves_the_last_epoch(rules: Rules) -> bool {
     }
 }
 
-/// KAFKA-18723: what a reply has of a later epoch than the follower's own is not appended.
+/// KAFKA-18723: a follower does not append batches from a later epoch than its own.
 pub(crate) fn batches_of_a_later_epoch_wait_for_metadata(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[B], A, 1, &[A, B]);
@@ -83,20 +84,20 @@ pub(crate) fn batches_of_a_later_epoch_wait_for_metadata(rules: Rules) -> bool {
     cluster.log(B) == ["r0/1"]
 }
 
-/// KAFKA-9491, PUB-A09: a follower that begins anew where its leader's log begins has its high watermark there.
-pub(crate) fn a_log_that_begins_anew_has_its_high_watermark_in_it(rules: Rules) -> bool {
+/// KAFKA-9491: when a follower restarts its log at the leader's log start, the high watermark moves there too.
+pub(crate) fn resetting_the_log_moves_the_high_watermark_into_it(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
     cluster.replicate(A, &[B]);
     cluster.metadata(A, vec![record(Some(A), 0, &[A])]);
     cluster.mail.clear();
-    // B's time in sync is over, and nothing waits for it.
+    // B stops counting as caught up, so the high watermark no longer waits for it.
     cluster.input(A, Input::ShrinkIsr);
     cluster.write(A, &["r3", "r4", "r5", "r6", "r7"]);
     cluster.input(A, Input::DeleteRecords(offset(7)));
     reconnect(&mut cluster, B, A);
-    // Fetch, then where the log ends, then where it begins.
+    // B sends a fetch, then requests the log end offset, then the log start offset.
     for _ in 0..3 {
         cluster.exchange(B, A);
     }
@@ -105,8 +106,8 @@ pub(crate) fn a_log_that_begins_anew_has_its_high_watermark_in_it(rules: Rules) 
     state.log_start <= state.high_watermark && state.high_watermark <= state.log_end
 }
 
-/// 2.7: without epochs, a follower that is ahead of its leader cuts at the leader's end.
-pub(crate) fn a_follower_ahead_of_its_leader_cuts(rules: Rules) -> bool {
+/// Without epochs, a follower that is ahead truncates to the leader's log end (docs/replication.md 2.7).
+pub(crate) fn a_follower_ahead_of_its_leader_truncates(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
@@ -118,7 +119,7 @@ pub(crate) fn a_follower_ahead_of_its_leader_cuts(rules: Rules) -> bool {
     cluster.settles_within(&[A, B], 20) && cluster.log(A) == cluster.log(B)
 }
 
-/// 3.6: a follower that is fenced waits for metadata.
+/// After `FENCED_LEADER_EPOCH`, a follower sends nothing until metadata arrives (docs/replication.md 3.6).
 pub(crate) fn a_fenced_follower_waits_for_metadata(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -131,13 +132,13 @@ pub(crate) fn a_fenced_follower_waits_for_metadata(rules: Rules) -> bool {
     cluster.settle(&[A, B]);
     cluster.input(B, Input::Poll);
     let waits = cluster.in_flight(B, A).is_empty();
-    // And metadata bring it back.
+    // New metadata restarts the fetcher.
     cluster.metadata(B, vec![record(Some(A), 1, &[A, B])]);
     waits && !cluster.in_flight(B, A).is_empty() && !cluster.state(B).failed
 }
 
 #[test]
-fn a_partition_that_was_given_up_is_so_no_longer_when_an_epoch_comes_even_one_without_a_leader() {
+fn a_new_epoch_clears_the_failed_mark_even_without_a_leader() {
     let mut cluster = Cluster::new(2, 1, crate::cluster::oracle());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.settle(&[A, B]);
@@ -195,7 +196,7 @@ fn a_follower_backs_off_after_an_error_until_it_is_polled() {
 }
 
 #[test]
-fn a_reply_to_a_request_that_was_given_up_is_dropped() {
+fn a_response_to_a_failed_request_is_dropped() {
     let mut cluster = one_follower();
     cluster.write(A, &["r0"]);
     let fetch = cluster.take(B, A);
@@ -211,13 +212,13 @@ fn a_reply_to_a_request_that_was_given_up_is_dropped() {
 }
 
 #[test]
-fn a_new_leader_is_asked_although_the_old_one_has_not_answered() {
+fn a_follower_has_one_fetch_in_flight_per_leader() {
     let mut cluster = Cluster::new(3, 1, crate::cluster::oracle());
     let all = [A, B, crate::cluster::C];
     cluster.lead(&all, A, 0, &all);
     cluster.metadata(B, vec![record(Some(crate::cluster::C), 1, &all)]);
     assert_eq!(cluster.in_flight(B, crate::cluster::C).len(), 1);
-    // Back to the first: its connection is still busy.
+    // A leads again, but the first fetch to it is still in flight.
     cluster.metadata(B, vec![record(Some(A), 2, &all)]);
     assert_eq!(cluster.in_flight(B, A).len(), 1);
     let first = cluster.take(B, A);
@@ -227,7 +228,7 @@ fn a_new_leader_is_asked_although_the_old_one_has_not_answered() {
 }
 
 #[test]
-fn bytes_that_are_no_batches_are_asked_for_again() {
+fn a_fetch_with_corrupt_records_is_retried() {
     let mut cluster = one_follower();
     let fetch = cluster.take(B, A);
     let found = Fetched::Records(vec![0xff; 70]);
@@ -239,7 +240,7 @@ fn bytes_that_are_no_batches_are_asked_for_again() {
 }
 
 #[test]
-fn offsets_that_the_log_has_already_fail_the_partition() {
+fn a_batch_below_the_log_end_fails_the_partition() {
     let mut cluster = one_follower();
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, B]);
@@ -258,7 +259,7 @@ fn offsets_that_the_log_has_already_fail_the_partition() {
 }
 
 #[test]
-fn a_reply_from_somebody_else_is_dropped() {
+fn a_response_from_the_wrong_sender_is_dropped() {
     let mut cluster = one_follower();
     let fetch = cluster.take(B, A);
     let mut reply = fetch.reply(Content::FetchReply(Err(ErrorCode::NotLeaderOrFollower)));

@@ -1,4 +1,4 @@
-//! The future replica (docs/replication.md 2.10): the review of PR #4882.
+//! Tests of the future replica (docs/replication.md 2.10), based on the review of Kafka PR 4882.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::observe::FutureState;
@@ -20,9 +20,9 @@ fn copy_all(cluster: &mut Cluster) {
     }
 }
 
-/// The offline example: while the other disk is away, the current replica cuts its log and takes the other leader's records,
-/// so that both end at the same offset.
-pub(crate) fn a_disk_that_was_away_has_nothing_of_its_own(rules: Rules) -> bool {
+/// While the future replica's disk is offline, the current replica truncates and regrows to the same length with a new
+/// leader's records.
+pub(crate) fn a_future_replica_that_missed_a_truncation_converges(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
@@ -30,7 +30,7 @@ pub(crate) fn a_disk_that_was_away_has_nothing_of_its_own(rules: Rules) -> bool 
     cluster.mail.clear();
     cluster.write(A, &["r3", "r4", "r5"]);
     cluster.input(A, Input::AlterLogDirs);
-    // All but the last batch: the copy goes on.
+    // Stop before the last batch, so that the replicas are not swapped yet.
     let copied = |cluster: &Cluster| cluster.state(A).future.map_or(0, |future| future.log.len());
     for _ in 0..20 {
         if copied(&cluster) == 5 {
@@ -50,14 +50,14 @@ pub(crate) fn a_disk_that_was_away_has_nothing_of_its_own(rules: Rules) -> bool 
     cluster.log(A) == cluster.log(B)
 }
 
-/// The current replica has been through several epochs while the disk was away, as in S4.
-pub(crate) fn a_disk_that_missed_epochs_agrees(rules: Rules) -> bool {
+/// The current replica goes through several epochs while the disk is offline, so one epoch request is not enough.
+pub(crate) fn a_future_replica_that_missed_epochs_converges(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B]);
     cluster.mail.clear();
-    // A's own records of epoch 3, which the future replica copies in part.
+    // Only A has the records of epoch 3, and the future replica copies some of them.
     cluster.metadata(A, vec![record(Some(B), 2, &[B]), record(Some(A), 3, &[A])]);
     cluster.write(A, &["a1", "a2", "a3"]);
     cluster.input(A, Input::AlterLogDirs);
@@ -79,8 +79,8 @@ pub(crate) fn a_disk_that_missed_epochs_agrees(rules: Rules) -> bool {
     cluster.state(A).future.is_none() && cluster.log(A) == cluster.log(B)
 }
 
-/// PR #4882: a future replica's high watermark is in its own log.
-pub(crate) fn its_high_watermark_is_in_its_log(rules: Rules) -> bool {
+/// Kafka PR 4882: the future replica's high watermark is limited by its own log end offset.
+pub(crate) fn a_future_replicas_high_watermark_is_within_its_log(rules: Rules) -> bool {
     let mut cluster = Cluster::new(1, 1, rules);
     cluster.lead(&[A], A, 1, &[A]);
     cluster.write(A, &["r0", "r1", "r2"]);
@@ -94,7 +94,7 @@ pub(crate) fn its_high_watermark_is_in_its_log(rules: Rules) -> bool {
     holds
 }
 
-/// KAFKA-15608: the epoch that has no record yet is not lost with the swap.
+/// KAFKA-15608: the swap keeps an epoch that has no records yet.
 pub(crate) fn an_epoch_without_records_survives_the_swap(rules: Rules) -> bool {
     let mut cluster = Cluster::new(1, 1, rules);
     cluster.lead(&[A], A, 1, &[A]);
@@ -107,20 +107,20 @@ pub(crate) fn an_epoch_without_records_survives_the_swap(rules: Rules) -> bool {
 }
 
 #[test]
-fn it_begins_with_the_epochs_because_its_disk_may_have_been_away() {
-    assert!(!a_disk_that_was_away_has_nothing_of_its_own(ReplicationRules::FutureReplicaMarked.rules()));
-    assert!(a_disk_that_was_away_has_nothing_of_its_own(oracle()));
-    assert!(a_disk_that_was_away_has_nothing_of_its_own(ReplicationRules::Kip279.rules()));
+fn a_future_replica_must_compare_epochs_after_its_disk_was_offline() {
+    assert!(!a_future_replica_that_missed_a_truncation_converges(ReplicationRules::FutureReplicaMarked.rules()));
+    assert!(a_future_replica_that_missed_a_truncation_converges(oracle()));
+    assert!(a_future_replica_that_missed_a_truncation_converges(ReplicationRules::Kip279.rules()));
 }
 
 #[test]
-fn it_asks_until_the_epochs_agree() {
-    assert!(!a_disk_that_missed_epochs_agrees(ReplicationRules::FutureReplicaAsksOnce.rules()));
-    assert!(a_disk_that_missed_epochs_agrees(oracle()));
+fn a_future_replica_can_need_more_than_one_epoch_request() {
+    assert!(!a_future_replica_that_missed_epochs_converges(ReplicationRules::FutureReplicaAsksOnce.rules()));
+    assert!(a_future_replica_that_missed_epochs_converges(oracle()));
 }
 
 #[test]
-fn it_copies_a_batch_a_round_and_takes_the_place_at_equal_ends() {
+fn a_future_replica_copies_one_batch_per_round_and_swaps_when_caught_up() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1"]);
@@ -135,7 +135,7 @@ fn it_copies_a_batch_a_round_and_takes_the_place_at_equal_ends() {
     cluster.input(A, Input::Copy);
     assert_eq!(future(&cluster), None);
     assert_eq!((cluster.log(A), cluster.high_watermark(A)), (vec!["r0/1".to_owned(), "r1/1".to_owned()], 2));
-    // And it is what the next process finds.
+    // The swap survives a restart.
     cluster.input(A, Input::Checkpoint);
     cluster.crash(A);
     cluster.start(A);
@@ -144,7 +144,7 @@ fn it_copies_a_batch_a_round_and_takes_the_place_at_equal_ends() {
 }
 
 #[test]
-fn a_crash_leaves_it_where_it_was_and_it_goes_on() {
+fn a_future_replica_resumes_after_a_crash() {
     let mut cluster = Cluster::new(1, 1, oracle());
     cluster.lead(&[A], A, 1, &[A]);
     cluster.write(A, &["r0", "r1", "r2"]);

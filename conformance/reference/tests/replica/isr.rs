@@ -1,4 +1,5 @@
-//! Claims of the ISR, at the leader and at the controller (docs/replication.md 4.2 to 4.7), each of which a slip breaks.
+//! Tests of ISR changes at the leader and the controller (docs/replication.md 4.2 to 4.7). The functions that return
+//! `bool` are claims, which `slips.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::controller::{ControllerInput, ControllerSetup};
 use fencepost_reference::replica::effects::Input;
@@ -13,7 +14,7 @@ use fencepost_reference::replica::rules::Rules;
 use crate::cluster::{A, B, C, Cluster, epoch, oracle, record, record_at};
 use crate::leading::decide;
 
-/// A leads alone in epoch 1, and B has all it has; B's proposal is on its way.
+/// A leads epoch 1 as the only ISR member, and B has caught up. Also returns A's undelivered proposal to add B.
 fn proposing(rules: Rules) -> (Cluster, Message) {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A]);
@@ -36,8 +37,8 @@ fn isr(cluster: &Cluster) -> Vec<BrokerId> {
     cluster.state(A).leading.expect("it leads").isr
 }
 
-/// 4.3: a replica that has caught up and was just refused is waited for, so that it can join.
-pub(crate) fn who_has_caught_up_is_waited_for(rules: Rules) -> bool {
+/// The controller has just rejected B, but the high watermark waits for it so that it can still join.
+pub(crate) fn the_high_watermark_waits_for_a_caught_up_follower(rules: Rules) -> bool {
     let (mut cluster, proposal) = proposing(rules);
     cluster.deliver_message(answer(&proposal, Err(ErrorCode::IneligibleReplica)));
     assert_eq!(isr(&cluster), [A], "surely not applied");
@@ -45,8 +46,8 @@ pub(crate) fn who_has_caught_up_is_waited_for(rules: Rules) -> bool {
     cluster.answer(w).is_none()
 }
 
-/// KAFKA-7152: a replica that ends where the leader does is in sync, however long it has not fetched.
-pub(crate) fn who_ends_where_the_leader_does_stays(rules: Rules) -> bool {
+/// KAFKA-7152: a follower with all of the leader's records is in sync, however old its last fetch is.
+pub(crate) fn an_idle_follower_at_the_log_end_stays_in_the_isr(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0"]);
@@ -60,7 +61,7 @@ pub(crate) fn who_ends_where_the_leader_does_stays(rules: Rules) -> bool {
     stays
 }
 
-/// KAFKA-13916, KIP-841: a broker that is fenced does not join.
+/// KAFKA-13916, KIP-841: a fenced broker does not join the ISR.
 pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     let fenced = BrokerRecord { broker: B, broker_epoch: BrokerEpoch(1), fenced: true, shutting_down: false };
@@ -72,8 +73,8 @@ pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
     cluster.in_flight(A, Node::Controller).is_empty()
 }
 
-/// KAFKA-13091: an answer to a proposal lets the high watermark rise.
-pub(crate) fn a_member_that_has_left_is_waited_for_no_longer(rules: Rules) -> bool {
+/// KAFKA-13091: the leader recomputes the high watermark after an `AlterPartition` response.
+pub(crate) fn a_confirmed_shrink_raises_the_high_watermark(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.settle(&[A, B]);
@@ -85,7 +86,7 @@ pub(crate) fn a_member_that_has_left_is_waited_for_no_longer(rules: Rules) -> bo
     cluster.answer(w) == Some(Ok(0))
 }
 
-/// KAFKA-14010: what the controller could not try is sent again.
+/// KAFKA-14010: the leader resends a proposal after a retriable error.
 pub(crate) fn a_proposal_is_sent_again(rules: Rules) -> bool {
     let (mut cluster, proposal) = proposing(rules);
     cluster.deliver_message(answer(&proposal, Err(ErrorCode::NotController)));
@@ -93,16 +94,16 @@ pub(crate) fn a_proposal_is_sent_again(rules: Rules) -> bool {
     again == [proposal.content.clone()]
 }
 
-/// KAFKA-12686: an answer to what metadata have overtaken is of no use.
-pub(crate) fn an_overtaken_answer_is_dropped(rules: Rules) -> bool {
+/// KAFKA-12686: the leader ignores the response to a proposal that metadata has already settled.
+pub(crate) fn a_response_overtaken_by_metadata_is_dropped(rules: Rules) -> bool {
     let (mut cluster, proposal) = proposing(rules);
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
     cluster.deliver_message(answer(&proposal, Ok(altered(&[A, B], 6))));
     isr(&cluster) == [A] && cluster.state(A).partition_epoch == PartitionEpoch(5)
 }
 
-/// 4.5: a record settles the proposal that is on its way, and still no other goes out before that one is answered.
-pub(crate) fn one_proposal_at_a_time_whatever_the_records_say(rules: Rules) -> bool {
+/// Metadata settles the proposal in flight, but the leader sends no other until its response arrives.
+pub(crate) fn an_obsolete_proposal_in_flight_blocks_the_next(rules: Rules) -> bool {
     let (mut cluster, first) = proposing(rules);
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
     let fetches_again = |cluster: &mut Cluster, value: &str| {
@@ -119,8 +120,8 @@ pub(crate) fn one_proposal_at_a_time_whatever_the_records_say(rules: Rules) -> b
     not_attempted == (0, None)
 }
 
-/// KAFKA-13790: another ISR in the same epoch changes nothing of what the leader knows.
-pub(crate) fn the_same_epoch_forgets_nothing(rules: Rules) -> bool {
+/// KAFKA-13790: metadata in the same leader epoch changes neither the followers' positions nor the epoch start.
+pub(crate) fn an_isr_change_keeps_the_followers_positions(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B, C]);
     cluster.write(A, &["r0"]);
@@ -133,16 +134,16 @@ pub(crate) fn the_same_epoch_forgets_nothing(rules: Rules) -> bool {
     (before.epoch_start, before.remotes) == (after.epoch_start, after.remotes)
 }
 
-/// 4.6: nothing is appended that cannot be acknowledged.
-pub(crate) fn too_few_in_sync_refuse_acks_all(rules: Rules) -> bool {
+/// The leader does not append a batch that it could not acknowledge.
+pub(crate) fn acks_all_is_rejected_below_the_minimum_isr(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 2, rules);
     cluster.lead(&[A], A, 1, &[A]);
     let w = cluster.produce(A, &["r0"], Acks::All);
     cluster.answer(w) == Some(Err(ErrorCode::NotEnoughReplicas)) && cluster.end(A) == 0
 }
 
-/// 4.6: who waits is told when the leader leads no longer.
-pub(crate) fn a_waiting_producer_hears_of_the_end_of_leadership(rules: Rules) -> bool {
+/// A waiting `acks=all` request gets `NOT_LEADER_OR_FOLLOWER` when another broker is elected.
+pub(crate) fn losing_leadership_fails_waiting_produce_requests(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A], A, 1, &[A, B]);
     let w = cluster.produce(A, &["r0"], Acks::All);
@@ -150,8 +151,8 @@ pub(crate) fn a_waiting_producer_hears_of_the_end_of_leadership(rules: Rules) ->
     cluster.answer(w) == Some(Err(ErrorCode::NotLeaderOrFollower))
 }
 
-/// KAFKA-14154: a leader that is ahead of the controller asks another one.
-pub(crate) fn a_controller_that_is_behind_says_so(rules: Rules) -> bool {
+/// KAFKA-14154: a leader that is ahead of the controller is redirected instead of fenced.
+pub(crate) fn a_stale_controller_returns_not_controller(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     let records = decide(&mut cluster, &[A, B], ControllerInput::Elect(ElectionKind::Any));
     assert_eq!(records.len(), 1);
@@ -163,8 +164,8 @@ pub(crate) fn a_controller_that_is_behind_says_so(rules: Rules) -> bool {
     cluster.in_flight(Node::Controller, A) == [Content::AlterPartitionReply(Err(ErrorCode::NotController))]
 }
 
-/// 4.7 row 6: a proposal changes the record that it was made of, and no later one.
-pub(crate) fn a_proposal_of_an_older_record_is_refused(rules: Rules) -> bool {
+/// A proposal applies only to the partition state on which it was based.
+pub(crate) fn a_proposal_with_an_old_partition_epoch_is_rejected(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     decide(&mut cluster, &all, ControllerInput::Elect(ElectionKind::Any));
@@ -177,7 +178,7 @@ pub(crate) fn a_proposal_of_an_older_record_is_refused(rules: Rules) -> bool {
     cluster.in_flight(Node::Controller, A) == [Content::AlterPartitionReply(Err(ErrorCode::InvalidUpdateVersion))]
 }
 
-/// 4.7, election rule 2: a leader that can lead stays.
+/// An ordinary election keeps the current leader if it is still a candidate.
 pub(crate) fn a_valid_leader_stays(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     for input in [
@@ -196,7 +197,7 @@ pub(crate) fn a_valid_leader_stays(rules: Rules) -> bool {
     b_leads && records.is_empty()
 }
 
-/// KAFKA-19522: the last leader is elected when it is alive, and not before.
+/// KAFKA-19522: the last known leader is elected only after it is unfenced.
 pub(crate) fn a_fenced_last_leader_is_not_elected(rules: Rules) -> bool {
     let replicas = vec![A, B];
     let setup = ControllerSetup { replicas, min_isr: 2, elr: true, unclean_election: false, slip: rules.slip };
@@ -213,7 +214,7 @@ pub(crate) fn a_fenced_last_leader_is_not_elected(rules: Rules) -> bool {
 }
 
 #[test]
-fn a_leader_that_leaves_is_replaced_with_a_new_epoch_and_a_member_that_leaves_is_not() {
+fn a_leader_change_raises_the_leader_epoch_and_an_isr_shrink_does_not() {
     let mut cluster = Cluster::new(3, 1, oracle());
     let epochs = |cluster: &Cluster| {
         let state = cluster.controller.state();
@@ -276,7 +277,7 @@ fn a_proposal_that_may_have_been_applied_stays_pending() {
 }
 
 #[test]
-fn metadata_of_an_older_record_change_nothing() {
+fn metadata_with_an_old_partition_epoch_is_ignored() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.metadata(A, vec![record_at(4, Some(A), 2, &[A, B])]);
     cluster.metadata(A, vec![record_at(3, Some(B), 1, &[A, B])]);
@@ -286,7 +287,7 @@ fn metadata_of_an_older_record_change_nothing() {
 }
 
 #[test]
-fn a_lost_connection_sends_again_what_is_on_its_way_though_a_record_has_settled_it() {
+fn even_an_obsolete_proposal_is_resent_after_a_lost_connection() {
     let (mut cluster, first) = proposing(oracle());
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
     cluster.input(A, Input::Fail(first.correlation));
@@ -298,7 +299,7 @@ fn a_lost_connection_sends_again_what_is_on_its_way_though_a_record_has_settled_
 }
 
 #[test]
-fn a_proposal_of_an_earlier_leadership_holds_the_next_one_back() {
+fn a_proposal_from_an_earlier_leader_epoch_blocks_the_next() {
     let (mut cluster, first) = proposing(oracle());
     cluster.metadata(A, vec![record_at(5, Some(B), 2, &[A, B])]);
     cluster.metadata(A, vec![record_at(6, Some(A), 3, &[A, B])]);

@@ -1,5 +1,5 @@
-//! Scenarios of what a leader counts and the controller takes: docs/replication.md S9, S11, S14, S17 to S19. Each is a claim
-//! of some rules.
+//! Scenarios about the high watermark and the ISR (S9, S11, S14 and S17 to S19 in docs/replication-scenarios.md). Each
+//! claim returns true if the given rules avoid the bug.
 
 use fencepost_reference::replica::controller::ControllerInput;
 use fencepost_reference::replica::effects::Input;
@@ -12,7 +12,7 @@ use fencepost_reference::replica::rules::Rules;
 
 use crate::cluster::{A, B, C, Cluster, record};
 
-/// The controller handles an input, and these brokers hear of it.
+/// Passes an input to the controller, and delivers the resulting records to the brokers in `hearers`.
 pub(crate) fn decide(cluster: &mut Cluster, hearers: &[BrokerId], input: ControllerInput) -> Vec<MetadataRecord> {
     let records = cluster.control(input).records;
     for hearer in hearers {
@@ -21,15 +21,15 @@ pub(crate) fn decide(cluster: &mut Cluster, hearers: &[BrokerId], input: Control
     records
 }
 
-/// S9, KAFKA-7128: B is at the high watermark of a new leader, and lacks what the last one had committed.
-pub(crate) fn s9_nobody_joins_below_the_start_of_the_epoch(rules: Rules) -> bool {
+/// KAFKA-7128: B reaches a new leader's high watermark, but lacks records that the previous leader committed.
+pub(crate) fn s9_no_follower_joins_the_isr_below_the_epoch_start(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     cluster.lead(&all, C, 7, &all);
     cluster.write(C, &["o0", "o1"]);
     cluster.replicate(C, &[A, B]);
     cluster.mail.clear();
-    // B is out, and does not fetch.
+    // B leaves the ISR and stops fetching.
     for broker in [A, C] {
         cluster.metadata(broker, vec![record(Some(C), 8, &[A, C])]);
     }
@@ -37,7 +37,7 @@ pub(crate) fn s9_nobody_joins_below_the_start_of_the_epoch(rules: Rules) -> bool
     cluster.write(C, &["o2", "o3", "o4"]);
     cluster.settle(&[A, C]);
     cluster.crash(C);
-    // What C knows as committed A does not know yet.
+    // A's high watermark lags behind the one that C had.
     let known = cluster.high_watermark(A);
     assert!((2..5).contains(&known), "{known}");
     cluster.metadata(A, vec![record(Some(A), 9, &[A, C])]);
@@ -49,7 +49,7 @@ pub(crate) fn s9_nobody_joins_below_the_start_of_the_epoch(rules: Rules) -> bool
     let Content::Fetch(request) = &fetch.content else { panic!("{fetch:?}") };
     assert_eq!(request.offset.0, 2);
     cluster.deliver_message(fetch);
-    // At A's high watermark it is not in sync yet.
+    // Reaching A's high watermark must not be enough for B to join.
     while cluster.end(B) < 5 {
         if !cluster.in_flight(A, Node::Controller).is_empty() {
             return false;
@@ -60,8 +60,8 @@ pub(crate) fn s9_nobody_joins_below_the_start_of_the_epoch(rules: Rules) -> bool
     !cluster.in_flight(A, Node::Controller).is_empty()
 }
 
-/// S11, KAFKA-13141: B asks from the end of records that A does not have.
-pub(crate) fn s11_a_fetch_that_diverges_is_no_progress(rules: Rules) -> bool {
+/// KAFKA-13141: B fetches from the end of records that the new leader A does not have.
+pub(crate) fn s11_a_diverging_fetch_does_not_raise_the_high_watermark(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], B, 1, &[A, B]);
     cluster.write(B, &["o0", "o1", "o2"]);
@@ -75,14 +75,15 @@ pub(crate) fn s11_a_fetch_that_diverges_is_no_progress(rules: Rules) -> bool {
     cluster.high_watermark(A) == 3 && cluster.answer(produced).is_none()
 }
 
-/// S14: A leads, C has all and B lags; then B leads by preference, C cuts its log, and A hears of both changes at once.
+/// A leads, C has every record, and B lags. B then wins a preferred election, C truncates, and A is elected again. With
+/// `at_once`, A applies both elections in one delta. Also returns the id of A's waiting produce request.
 pub(crate) fn skipped_epoch(rules: Rules, at_once: bool) -> (Cluster, u64) {
     let mut cluster = Cluster::new(3, 2, rules);
     let all = [A, B, C];
     cluster.lead(&all, A, 1, &all);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B, C]);
-    // B's waiting fetch is answered, and the answer lies.
+    // The append completes B's parked fetch, but that response is never delivered.
     let w1 = cluster.produce(A, &["r1"], Acks::All);
     cluster.exchange_reply(A, C);
     assert_eq!(cluster.log(C), ["r0/1", "r1/1"]);
@@ -100,20 +101,20 @@ pub(crate) fn skipped_epoch(rules: Rules, at_once: bool) -> (Cluster, u64) {
     (cluster, w1)
 }
 
-/// S14: whether A acknowledges nothing that C has dropped.
-pub(crate) fn s14_a_leader_does_not_trust_what_it_knew_before_a_skipped_epoch(rules: Rules) -> bool {
+/// A must not acknowledge the record that C has truncated.
+pub(crate) fn s14_a_leader_resets_follower_positions_after_a_skipped_epoch(rules: Rules) -> bool {
     let (cluster, w1) = skipped_epoch(rules, true);
     cluster.high_watermark(A) == 1 && cluster.answer(w1).is_none()
 }
 
-/// A leader has proposed B when a record comes that it knows already from the reply before, and with it that B was fenced for a
-/// while. The controller has taken B in by then. Whether B is waited for still.
-pub(crate) fn a_record_that_is_known_leaves_the_proposal(rules: Rules) -> bool {
+/// The leader has proposed adding B, and the controller has accepted. The leader then receives an older state that it
+/// already has from an `AlterPartition` response, and a record that fences B. It must still wait for B.
+pub(crate) fn repeated_metadata_keeps_the_pending_proposal(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 2, rules);
     let all = [A, B, C];
     decide(&mut cluster, &all, ControllerInput::Elect(ElectionKind::Any));
     cluster.settle(&[A, C]);
-    // B does not fetch, and leaves.
+    // B stops fetching, and is removed from the ISR.
     cluster.mail.clear();
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, C]);
@@ -123,7 +124,7 @@ pub(crate) fn a_record_that_is_known_leaves_the_proposal(rules: Rules) -> bool {
     records.extend(cluster.control(ControllerInput::Deliver(proposal)).records);
     assert!(cluster.deliver(Node::Controller, A));
     assert_eq!(cluster.state(A).leading.expect("it leads").isr, [A, C]);
-    // B is back, and fetches; in between its heartbeats were late.
+    // B fetches again, while the controller briefly fences it.
     records.extend(cluster.control(ControllerInput::Fence(B)).records);
     crate::truncating::reconnect(&mut cluster, B, A);
     cluster.settle(&[A, B]);
@@ -131,7 +132,7 @@ pub(crate) fn a_record_that_is_known_leaves_the_proposal(rules: Rules) -> bool {
     let proposal = cluster.take(A, Node::Controller);
     cluster.control(ControllerInput::Deliver(proposal));
     assert_eq!(cluster.controller.state().isr, all);
-    // A hears of the first two only: B is out, as A knows, and fenced.
+    // A receives only the first two records: B's removal from the ISR, and its fencing.
     records.truncate(2);
     cluster.metadata(A, records);
     let w = cluster.produce(A, &["r1"], Acks::All);
@@ -139,20 +140,20 @@ pub(crate) fn a_record_that_is_known_leaves_the_proposal(rules: Rules) -> bool {
     cluster.answer(w).is_none()
 }
 
-/// S17, KIP-497: C is proposed, and may be in sync at the controller already.
+/// KIP-497: the leader has proposed adding B, and the controller may already have accepted.
 pub(crate) fn s17_a_proposed_member_is_waited_for(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A]);
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, B]);
     assert_eq!(cluster.in_flight(A, Node::Controller).len(), 1, "B has caught up");
-    // Its time in sync is over, but the proposal is under way.
+    // B stops counting as caught up, but the proposal is still pending.
     cluster.input(A, Input::ShrinkIsr);
     let w = cluster.produce(A, &["r1"], Acks::All);
     cluster.answer(w).is_none()
 }
 
-/// KIP-497: B is to leave, and may still be in sync at the controller.
+/// KIP-497: the leader has proposed removing B, which may still be in the controller's ISR.
 pub(crate) fn s17_a_member_that_leaves_is_waited_for(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
@@ -164,8 +165,8 @@ pub(crate) fn s17_a_member_that_leaves_is_waited_for(rules: Rules) -> bool {
     cluster.answer(w0).is_none() && cluster.answer(w1).is_none()
 }
 
-/// S18, KIP-903: B is proposed, loses its disk and registers again before the proposal arrives.
-pub(crate) fn s18_another_incarnation_is_not_in_sync(rules: Rules) -> bool {
+/// KIP-903: B loses its disk and registers again before the proposal to add it reaches the controller.
+pub(crate) fn s18_a_delayed_proposal_cannot_add_a_restarted_broker(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     decide(&mut cluster, &all, ControllerInput::Elect(ElectionKind::Any));
@@ -187,14 +188,14 @@ pub(crate) fn s18_another_incarnation_is_not_in_sync(rules: Rules) -> bool {
     !cluster.controller.state().isr.contains(&B)
 }
 
-/// S19: the high watermark stands still while fewer are in sync than have to be, which is what an ELR goes by.
-pub(crate) fn s19_the_high_watermark_stands_still_under_min_isr(rules: Rules) -> bool {
+/// KAFKA-15583: eligible leader replicas depend on this rule.
+pub(crate) fn s19_the_high_watermark_stops_below_the_minimum_isr(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 2, rules);
     cluster.lead(&[A, B, C], A, 1, &[A, B, C]);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B, C]);
     cluster.metadata(A, vec![record(Some(A), 1, &[A])]);
-    // The others' time in sync is over, and nothing waits for them.
+    // The followers stop counting as caught up, so only the minimum ISR holds the high watermark back.
     cluster.input(A, Input::ShrinkIsr);
     cluster.write(A, &["r1"]);
     cluster.high_watermark(A) == 1

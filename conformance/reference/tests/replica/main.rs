@@ -1,5 +1,5 @@
-//! Replication on the reference (docs/replication.md): the tables, the scenarios that killed each generation, and a few
-//! brokers under chosen faults.
+//! Tests of the reference's replication (docs/replication.md): its decision tables, the scenarios that broke each
+//! earlier protocol, and random schedules with faults.
 
 mod cache;
 mod cluster;

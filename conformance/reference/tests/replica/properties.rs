@@ -1,5 +1,5 @@
-//! What must hold of a cluster after every step (docs/replication.md 9): P1, P2, P4 and P6. P3 is checked where a fetch is
-//! answered, and P7 after the last fault.
+//! The safety properties that the simulated cluster checks after every step (docs/replication.md 9). `world.rs` checks
+//! `follower-log-is-prefix` at each fetch, and convergence after the last fault.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,8 @@ impl World {
         self.check_in_sync(&states)
     }
 
-    /// P4a, P6, and what this leader commits: P1a.
+    /// Checks that a broker's epochs never fall, that a leader's high watermark never falls, and that each epoch has
+    /// one leader and one writer. Also records the leader's committed records, and checks `one-commit-per-offset`.
     fn check_broker(&mut self, id: BrokerId, state: &BrokerState) -> Verdict {
         let incarnation = self.hosts[&id].broker_epoch;
         let epochs = (state.leader_epoch.0, state.partition_epoch.0);
@@ -60,7 +61,7 @@ impl World {
         Ok(())
     }
 
-    /// P1b and P1d.
+    /// Checks `leader-has-committed` and `no-acked-record-lost`.
     fn check_committed(&self, states: &BTreeMap<BrokerId, BrokerState>) -> Verdict {
         for (offset, value) in &self.acknowledged {
             if self.committed.get(offset).is_none_or(|record| record.value != *value) {
@@ -90,7 +91,7 @@ impl World {
         Ok(())
     }
 
-    /// P2a.
+    /// Checks `logs-match-by-epoch`.
     fn check_matching(states: &BTreeMap<BrokerId, BrokerState>) -> Verdict {
         for (a, of_a) in states {
             for (b, of_b) in states.range(..a) {
@@ -104,7 +105,7 @@ impl World {
         Ok(())
     }
 
-    /// P1c, P2b and P4b, for those that are up.
+    /// Checks `isr-has-committed`, `isr-logs-agree` and `watermark-replicated` for the running brokers.
     fn check_in_sync(&self, states: &BTreeMap<BrokerId, BrokerState>) -> Verdict {
         let isr = &self.controller.state().isr;
         let in_sync: Vec<_> = states.iter().filter(|(id, _)| isr.contains(id)).collect();
@@ -119,7 +120,7 @@ impl World {
         }
         for (id, state) in states {
             let Some(leading) = &state.leading else { continue };
-            // One that the controller has taken out may have lost its disk since.
+            // Skip replicas that the controller has removed from the ISR, because they may have lost data since.
             let maximal = leading.isr.iter().chain(leading.pending_isr.iter().flatten());
             let maximal = maximal.filter(|member| isr.contains(member));
             for member in maximal.filter_map(|member| Some((member, states.get(member)?))) {

@@ -1,5 +1,5 @@
-//! Schedules that proptest chooses, with crashes between any two file operations: P1 to P4 and P6 hold after every step, and
-//! after the last fault all replicas come to agree. And the same schedules find what is broken.
+//! Runs random schedules, with power failures between any two file operations. The safety properties must hold after
+//! every step, and the replicas must converge after the last fault. The same schedules must detect some mutants.
 
 use fencepost_reference::replica::rules::ReplicationRules;
 use fencepost_reference::replica::slip::Slip;
@@ -54,18 +54,18 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, max_shrink_iters: 4000, ..ProptestConfig::default() })]
 
     #[test]
-    fn replicas_keep_what_is_committed_and_come_to_agree((brokers, min_isr, ops) in schedule()) {
+    fn replicas_keep_committed_records_and_converge((brokers, min_isr, ops) in schedule()) {
         prop_assert_eq!(run(&Setting::new(brokers, min_isr, oracle()), &ops), Ok(()));
     }
 
     #[test]
-    fn so_they_do_by_the_exchange_of_epochs((brokers, min_isr, ops) in schedule()) {
+    fn replicas_keep_committed_records_and_converge_under_kip_320((brokers, min_isr, ops) in schedule()) {
         let rules = ReplicationRules::Kip320.rules();
         prop_assert_eq!(run(&Setting::new(brokers, min_isr, rules), &ops), Ok(()));
     }
 
     #[test]
-    fn logs_match_whoever_is_elected_and_whatever_is_lost((brokers, min_isr, ops) in schedule()) {
+    fn logs_match_despite_unclean_elections_and_disk_loss((brokers, min_isr, ops) in schedule()) {
         let setting = Setting { assumption: Assumption::Any, ..Setting::new(brokers, min_isr, oracle()) };
         prop_assert_eq!(run(&setting, &ops), Ok(()));
     }
@@ -80,7 +80,7 @@ fn a_record_that_is_acknowledged_just_before_a_power_cut_survives() {
 }
 
 #[test]
-fn so_they_do_in_a_real_directory() {
+fn replicas_keep_committed_records_and_converge_on_a_real_file_system() {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     for _ in 0..6 {
@@ -91,7 +91,7 @@ fn so_they_do_in_a_real_directory() {
     }
 }
 
-/// The first of so many schedules that breaks something, and what.
+/// Tries up to `cases` schedules from a fixed seed. Returns the index and violation of the first that fails.
 fn search(setting: &Setting<'_>, cases: usize) -> Option<(usize, String)> {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
@@ -101,11 +101,11 @@ fn search(setting: &Setting<'_>, cases: usize) -> Option<(usize, String)> {
     })
 }
 
-/// These are found by chance alone; the others need their scenario.
+/// The mutants that random schedules detect. The others need a specific scenario.
 const FOUND_BY_CHANCE: &[Slip] = &[Slip::FollowsOnlyNewLeader, Slip::DivergingHighWatermarkUsed, Slip::EmptyEpochKept];
 
 #[test]
-fn the_schedules_find_what_is_broken() {
+fn random_schedules_detect_mutants() {
     for slip in FOUND_BY_CHANCE {
         assert!(search(&Setting::new(2, 1, oracle().with(*slip)), 600).is_some(), "{slip}");
     }

@@ -1,4 +1,5 @@
-//! Claims of what a leader answers (docs/replication.md 3), each of which a slip breaks.
+//! Tests of a leader's responses (docs/replication.md 3). The functions that return `bool` are claims, which `slips.rs`
+//! runs with and without a mutant.
 
 use fencepost_reference::replica::effects::{Answer, Effects, Input};
 use fencepost_reference::replica::epoch_cache::EpochEnd;
@@ -22,7 +23,7 @@ fn ask_offset(cluster: &mut Cluster, at: BrokerId, spec: OffsetSpec, isolation: 
     cluster.input(at, Input::ListOffsets { spec, current_leader_epoch: None, isolation }).answer
 }
 
-/// A fetch that nobody has outstanding.
+/// Sends A a fetch directly, bypassing the follower's fetcher.
 pub(crate) fn fetch(
     cluster: &mut Cluster,
     from: BrokerId,
@@ -53,7 +54,7 @@ fn reply(effects: &Effects) -> &Result<FetchReply, ErrorCode> {
     }
 }
 
-/// A leads in epoch 3; 0 to 4 are of epoch 1, 5 to 9 of epoch 3. B has all but the last.
+/// A leads epoch 3. Offsets 0 to 4 have epoch 1, and 5 to 9 have epoch 3. B has not yet fetched those of epoch 3.
 fn two_epochs(rules: Rules) -> Cluster {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
@@ -64,25 +65,25 @@ fn two_epochs(rules: Rules) -> Cluster {
     cluster
 }
 
-/// Redpanda #11864, PUB-A13: nobody can tell where an epoch ends that has not begun.
-pub(crate) fn an_epoch_of_the_future_has_no_end(rules: Rules) -> bool {
+/// Redpanda issue 11864: the end of an epoch that has not begun is undefined.
+pub(crate) fn a_future_epoch_has_no_end(rules: Rules) -> bool {
     ask_epoch(&mut two_epochs(rules), A, 7, None) == Some(Answer::EpochEnd(EpochEnd::UNDEFINED))
 }
 
-/// Redpanda #12063, PUB-A13: the answer has the epoch that ends there.
-pub(crate) fn an_answer_has_the_epoch_that_ends(rules: Rules) -> bool {
+/// Redpanda issue 12063: the response has the epoch that ends at the offset, not the current one.
+pub(crate) fn a_response_has_the_epoch_that_ends(rules: Rules) -> bool {
     let end = Answer::EpochEnd(EpochEnd { epoch: epoch(1), end_offset: offset(5) });
     let mut cluster = two_epochs(rules);
     [1, 2].into_iter().all(|of| ask_epoch(&mut cluster, A, of, None) == Some(end.clone()))
 }
 
-/// Redpanda #5435: who does not lead does not tell.
-pub(crate) fn only_the_leader_tells_where_an_epoch_ends(rules: Rules) -> bool {
+/// Redpanda issue 5435: a follower rejects `OffsetsForLeaderEpoch`.
+pub(crate) fn only_the_leader_returns_epoch_end_offsets(rules: Rules) -> bool {
     ask_epoch(&mut two_epochs(rules), B, 1, Some(3)) == Some(Answer::Refused(ErrorCode::NotLeaderOrFollower))
 }
 
-/// KAFKA-12996: below the start of the log nothing can be told but that.
-pub(crate) fn below_the_start_of_the_log_is_out_of_range(rules: Rules) -> bool {
+/// KAFKA-12996: a fetch below the log start offset gets `OFFSET_OUT_OF_RANGE`, even if it also diverges.
+pub(crate) fn a_fetch_below_the_log_start_is_out_of_range(rules: Rules) -> bool {
     let mut cluster = two_epochs(rules);
     cluster.metadata(A, vec![record(Some(A), 3, &[A])]);
     cluster.input(A, Input::DeleteRecords(offset(3)));
@@ -90,8 +91,8 @@ pub(crate) fn below_the_start_of_the_log_is_out_of_range(rules: Rules) -> bool {
     reply(&effects) == &Err(ErrorCode::OffsetOutOfRange)
 }
 
-/// KAFKA-7104, 3.2: the reply has the high watermark from before the request was counted.
-pub(crate) fn a_reply_has_the_high_watermark_of_before(rules: Rules) -> bool {
+/// KAFKA-7104: the leader reads the high watermark before it records the follower's position.
+pub(crate) fn a_response_has_the_high_watermark_from_before_its_fetch(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1"]);
@@ -100,21 +101,21 @@ pub(crate) fn a_reply_has_the_high_watermark_of_before(rules: Rules) -> bool {
     matches!(reply(&effects), Ok(told) if told.high_watermark == offset(0))
 }
 
-/// KAFKA-8400: a fetch that fails tells nothing of the follower's end.
-pub(crate) fn a_fetch_that_fails_is_no_progress(rules: Rules) -> bool {
+/// KAFKA-8400: the offset of a failed fetch does not show which records the follower has.
+pub(crate) fn a_failed_fetch_does_not_update_the_followers_position(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1"]);
     let effects = fetch(&mut cluster, B, 9, Some(1), Some(1));
-    // The end of epoch 1 is below 9, so that it diverges; without an epoch the offset alone tells.
+    // With an epoch the fetch diverges, because epoch 1 ends below 9. Without one it is out of range.
     assert!(matches!(reply(&effects), Ok(FetchReply { found: Fetched::Diverging(_), .. })));
     let effects = fetch(&mut cluster, B, 9, None, Some(1));
     assert_eq!(reply(&effects), &Err(ErrorCode::OffsetOutOfRange));
     cluster.high_watermark(A) == 0 && cluster.state(A).leading.expect("it leads").remotes[&B].0 == -1
 }
 
-/// KIP-207, PUB-A10: what a client is told of the end does not go back with a new leader.
-pub(crate) fn the_end_is_not_told_until_it_is_as_far_as_before(rules: Rules) -> bool {
+/// KIP-207: the latest offset that a client sees never falls after an election.
+pub(crate) fn a_new_leader_withholds_the_latest_offset_below_its_epoch_start(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
@@ -128,7 +129,7 @@ pub(crate) fn the_end_is_not_told_until_it_is_as_far_as_before(rules: Rules) -> 
     assert!(cluster.high_watermark(B) < 5);
     cluster.crash(A);
     cluster.metadata(B, vec![record(Some(B), 2, &[A, B])]);
-    // A replica is told the end of the log all the same.
+    // A replica still gets the log end offset.
     let replica = ask_offset(&mut cluster, B, OffsetSpec::Latest, Isolation::LogEnd);
     assert_eq!(replica, Some(Answer::Offset(ListedOffset { offset: offset(5), epoch: Some(epoch(2)) })));
     let earliest = ask_offset(&mut cluster, B, OffsetSpec::Earliest, Isolation::Uncommitted);
@@ -136,15 +137,15 @@ pub(crate) fn the_end_is_not_told_until_it_is_as_far_as_before(rules: Rules) -> 
     latest(&mut cluster, B) == Some(Answer::Refused(ErrorCode::OffsetNotAvailable))
 }
 
-/// Redpanda #30101, PUB-A14: the start of the log is of the epoch of the record there.
-pub(crate) fn the_start_has_the_epoch_of_its_record(rules: Rules) -> bool {
+/// Redpanda issue 30101: `ListOffsets` returns the first record's epoch, not the current one.
+pub(crate) fn the_earliest_offset_has_its_records_epoch(rules: Rules) -> bool {
     let mut cluster = two_epochs(rules);
     let first = Answer::Offset(ListedOffset { offset: offset(0), epoch: Some(epoch(1)) });
     ask_offset(&mut cluster, A, OffsetSpec::Earliest, Isolation::Uncommitted) == Some(first)
 }
 
 #[test]
-fn a_broker_without_metadata_knows_of_no_partition() {
+fn a_broker_without_metadata_returns_unknown_topic_or_partition() {
     let mut cluster = Cluster::new(2, 1, oracle());
     let effects = fetch(&mut cluster, B, 0, None, None);
     assert_eq!(reply(&effects), &Err(ErrorCode::UnknownTopicOrPartition));
@@ -152,7 +153,7 @@ fn a_broker_without_metadata_knows_of_no_partition() {
 }
 
 #[test]
-fn a_fetch_is_fenced_or_unknown_before_leadership_is_looked_at() {
+fn epoch_errors_take_precedence_over_not_leader() {
     let mut cluster = two_epochs(oracle());
     for (current, error) in [(2, ErrorCode::FencedLeaderEpoch), (4, ErrorCode::UnknownLeaderEpoch)] {
         let effects = fetch(&mut cluster, B, 5, Some(1), Some(current));
@@ -162,7 +163,7 @@ fn a_fetch_is_fenced_or_unknown_before_leadership_is_looked_at() {
 }
 
 #[test]
-fn who_is_no_replica_is_refused_by_whether_it_names_its_epoch() {
+fn a_non_replicas_fetch_gets_unknown_leader_epoch_only_with_an_epoch() {
     let mut cluster = two_epochs(oracle());
     let stranger = BrokerId(7);
     assert_eq!(reply(&fetch(&mut cluster, stranger, 5, Some(1), Some(3))), &Err(ErrorCode::UnknownLeaderEpoch));
@@ -170,7 +171,7 @@ fn who_is_no_replica_is_refused_by_whether_it_names_its_epoch() {
 }
 
 #[test]
-fn a_fetch_without_records_waits_for_an_append_or_its_time() {
+fn an_empty_fetch_waits_for_an_append_or_its_timeout() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     assert!(cluster.deliver(B, A));
@@ -187,7 +188,7 @@ fn a_fetch_without_records_waits_for_an_append_or_its_time() {
 }
 
 #[test]
-fn a_risen_high_watermark_answers_no_follower() {
+fn a_higher_high_watermark_completes_no_parked_fetch() {
     let mut cluster = Cluster::new(3, 1, oracle());
     let all = [A, B, crate::cluster::C];
     cluster.lead(&all, A, 0, &all);
@@ -244,7 +245,7 @@ fn an_offset_is_found_by_time_with_the_epoch_of_its_record() {
 }
 
 #[test]
-fn a_produce_request_waits_for_the_high_watermark_and_no_longer_than_its_time() {
+fn a_produce_request_waits_for_the_high_watermark_or_its_timeout() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.settle(&[A, B]);

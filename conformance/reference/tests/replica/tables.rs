@@ -1,4 +1,4 @@
-//! The decision tables, row by row (docs/replication.md 2.2, 2.5, 2.7, 3.1, 3.3, 4.3 to 4.7).
+//! Tests each row of the decision tables (docs/replication.md 2.2, 2.5, 2.7, 3.1, 3.3 and 4.3 to 4.7).
 
 use std::collections::BTreeMap;
 
@@ -59,7 +59,7 @@ fn a_fetch_diverges_where_its_epoch_ended_earlier_on_the_leader() {
         check_divergence(answer, offset(log_start), fetch, None)
     };
     assert_eq!(check(EpochEnd::UNDEFINED, 0, 5, 3), Err(ErrorCode::OffsetOutOfRange));
-    // The start of the log has priority over divergence (KAFKA-12996).
+    // The log start offset is checked before divergence (KAFKA-12996).
     assert_eq!(check(end(1, 10), 6, 5, 3), Err(ErrorCode::OffsetOutOfRange));
     assert_eq!(check(end(1, 10), 0, 5, 3), Ok(Some(end(1, 10))));
     assert_eq!(check(end(3, 4), 0, 5, 3), Ok(Some(end(3, 4))));
@@ -67,7 +67,8 @@ fn a_fetch_diverges_where_its_epoch_ended_earlier_on_the_leader() {
     assert_eq!(check(end(3, 9), 0, 5, 3), Ok(None));
 }
 
-/// A follower with 10 records of epochs 1, 3 and 5, which begin at 0, 4 and 8, and a high watermark of 3.
+/// Returns the truncation target of a follower with ten records and a high watermark of 3. Its epochs 1, 3 and 5 start
+/// at offsets 0, 4 and 8.
 fn target(reply: EpochEnd, truncation: Truncation) -> TruncationTarget {
     let epochs = cache(&[(1, 0), (3, 4), (5, 8)]);
     let own = OwnLog { epochs: &epochs, log_end: offset(10), entry_offset: offset(3) };
@@ -75,7 +76,7 @@ fn target(reply: EpochEnd, truncation: Truncation) -> TruncationTarget {
 }
 
 #[test]
-fn a_follower_cuts_by_the_leaders_end_and_its_own() {
+fn truncation_uses_both_the_leaders_and_the_followers_epoch_end() {
     let cut = |at, finished| TruncationTarget { offset: offset(at), finished };
     let exchange = |reply| target(reply, Truncation::EpochExchange);
     assert_eq!(exchange(EpochEnd::UNDEFINED), cut(3, true), "row 1");
@@ -88,16 +89,16 @@ fn a_follower_cuts_by_the_leaders_end_and_its_own() {
     assert_eq!(exchange(end(3, 6)), cut(6, true), "row 5: the leader's is");
     assert_eq!(exchange(end(5, 60)), cut(10, true), "row 5: the end of the log is");
     assert_eq!(exchange(end(0, 2)), cut(0, true), "row 5: before all own epochs");
-    // Truncation on fetch goes by the same table.
+    // Truncation on fetch uses the same rules.
     assert_eq!(target(end(4, 9), Truncation::OnFetch), cut(8, false));
-    // KIP-101 goes by the leader's offset alone.
+    // KIP-101 uses only the leader's offset.
     assert_eq!(target(end(-1, 9), Truncation::LeaderOffset), cut(9, true));
     assert_eq!(target(end(-1, 60), Truncation::LeaderOffset), cut(10, true));
     assert_eq!(target(EpochEnd::UNDEFINED, Truncation::LeaderOffset), cut(3, true));
 }
 
 #[test]
-fn a_follower_without_epochs_cuts_at_the_leaders_offset() {
+fn a_follower_without_epochs_truncates_to_the_leaders_offset() {
     let epochs = EpochCache::default();
     let own = OwnLog { epochs: &epochs, log_end: offset(10), entry_offset: offset(3) };
     let cut = truncation_target(own, end(2, 6), Truncation::EpochExchange, None);
@@ -105,7 +106,7 @@ fn a_follower_without_epochs_cuts_at_the_leaders_offset() {
 }
 
 #[test]
-fn following_begins_at_the_end_of_the_log_if_the_leader_can_tell_divergence() {
+fn a_follower_starts_at_its_log_end_if_the_leader_can_detect_divergence() {
     let log = |latest: Option<i32>| FollowerLog {
         log_end: offset(9),
         high_watermark: offset(4),
@@ -140,7 +141,7 @@ fn remote(at: Option<i64>, in_maximal_isr: bool, about_to_join: bool) -> Awaited
 }
 
 #[test]
-fn the_high_watermark_waits_for_the_maximal_isr_and_who_is_about_to_join() {
+fn the_high_watermark_waits_for_the_maximal_isr_and_caught_up_followers() {
     let leader = LeaderEnd { high_watermark: offset(5), log_end: offset(12), committed_isr: 2, min_isr: 2 };
     let rises = |remotes: &[Awaited]| risen_high_watermark(leader, remotes.iter().copied()).map(|to| to.0);
     assert_eq!(rises(&[remote(Some(9), true, false), remote(Some(7), false, false)]), Some(9));
@@ -164,7 +165,7 @@ fn a_followers_high_watermark_may_fall_and_stays_in_its_log() {
 }
 
 #[test]
-fn a_fetch_catches_up_at_the_leaders_end_of_now_or_of_the_fetch_before() {
+fn a_follower_catches_up_at_the_leaders_current_or_previous_log_end() {
     let fetch = |at, leader_end, now| CountedFetch {
         offset: offset(at),
         log_start: offset(0),
@@ -176,12 +177,12 @@ fn a_fetch_catches_up_at_the_leaders_end_of_now_or_of_the_fetch_before() {
     assert_eq!((fresh.end, fresh.last_caught_up, fresh.broker_epoch), (None, None, None));
     let first = fresh.fetched(fetch(5, 10, 1));
     assert_eq!((first.end, first.last_caught_up), (Some(offset(5)), None));
-    // In the next period it has what the leader had in the one before.
+    // In the next period, the follower reaches the log end that the leader had in the previous one.
     let second = first.fetched(fetch(10, 14, 2));
     assert_eq!(second.last_caught_up, Some(LagPeriod(1)));
     let third = second.fetched(fetch(14, 14, 3));
     assert_eq!(third.last_caught_up, Some(LagPeriod(3)));
-    // Its end may go down.
+    // The follower's log end offset can fall.
     assert_eq!(third.fetched(fetch(2, 14, 3)).end, Some(offset(2)));
     assert!(third.is_caught_up(offset(14), LagPeriod(9)), "the same end, whenever it fetched");
     assert!(third.is_caught_up(offset(20), LagPeriod(3)));
@@ -189,7 +190,7 @@ fn a_fetch_catches_up_at_the_leaders_end_of_now_or_of_the_fetch_before() {
 }
 
 #[test]
-fn a_replica_joins_from_the_high_watermark_and_the_start_of_the_epoch_on() {
+fn a_follower_must_reach_the_high_watermark_and_epoch_start_to_join() {
     let candidate = Candidate {
         proposal_pending: false,
         in_isr: false,
@@ -211,7 +212,7 @@ fn broker(fenced: bool, shutting_down: bool, of: i64) -> BrokerRecord {
 }
 
 #[test]
-fn a_replica_is_eligible_if_its_broker_lives_stays_and_is_the_one_that_fetched() {
+fn a_follower_is_eligible_if_active_and_not_restarted_since_its_fetch() {
     let eligible =
         |record: Option<BrokerRecord>, with: Option<i64>| is_eligible(record.as_ref(), with.map(BrokerEpoch), None);
     assert!(eligible(Some(broker(false, false, 4)), Some(4)));
@@ -224,7 +225,7 @@ fn a_replica_is_eligible_if_its_broker_lives_stays_and_is_the_one_that_fetched()
 }
 
 #[test]
-fn an_answer_to_a_proposal_is_applied_undone_awaited_or_asked_again() {
+fn alter_partition_responses_match_their_decision_table() {
     let reaction = |reply| on_alter_partition_reply(epoch(3), PartitionEpoch(7), &reply);
     let altered = |leader_epoch, partition_epoch| AlteredPartition {
         leader: Some(A),
@@ -255,7 +256,7 @@ fn an_answer_to_a_proposal_is_applied_undone_awaited_or_asked_again() {
 }
 
 #[test]
-fn a_produce_request_is_refused_waits_or_is_answered() {
+fn a_produce_request_is_checked_before_and_after_the_append() {
     assert_eq!(check_produce(false, Acks::None, 3, 1), Err(ErrorCode::NotLeaderOrFollower));
     assert_eq!(check_produce(true, Acks::All, 1, 2), Err(ErrorCode::NotEnoughReplicas));
     assert_eq!(check_produce(true, Acks::Leader, 1, 2), Ok(()));
@@ -288,7 +289,7 @@ fn registered(fenced: &[BrokerId]) -> Registrations {
 }
 
 #[test]
-fn a_proposal_is_validated_in_the_order_of_the_table() {
+fn the_first_failing_alter_partition_check_gives_the_error() {
     let request = |leader_epoch, partition_epoch, isr: &[(BrokerId, i64)]| AlterPartitionRequest {
         leader_epoch: epoch(leader_epoch),
         partition_epoch: PartitionEpoch(partition_epoch),
@@ -341,7 +342,7 @@ fn a_leader_comes_from_the_isr_in_the_order_of_the_replicas() {
 }
 
 #[test]
-fn an_eligible_replica_leads_when_nobody_is_in_sync_and_else_the_last_leader() {
+fn an_empty_isr_falls_back_to_the_elr_and_then_the_last_known_leader() {
     let elected =
         |state: &PartitionState, fenced: &[BrokerId]| elect(state, ElectionKind::Any, &registered(fenced), true, None);
     let mut empty = PartitionState { elr: vec![B, C], ..state(&[], None) };
@@ -354,7 +355,7 @@ fn an_eligible_replica_leads_when_nobody_is_in_sync_and_else_the_last_leader() {
 }
 
 #[test]
-fn who_leaves_while_the_high_watermark_stands_still_is_eligible() {
+fn replicas_that_leave_below_the_minimum_isr_join_the_elr() {
     let before = state(&[A, B, C], Some(A));
     assert_eq!(target_elr(&before, &[A, B], 2, &[]), [], "enough in sync");
     assert_eq!(target_elr(&before, &[A], 2, &[]), [B, C]);
@@ -365,7 +366,7 @@ fn who_leaves_while_the_high_watermark_stands_still_is_eligible() {
 }
 
 #[test]
-fn the_version_of_the_question_is_that_of_the_inter_broker_protocol() {
+fn the_inter_broker_protocol_selects_the_epoch_request_version() {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
     let versions = [
         ("0.11-IV2", (0, 11, 2), V0),

@@ -1,4 +1,5 @@
-//! Scenarios of how a follower cuts its log: docs/replication.md S1 to S8, S10, S12, S13. Each is a claim of some rules.
+//! Scenarios about truncation (S1 to S8, S10, S12 and S13 in docs/replication-scenarios.md). Each claim returns true if
+//! the given rules avoid the bug.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::message::{Content, FetchReply, Fetched};
@@ -9,7 +10,7 @@ use fencepost_reference::replica::rules::Rules;
 
 use crate::cluster::{A, B, C, Cluster, record};
 
-/// The follower's connection to its leader is lost, and it tries again.
+/// Drops the follower's connection to its leader, and lets it retry.
 pub(crate) fn reconnect(cluster: &mut Cluster, follower: BrokerId, leader: BrokerId) {
     let outstanding = cluster.broker(follower).outstanding();
     for (_, correlation) in outstanding.iter().filter(|(to, _)| *to == Node::Broker(leader)) {
@@ -23,14 +24,14 @@ pub(crate) fn reconnect(cluster: &mut Cluster, follower: BrokerId, leader: Broke
     cluster.input(follower, Input::Poll);
 }
 
-/// S1, KAFKA-1211: m2 is acknowledged, and its follower restarts before it has heard so.
-pub(crate) fn s1_a_restart_costs_no_acknowledged_record(rules: Rules) -> bool {
+/// KAFKA-1211: m2 is acknowledged, and the follower restarts before its own high watermark passes m2.
+pub(crate) fn s1_a_restart_loses_no_acknowledged_record(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], B, 0, &[A, B]);
     cluster.write(B, &["m1"]);
     cluster.replicate(B, &[A]);
     let m2 = cluster.produce(B, &["m2"], Acks::All);
-    // The fetch that waited takes m2 along, and the next one tells B of it; what B says then is not sent.
+    // The parked fetch returns m2, and the next fetch commits it. That fetch stays parked, so A's high watermark lags.
     cluster.exchange_reply(B, A);
     assert_eq!(cluster.answer(m2), Some(Ok(1)));
     assert_eq!((cluster.high_watermark(A), cluster.high_watermark(B)), (1, 2));
@@ -38,7 +39,7 @@ pub(crate) fn s1_a_restart_costs_no_acknowledged_record(rules: Rules) -> bool {
     cluster.crash(A);
     cluster.start(A);
     cluster.metadata(A, vec![record(Some(B), 0, &[A, B])]);
-    // A has asked, if it asks; what it fetches comes too late.
+    // Deliver A's epoch request if the variant sends one. B crashes before A can fetch.
     let asks = matches!(cluster.in_flight(A, B)[..], [Content::OffsetForLeaderEpoch(_)]);
     if asks {
         cluster.exchange(A, B);
@@ -51,7 +52,7 @@ pub(crate) fn s1_a_restart_costs_no_acknowledged_record(rules: Rules) -> bool {
     cluster.log(A) == ["m1/0", "m2/0"] && cluster.log(B) == cluster.log(A)
 }
 
-/// S2: both lose power, and the one that comes back first has lost more.
+/// Both brokers lose power, and the one that has lost more records returns first.
 pub(crate) fn s2_logs_agree_after_a_power_failure(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -73,7 +74,7 @@ pub(crate) fn s2_logs_agree_after_a_power_failure(rules: Rules) -> bool {
     cluster.log(A) == cluster.log(B)
 }
 
-/// S3, KAFKA-6361: B has led in between, and its epoch is none that A knows. `more` records of B's epoch.
+/// KAFKA-6361: B briefly leads an epoch that A's log lacks, and writes `more` records in it.
 pub(crate) fn s3(rules: Rules, more: usize) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
@@ -98,12 +99,12 @@ pub(crate) fn s3(rules: Rules, more: usize) -> bool {
     cluster.log(A) == cluster.log(B)
 }
 
-/// S3 with B's log ending below, at and above where A's next epoch begins.
+/// Runs `s3` with B's log ending below, at and above the start of A's next epoch.
 pub(crate) fn s3_logs_agree_after_a_fast_fail_over(rules: Rules) -> bool {
     [5, 10, 15].into_iter().all(|more| s3(rules, more))
 }
 
-/// S4: each leads twice, uncleanly.
+/// A and B win unclean elections in turn, so that one epoch request is not enough.
 pub(crate) fn s4_logs_agree_after_several_unclean_elections(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -127,8 +128,8 @@ pub(crate) fn s4_logs_agree_after_several_unclean_elections(rules: Rules) -> boo
     cluster.log(A) == cluster.log(B)
 }
 
-/// S5, KAFKA-7415: the leader has written nothing in its epoch, and the follower asks for one that it does not have.
-pub(crate) fn s5_a_leader_without_records_tells_where_older_epochs_end(rules: Rules) -> bool {
+/// KAFKA-7415: the leader has written nothing in its epoch, and the follower asks about an epoch that the leader lacks.
+pub(crate) fn s5_a_leader_with_an_empty_epoch_returns_older_epoch_ends(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["x0"]);
@@ -148,8 +149,8 @@ pub(crate) fn s5_a_leader_without_records_tells_where_older_epochs_end(rules: Ru
     cluster.end(B) == 2
 }
 
-/// S6, KAFKA-10706: both have led without writing. Whether the follower comes to fetch.
-pub(crate) fn s6_an_epoch_without_records_is_asked_for_once(rules: Rules) -> bool {
+/// KAFKA-10706: both brokers have led without writing. The follower must get past truncation and start fetching.
+pub(crate) fn s6_a_follower_with_an_empty_epoch_stops_diverging(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["a"]);
@@ -168,8 +169,8 @@ pub(crate) fn s6_an_epoch_without_records_is_asked_for_once(rules: Rules) -> boo
     false
 }
 
-/// S7, KAFKA-7164: B has missed that C led, and the leader's name is the same.
-pub(crate) fn s7_a_later_epoch_of_the_same_leader_begins_anew(rules: Rules) -> bool {
+/// KAFKA-7164: B misses the epoch in which C led, and sees the same leader before and after.
+pub(crate) fn s7_a_new_epoch_of_the_same_leader_restarts_the_follower(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     cluster.lead(&all, A, 1, &all);
@@ -191,7 +192,7 @@ pub(crate) fn s7_a_later_epoch_of_the_same_leader_begins_anew(rules: Rules) -> b
     cluster.log(A) == cluster.log(B)
 }
 
-/// S8, KAFKA-6880: B is two epochs behind and goes on fetching.
+/// KAFKA-6880: B is two epochs behind, and keeps fetching.
 pub(crate) fn s8_a_follower_of_an_earlier_epoch_is_not_served(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
@@ -209,13 +210,13 @@ pub(crate) fn s8_a_follower_of_an_earlier_epoch_is_not_served(rules: Rules) -> b
     cluster.mail.clear();
     reconnect(&mut cluster, B, A);
     cluster.settle(&[A, B]);
-    // When it hears of the epoch at last, nothing at the end of its log tells.
+    // If B was served, its last records match the leader's, so truncating for the new epoch misses the divergence.
     cluster.metadata(B, vec![record(Some(A), 2, &[A, C])]);
     cluster.settle(&[A, B]);
     cluster.log(A) == cluster.log(B)
 }
 
-/// KIP-320, the other direction: A has lost its leadership and does not know; B does. Nothing of A's is taken.
+/// KIP-320: A has missed two elections that B has seen. B must not get records from A's old epoch.
 pub(crate) fn a_leader_of_an_earlier_epoch_does_not_serve(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -228,8 +229,9 @@ pub(crate) fn a_leader_of_an_earlier_epoch_does_not_serve(rules: Rules) -> bool 
     cluster.end(B) == 1
 }
 
-/// S10: what a fetch expects before its offset is not the epoch that the follower is in, and C may still go back.
-pub(crate) fn s10_who_counts_as_in_sync_does_not_go_back(rules: Rules) -> bool {
+/// The first draft of KIP-320 lets C fetch while its metadata is stale. C then truncates an acknowledged record for an
+/// outdated leader.
+pub(crate) fn s10_an_isr_member_keeps_acknowledged_records_despite_stale_metadata(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     cluster.lead(&all, A, 0, &all);
@@ -248,7 +250,7 @@ pub(crate) fn s10_who_counts_as_in_sync_does_not_go_back(rules: Rules) -> bool {
     !acknowledged || cluster.log(C) == ["y/3"]
 }
 
-/// S12, KAFKA-14704: what a diverging reply says of the high watermark is of the leader's log.
+/// KAFKA-14704: the high watermark in a diverging response applies to the leader's log, not to the follower's.
 pub(crate) fn s12_a_diverging_reply_moves_no_high_watermark(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
@@ -273,9 +275,8 @@ pub(crate) fn s12_a_diverging_reply_moves_no_high_watermark(rules: Rules) -> boo
     cluster.truncated_below.is_empty()
 }
 
-/// S13, KAFKA-18991, KAFKA-7786: a reply of an earlier epoch, which says where to cut, arrives when the same leader leads
-/// again.
-pub(crate) fn s13_a_late_reply_cuts_nothing(rules: Rules) -> bool {
+/// KAFKA-18991, KAFKA-7786: a response with a truncation offset is delayed until the same broker leads a later epoch.
+pub(crate) fn s13_a_late_response_truncates_nothing(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];
     cluster.lead(&all, A, 1, &all);

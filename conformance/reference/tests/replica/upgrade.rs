@@ -1,4 +1,5 @@
-//! Clusters in the middle of an upgrade (docs/replication.md 0.1, 2.8, 2.12): the review of PR #4882.
+//! Tests of clusters with mixed versions or message formats (docs/replication.md 0.1, 2.8 and 2.12), based on the
+//! review of Kafka PR 4882.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::message::{Content, FetchReply, Fetched};
@@ -10,14 +11,14 @@ use fencepost_reference::replica::rules::ReplicationRules::{self, Kip101, Kip279
 use crate::cluster::{A, B, Cluster, epoch, offset, oracle, record};
 use crate::truncating::reconnect;
 
-/// A broker comes back with other code, or under another protocol.
+/// Restarts a broker with another variant.
 fn upgrade(cluster: &mut Cluster, broker: BrokerId, rules: ReplicationRules) {
     cluster.stop(broker);
     cluster.broker(broker).set_rules(rules.rules());
     cluster.start(broker);
 }
 
-/// S3 between a leader and a follower of their own rules. Whether the logs agree.
+/// Runs a fast failover (S3) with separate variants for the leader and the follower. Returns true if the logs converge.
 fn fast_fail_over(leader: ReplicationRules, follower: ReplicationRules) -> bool {
     let mut cluster = Cluster::new(2, 1, Kip101.rules());
     upgrade(&mut cluster, A, leader);
@@ -39,13 +40,13 @@ fn fast_fail_over(leader: ReplicationRules, follower: ReplicationRules) -> bool 
 }
 
 #[test]
-fn wherever_one_side_is_old_divergence_may_stay_as_under_kip_101() {
+fn logs_can_stay_divergent_if_either_broker_is_old() {
     for (leader, follower) in [
         (Kip101, Kip101),
         (Kip101, Kip320BelowIbp20),
         (Kip320BelowIbp20, Kip101),
         (Kip320BelowIbp20, Kip320BelowIbp20),
-        // The protocol is raised on the leader alone: the follower asks as before.
+        // Only the leader has the new inter-broker protocol, so the follower still sends version 0.
         (Kip320, Kip320BelowIbp20),
         (Kip279, Kip101),
         // The follower relies on the last fetched epoch, which this leader does not read.
@@ -59,7 +60,7 @@ fn wherever_one_side_is_old_divergence_may_stay_as_under_kip_101() {
 }
 
 #[test]
-fn in_no_step_of_an_upgrade_does_a_restart_cost_an_acknowledged_record() {
+fn a_restart_during_an_upgrade_keeps_an_acknowledged_record() {
     let steps = [
         (Kip101, Kip320BelowIbp20),
         (Kip320BelowIbp20, Kip320BelowIbp20),
@@ -86,7 +87,7 @@ fn in_no_step_of_an_upgrade_does_a_restart_cost_an_acknowledged_record() {
 }
 
 #[test]
-fn a_leader_of_an_old_message_format_can_tell_no_epoch() {
+fn a_leader_with_an_old_message_format_returns_an_undefined_epoch_end() {
     let mut cluster = Cluster::with_setup(2, 1, Kip320.rules(), |setup| setup.old_message_format = setup.broker == A);
     cluster.lead(&[A, B], B, 1, &[A, B]);
     cluster.write(B, &["b0", "b1"]);
@@ -108,7 +109,7 @@ fn a_leader_of_an_old_message_format_can_tell_no_epoch() {
     assert_eq!(cluster.epochs(B), [], "an old format ends what the epochs say (KAFKA-7601)");
 }
 
-/// Two records in one batch, a high watermark between them, and a follower whose format knows no epochs.
+/// Makes a follower without epochs truncate to a high watermark that lies inside a batch of two records.
 fn cut_inside_a_batch(rules: ReplicationRules) -> Cluster {
     let mut cluster = Cluster::with_setup(2, 1, rules.rules(), |setup| setup.old_message_format = setup.broker == B);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -126,7 +127,7 @@ fn cut_inside_a_batch(rules: ReplicationRules) -> Cluster {
 }
 
 #[test]
-fn after_a_cut_inside_of_a_batch_the_log_ends_where_no_batch_begins() {
+fn truncating_inside_a_batch_fails_the_partition() {
     let mut cluster = cut_inside_a_batch(ReplicationRules::Kafka44);
     assert_eq!((cluster.end(B), cluster.log(B)), (1, vec![]));
     cluster.settle(&[A, B]);
@@ -134,7 +135,7 @@ fn after_a_cut_inside_of_a_batch_the_log_ends_where_no_batch_begins() {
 }
 
 #[test]
-fn fetching_from_where_the_log_was_really_cut_goes_on() {
+fn fetching_from_the_removed_batchs_base_offset_succeeds() {
     let mut cluster = cut_inside_a_batch(ReplicationRules::BatchBaseAfterCut);
     assert_eq!(cluster.end(B), 0);
     cluster.settle(&[A, B]);
@@ -154,7 +155,7 @@ fn a_batch_in_an_old_format_is_acknowledged_at_its_first_offset() {
 }
 
 #[test]
-fn a_wrapper_of_the_old_format_is_taken_though_it_begins_below() {
+fn a_legacy_wrapper_message_is_appended_although_it_starts_below_the_log_end() {
     let mut cluster = Cluster::with_setup(2, 1, oracle(), |setup| setup.old_message_format = true);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.produce(A, &["r0", "r1"], Acks::Leader);
@@ -166,13 +167,13 @@ fn a_wrapper_of_the_old_format_is_taken_though_it_begins_below() {
     cluster.lead(&[A, B], A, 1, &[A, B]);
     reconnect(&mut cluster, B, A);
     assert_eq!(cluster.end(B), 1);
-    // Its outside tells the offset of its last record alone, which the log does not have yet.
+    // The wrapper message shows only its last record's offset, which is not below the log end.
     cluster.settle(&[A, B]);
     assert_eq!((cluster.state(B).failed, cluster.log(B)), (false, vec!["r0/-1".to_owned(), "r1/-1".to_owned()]));
 }
 
 #[test]
-fn a_leader_whose_log_begins_inside_of_a_batch_is_followed_from_its_start() {
+fn a_follower_copies_a_log_that_starts_inside_a_batch() {
     let mut cluster = Cluster::new(2, 1, oracle());
     cluster.lead(&[A], A, 0, &[A]);
     cluster.produce(A, &["r0", "r1", "r2"], Acks::Leader);

@@ -1,8 +1,11 @@
-//! A cluster under chosen faults, and what must hold of it after every step (docs/replication.md 9): P1 to P4 and P6.
+//! Simulates a cluster under a schedule of faults, and checks the safety properties after every step
+//! (docs/replication.md 9).
 //!
-//! What the environment keeps to is what Kafka's does: elections are clean; a new process registers only when the old one is
-//! fenced, and is unfenced when it has applied all records; and a disk loses what was not synced only if its broker has left
-//! the ISR by then (assumption LOSSY).
+//! The environment follows Kafka's assumptions, unless `Assumption::Any` lifts the first and last:
+//!
+//! - Elections are clean.
+//! - A restarted broker registers after its old process is fenced, and is unfenced once it has applied all metadata.
+//! - A broker loses unflushed data only if it has left the ISR by then.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -39,30 +42,31 @@ pub(crate) enum Op {
     Unfence(u8),
     Stop(u8),
     Crash(u8),
-    /// The power goes off at a file operation to come.
+    /// Cuts a broker's power after the given number of further file operations.
     PowerOff(u8, u8),
     Start(u8, Loss),
 }
 
-/// What may happen, and so what holds.
+/// The faults that a schedule allows, which determine the properties that are checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Assumption {
-    /// Clean elections; no disk of the last one in sync loses anything.
+    /// Elections are clean, and the last ISR member loses no data.
     Clean,
-    /// Any election and any loss: logs match still, and nothing is served to whom it does not fit.
+    /// Any election and any data loss can happen. Logs must still match by epoch, and a served follower must be a
+    /// prefix of its leader.
     Any,
 }
 
-/// A set-up of the world.
+/// The parameters of a simulation.
 #[derive(Debug, Clone)]
 pub(crate) struct Setting<'a> {
     pub(crate) brokers: i32,
     pub(crate) min_isr: usize,
     pub(crate) rules: Rules,
     pub(crate) assumption: Assumption,
-    /// A directory of this machine; else memory.
+    /// A real directory for the logs, or `None` for an in-memory file system.
     pub(crate) directory: Option<&'a Path>,
-    /// Whether what truncations remove of the epochs is written late.
+    /// True if truncations of the epoch cache are flushed late.
     pub(crate) flushes_late: bool,
 }
 
@@ -81,7 +85,7 @@ enum Disk {
 pub(crate) struct Host {
     pub(crate) broker: Broker,
     disk: Disk,
-    /// How many records of the controller it has applied.
+    /// The number of metadata records that the broker has applied.
     applied: usize,
     clean: bool,
     pub(crate) broker_epoch: i64,
@@ -94,7 +98,7 @@ pub(crate) struct World {
     pub(crate) controller: Controller,
     records: Vec<MetadataRecord>,
     mail: Vec<Message>,
-    /// The log of who sent a fetch, as it was then.
+    /// The sender's log at the time of each fetch.
     fetched_with: BTreeMap<(Node, Correlation), Vec<LogRecord>>,
     pub(crate) committed: BTreeMap<i64, LogRecord>,
     produced: BTreeMap<u64, Vec<u8>>,
@@ -109,7 +113,7 @@ pub(crate) struct World {
     pub(crate) steps: usize,
 }
 
-/// What is broken.
+/// `Err` describes a violated property.
 pub(crate) type Verdict = Result<(), String>;
 
 impl World {
@@ -171,11 +175,11 @@ impl World {
     }
 
     pub(crate) fn state(&self, id: BrokerId) -> Option<BrokerState> {
-        // After a power cut the process cannot read either.
+        // After a power failure, reading the state fails too.
         self.hosts[&id].broker.observe().ok().flatten()
     }
 
-    /// One input; a broker whose disk fails is gone.
+    /// Passes an input to a broker. Returns `None` if it is down or loses power.
     fn input(&mut self, id: BrokerId, input: Input) -> Result<Option<Effects>, String> {
         let host = self.hosts.get_mut(&id).expect("a broker");
         let effects = match host.broker.handle(input) {
@@ -316,7 +320,7 @@ impl World {
     }
 
     fn produce(&mut self, n: u8, all: bool) -> Verdict {
-        // Mostly where the client thinks that the leader is.
+        // Three out of four requests go to the controller's current leader.
         let leader = self.controller.state().leader.filter(|_| !n.is_multiple_of(4));
         let id = leader.unwrap_or_else(|| self.pick(n));
         let value = format!("v{}", self.next_value).into_bytes();
@@ -374,7 +378,7 @@ impl World {
         Ok(())
     }
 
-    /// After the last fault all comes to agree: P7 for this one schedule.
+    /// Stops the faults, and checks that every replica catches up and rejoins the ISR.
     pub(crate) fn heal(&mut self) -> Verdict {
         for id in self.ids() {
             if let Disk::Memory(memory) = &self.hosts[&id].disk {

@@ -1,4 +1,4 @@
-//! What is refused of a batch, and at which byte (docs/compaction.md 1.1 to 1.5).
+//! Malformed batches, and the byte position that each error reports (docs/compaction.md 1.1 to 1.5).
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch};
 use fencepost_reference::storage::batch_builder::{set_base_offset, set_leader_epoch, set_max_timestamp};
@@ -10,7 +10,7 @@ use fencepost_reference::storage::record::Record;
 
 const RECORDS_AT: usize = 61;
 
-/// One record, `k=v`, of ten bytes: length, attributes, two deltas, key, value, headers.
+/// A batch with the single 9-byte record `k=v`: length, attributes, two deltas, key, value and header count.
 fn batch() -> Vec<u8> {
     let record = Record::new(Offset(5), Millis(1000), Some(b"k"), Some(b"v"));
     let bytes = BatchBuilder::new(BatchHeader::plain(Offset(5))).record(record).build().unwrap();
@@ -24,7 +24,7 @@ fn changed(at: usize, to: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// With more bytes at the end, and a length that counts them.
+/// The same batch as `batch()`, with `more` appended and the length field updated.
 fn longer(more: &[u8]) -> Vec<u8> {
     let mut bytes = batch();
     bytes.extend_from_slice(more);
@@ -43,7 +43,7 @@ fn records(bytes: &[u8]) -> (usize, Fault) {
 }
 
 #[test]
-fn a_header_that_cannot_be_is_refused_where_it_is_wrong() {
+fn an_invalid_header_is_rejected_at_the_invalid_field() {
     let least = |size| Fault::TooSmall { size, least: 26 };
     for (bytes, position, fault) in [
         (changed(8, &13_i32.to_be_bytes()), 8, least(25)),
@@ -61,7 +61,7 @@ fn a_header_that_cannot_be_is_refused_where_it_is_wrong() {
 }
 
 #[test]
-fn an_error_counts_from_the_start_of_the_buffer_and_ends_the_walk() {
+fn an_error_is_relative_to_the_buffer_and_ends_the_iteration() {
     let mut bytes = batch();
     let first = bytes.len();
     bytes.extend(changed(16, &[9]));
@@ -75,7 +75,7 @@ fn an_error_counts_from_the_start_of_the_buffer_and_ends_the_walk() {
 }
 
 #[test]
-fn a_batch_above_the_limit_is_refused_by_its_length_alone() {
+fn an_oversized_batch_is_rejected_from_its_length_field_alone() {
     let bytes = batch();
     let (size, limit) = (bytes.len(), bytes.len() - 1);
     let mut reader = BatchReader::new(&bytes[..20]).max_batch_bytes(limit);
@@ -85,7 +85,7 @@ fn a_batch_above_the_limit_is_refused_by_its_length_alone() {
 }
 
 #[test]
-fn a_wrong_checksum_is_told_only_to_who_asks() {
+fn a_wrong_crc_is_reported_only_by_check_crc() {
     let bytes = changed(RECORDS_AT + 7, b"w");
     let batch = RecordBatch::new(&bytes).unwrap();
     assert_eq!(batch.records().unwrap()[0].value.as_deref(), Some(b"w".as_slice()));
@@ -93,16 +93,16 @@ fn a_wrong_checksum_is_told_only_to_who_asks() {
 }
 
 #[test]
-fn records_that_do_not_fill_their_batch_are_refused() {
+fn a_record_count_that_does_not_match_the_batch_is_rejected() {
     assert_eq!(records(&longer(&[0])), (RECORDS_AT + 9, Fault::AfterLastRecord(1)));
     assert_eq!(records(&changed(57, &2_i32.to_be_bytes())), (RECORDS_AT + 9, Fault::Truncated { needed: 1, left: 0 }));
     assert_eq!(records(&changed(57, &(-1_i32).to_be_bytes())), (57, Fault::RecordCount(-1)));
-    // A count of 0 is an empty batch, whatever follows.
+    // A count of 0 means an empty batch, even if bytes follow the header.
     assert_eq!(RecordBatch::new(&changed(57, &[0; 4])).unwrap().records(), Ok(Vec::new()));
 }
 
 #[test]
-fn a_record_whose_parts_are_not_its_length_is_refused() {
+fn a_record_whose_fields_do_not_match_its_length_is_rejected() {
     let shorter = Fault::RecordLength { stated: 9, actual: 8 };
     let mut bytes = longer(&[0]);
     bytes[RECORDS_AT] = 18;
@@ -111,12 +111,12 @@ fn a_record_whose_parts_are_not_its_length_is_refused() {
     assert_eq!(records(&changed(RECORDS_AT, &[1])).1, Fault::NegativeLength { what: "a record", length: -1 });
     let headers = Fault::NegativeLength { what: "the list of headers", length: -1 };
     assert_eq!(records(&changed(RECORDS_AT + 8, &[1])), (RECORDS_AT + 8, headers));
-    // A key longer than its record does not reach into what follows.
+    // An oversized key length must not read past the end of its record.
     assert_eq!(records(&changed(RECORDS_AT + 4, &[20])), (RECORDS_AT + 5, Fault::Truncated { needed: 10, left: 4 }));
 }
 
 #[test]
-fn a_header_of_a_record_has_a_key() {
+fn a_record_header_with_a_null_key_is_rejected() {
     let mut bytes = longer(&[1, 1]);
     bytes[RECORDS_AT] = 20;
     bytes[RECORDS_AT + 8] = 2;
@@ -125,7 +125,7 @@ fn a_header_of_a_record_has_a_key() {
 }
 
 #[test]
-fn a_codec_that_does_not_exist_is_refused_with_its_number() {
+fn an_unknown_codec_is_rejected_with_its_id() {
     for codec in 5..=7 {
         let bytes = changed(22, &[codec]);
         assert_eq!(records(&bytes), (21, Fault::Codec(codec)));
@@ -134,7 +134,7 @@ fn a_codec_that_does_not_exist_is_refused_with_its_number() {
 }
 
 #[test]
-fn offsets_that_do_not_ascend_are_not_written() {
+fn the_builder_rejects_offsets_that_do_not_increase() {
     let record = |offset| Record::new(Offset(offset), Millis(1000), None, None);
     let build = |offsets: &[i64]| {
         let records = offsets.iter().map(|offset| record(*offset));
@@ -147,7 +147,7 @@ fn offsets_that_do_not_ascend_are_not_written() {
 }
 
 #[test]
-fn what_a_leader_assigns_leaves_a_sound_batch() {
+fn a_batch_stays_valid_when_the_leader_updates_its_header() {
     use fencepost_reference::storage::batch::TimestampType::{CreateTime, LogAppendTime};
     let mut bytes = batch();
     set_base_offset(&mut bytes, Offset(77)).unwrap();
@@ -170,7 +170,7 @@ fn what_a_leader_assigns_leaves_a_sound_batch() {
 }
 
 #[test]
-fn a_control_record_may_be_longer_and_newer_and_not_shorter_or_negative() {
+fn a_control_record_may_be_longer_or_newer_but_not_too_short_or_of_a_negative_version() {
     let of = |key: &[u8], value: &[u8]| Record::new(Offset(0), Millis(0), Some(key), Some(value));
     assert_eq!(ControlType::of(&of(&[0, 9, 0, 1, 7, 7], &[])), Ok(ControlType::Commit));
     assert_eq!(ControlType::of(&of(&[0, 0, 0, 3], &[])), Ok(ControlType::Other(3)));

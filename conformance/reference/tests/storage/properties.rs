@@ -1,5 +1,5 @@
-//! What holds of every batch: what is written is read back equal, and bytes that nobody wrote are an error or a value,
-//! never a panic and never more memory than was allowed.
+//! Property tests for record batches. Encoding and decoding must round-trip. Arbitrary bytes must give a value or an
+//! error, without a panic and within the memory limit.
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch, TimestampType};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
@@ -85,7 +85,7 @@ fn written() -> impl Strategy<Value = Written> {
     })
 }
 
-/// Everything that a broker may ask of bytes.
+/// Parses, validates and cleans `bytes` as a broker would. Returns the number of valid batches.
 fn exercise(bytes: &[u8]) -> usize {
     let mut reader = BatchReader::new(bytes);
     let mut tracker = TransactionTracker::new();
@@ -129,7 +129,7 @@ fn exercise(bytes: &[u8]) -> usize {
 
 proptest! {
     #[test]
-    fn what_is_written_is_read_back_equal(written in written()) {
+    fn a_batch_round_trips(written in written()) {
         let mut reader = BatchReader::new(&written.bytes);
         let Some(Ok(LogBatch::V2(batch))) = reader.next() else { panic!("a batch of format 2") };
         prop_assert!(reader.next().is_none());
@@ -141,11 +141,11 @@ proptest! {
     }
 
     #[test]
-    fn a_flipped_bit_is_noticed_or_lies_where_no_checksum_reaches(written in written(), at in any::<prop::sample::Index>(), bit in 0..8_u32) {
+    fn a_flipped_bit_is_detected_unless_the_crc_does_not_cover_it(written in written(), at in any::<prop::sample::Index>(), bit in 0..8_u32) {
         let mut bytes = written.bytes.clone();
         let at = at.index(bytes.len());
         bytes[at] ^= 1_u8 << bit;
-        // The base offset and the leader's epoch are assigned without a new checksum.
+        // The CRC does not cover the base offset or the leader epoch.
         let outside = at < 8 || (12..16).contains(&at);
         match BatchReader::new(&bytes).next() {
             None => prop_assert!((8..12).contains(&at)),
@@ -162,7 +162,7 @@ proptest! {
         prop_assert!(reader.next().is_none());
         prop_assert_eq!(reader.tail().bytes, cut);
         prop_assert_eq!(reader.tail().batch_bytes, (cut >= 12).then_some(written.bytes.len()));
-        // The view of one batch takes no less than the whole.
+        // Unlike the reader, `RecordBatch::new` requires a complete batch.
         prop_assert!(RecordBatch::new(&written.bytes[..cut]).is_err());
     }
 
@@ -199,7 +199,7 @@ proptest! {
     }
 
     #[test]
-    fn codecs_give_back_what_they_were_given(plain in vec(0_u8..4, 0..100_000), codec in 0..5_usize) {
+    fn every_codec_round_trips(plain in vec(0_u8..4, 0..100_000), codec in 0..5_usize) {
         let codec = Compression::ALL[codec];
         let packed = compression::compress(codec, plain.clone()).unwrap();
         prop_assert_eq!(compression::decompress(codec, &packed, plain.len()), Ok(plain.clone()));
@@ -210,7 +210,7 @@ proptest! {
     }
 
     #[test]
-    fn wrappers_of_old_formats_are_read_back_equal(records in vec((1..5_i64, record()), 1..6), magic in 0..2_i8, codec in 1..4_usize, base in 1..1_i64 << 40) {
+    fn v0_and_v1_wrappers_round_trip(records in vec((1..5_i64, record()), 1..6), magic in 0..2_i8, codec in 1..4_usize, base in 1..1_i64 << 40) {
         let mut offset = base;
         let records: Vec<_> = records.into_iter().map(|(gap, record)| {
             offset += gap;
@@ -227,7 +227,7 @@ proptest! {
     }
 
     #[test]
-    fn a_pass_keeps_records_as_they_are_and_the_header_too(written in written(), now in 0..i64::MAX, retention in 0..1_i64 << 40) {
+    fn cleaning_preserves_the_retained_records_and_the_header(written in written(), now in 0..i64::MAX, retention in 0..1_i64 << 40) {
         let Some(Ok(batch)) = BatchReader::new(&written.bytes).next() else { panic!("a batch") };
         let producers = ActiveProducers::new();
         let pass = Pass {
@@ -262,7 +262,7 @@ proptest! {
             prop_assert_eq!(after.max_timestamp(), before.max_timestamp());
             prop_assert_eq!((after.delete_horizon(), out.len()), (None, 61));
         }
-        // The same pass again changes nothing: what is stamped stays as it is, unless its horizon has come at once.
+        // Cleaning again at the same time changes nothing, unless the horizon has already expired or overflowed.
         let mut again = Vec::new();
         filter_batch(&LogBatch::V2(after), false, &map, &pass, LIMIT, &mut again).unwrap();
         let comes_at_once = after.delete_horizon().is_some_and(|horizon| horizon <= Millis(now));
@@ -271,14 +271,14 @@ proptest! {
 }
 
 #[test]
-fn a_few_bytes_cannot_claim_the_machines_memory() {
+fn a_small_input_cannot_exhaust_memory() {
     let zeros = vec![0; 64 << 20];
     for codec in [Compression::Gzip, Compression::Snappy, Compression::Lz4, Compression::Zstd] {
         let packed = compression::compress(codec, zeros.clone()).unwrap();
         let fault = compression::decompress(codec, &packed, 1 << 16).unwrap_err().fault;
         assert_eq!(fault, Fault::DecompressedTooLarge(1 << 16), "{codec:?}");
     }
-    // A block of Snappy that says it has 4 GiB, in a stream and alone.
+    // A Snappy block that declares a size of 4 GiB, both raw and in a stream.
     let claims = [0xff, 0xff, 0xff, 0xff, 0x0f, 0];
     let mut stream = compression::compress(Compression::Snappy, Vec::new()).unwrap();
     stream.extend_from_slice(&[0, 0, 0, 6]);
@@ -286,7 +286,7 @@ fn a_few_bytes_cannot_claim_the_machines_memory() {
     for packed in [claims.as_slice(), &stream] {
         assert!(compression::decompress(Compression::Snappy, packed, usize::MAX).is_err());
     }
-    // 2^31-1 records, headers, or bytes in a few.
+    // A batch that declares 2^31-1 records but contains none.
     let mut bytes = BatchBuilder::new(BatchHeader::plain(Offset(0))).build().unwrap();
     bytes[57..61].copy_from_slice(&i32::MAX.to_be_bytes());
     assert!(RecordBatch::new(&bytes).unwrap().records().is_err());

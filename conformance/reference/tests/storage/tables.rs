@@ -1,4 +1,5 @@
-//! The three tables of docs/compaction.md 2.6, row by row, with the rule for headers and the older rules beside them.
+//! Tests each row of the retention tables in docs/compaction.md 2.6, the rule for keeping empty batches, and the rules
+//! of older releases.
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
@@ -71,7 +72,7 @@ fn empty_control() -> Vec<u8> {
 }
 
 #[test]
-fn table_a_says_what_happens_to_the_records_of_a_batch() {
+fn table_a_decides_what_happens_to_the_records_of_a_batch() {
     use BatchVerdict::{DropRecords, JudgeRecords, KeepRecords, StampRecords};
     for (row, bytes, can_discard, verdict) in [
         ("A1", data(10, None), true, DropRecords),
@@ -96,7 +97,7 @@ fn table_a_says_what_happens_to_the_records_of_a_batch() {
 }
 
 #[test]
-fn before_kip_534_a_marker_went_by_the_file_of_its_segment() {
+fn before_kip_534_a_marker_expires_by_the_modification_time_of_its_segment() {
     for removal in [Removal::SegmentMtime, Removal::DeleteHorizonOfTombstones] {
         for (young_file, verdict) in [(true, BatchVerdict::KeepRecords), (false, BatchVerdict::DropRecords)] {
             let marker = control(1, Some(NOW - 1));
@@ -110,8 +111,8 @@ fn before_kip_534_a_marker_went_by_the_file_of_its_segment() {
 }
 
 #[test]
-fn table_b_says_which_record_stays() {
-    // The map has `newer` above and `same` at the record.
+fn table_b_decides_which_records_are_kept() {
+    // Each key's name tells how its mapped offset compares with the record at offset 10.
     let mut map = ExactOffsetMap::new(8);
     map.put(b"newer", Offset(40));
     map.put(b"same", Offset(10));
@@ -143,7 +144,7 @@ fn table_b_says_which_record_stays() {
 }
 
 #[test]
-fn table_b8_an_old_tombstone_stays_while_its_file_is_young() {
+fn a_v0_or_v1_tombstone_is_kept_while_its_segment_is_recently_modified() {
     let map = ExactOffsetMap::new(1);
     for magic in [0, 1] {
         for young_file in [true, false] {
@@ -160,7 +161,7 @@ fn table_b8_an_old_tombstone_stays_while_its_file_is_young() {
 }
 
 #[test]
-fn before_kip_534_every_tombstone_went_by_the_file_of_its_segment() {
+fn before_kip_534_a_tombstone_expires_by_the_modification_time_of_its_segment() {
     let map = ExactOffsetMap::new(1);
     let record = record(10, Some("k"), None);
     for horizon in [None, Some(NOW - 1), Some(NOW + 1)] {
@@ -176,7 +177,7 @@ fn before_kip_534_every_tombstone_went_by_the_file_of_its_segment() {
 }
 
 #[test]
-fn table_c_says_how_a_batch_is_written() {
+fn table_c_decides_how_a_batch_is_written() {
     use BatchVerdict::{DropRecords, JudgeRecords, KeepRecords, StampRecords};
     let value = record(10, Some("a"), Some("v"));
     let tombstone = record(11, Some("b"), None);
@@ -208,7 +209,7 @@ fn table_c_says_how_a_batch_is_written() {
 }
 
 #[test]
-fn a_tombstone_above_the_mapped_offsets_starts_the_clock_under_kafkas_rule_alone() {
+fn an_unmapped_tombstone_is_stamped_only_under_kafkas_rule() {
     let tombstone = record(X + 1, Some("k"), None);
     let bytes = batch(BatchHeader::plain(Offset(X + 1)), None, std::slice::from_ref(&tombstone));
     let given = |stamping| {
@@ -222,7 +223,7 @@ fn a_tombstone_above_the_mapped_offsets_starts_the_clock_under_kafkas_rule_alone
 }
 
 #[test]
-fn the_repair_of_n1_stamps_a_batch_that_ends_at_the_last_mapped_offset() {
+fn the_fixed_variant_stamps_a_batch_that_ends_at_the_last_mapped_offset() {
     let tombstone = record(X, Some("k"), None);
     let bytes = batch(BatchHeader::plain(Offset(X)), None, std::slice::from_ref(&tombstone));
     let given = in_pass(
@@ -233,7 +234,7 @@ fn the_repair_of_n1_stamps_a_batch_that_ends_at_the_last_mapped_offset() {
 }
 
 #[test]
-fn an_old_format_is_stamped_only_where_it_is_converted() {
+fn a_v1_batch_is_stamped_only_if_it_is_converted() {
     let tombstone = record(10, Some("k"), None);
     let mut bytes = Vec::new();
     legacy::write(&mut bytes, 1, Compression::None, None, std::slice::from_ref(&tombstone)).expect("a record");
@@ -260,7 +261,7 @@ fn before_kip_534_nothing_was_stamped() {
     assert_eq!(given, Output::Verbatim);
 }
 
-/// A batch [10, 11] of producer 7 with epoch 3.
+/// A batch with offsets 10 and 11 from producer 7 in epoch 3.
 fn of_producer(is_control: bool) -> Vec<u8> {
     let header = BatchHeader {
         control: is_control,
@@ -296,7 +297,7 @@ fn a_header_stays_for_the_last_batch_of_an_active_producer() {
 }
 
 #[test]
-fn a_header_stays_for_the_end_of_the_log_as_the_release_has_it() {
+fn the_header_kept_for_the_end_of_the_log_depends_on_the_release() {
     for (rule, at_bound, at_high_watermark) in [
         (LastOfRound::Off, false, false),
         (LastOfRound::UpperBound, true, false),

@@ -1,4 +1,4 @@
-//! Compaction as the replayer needs it: which feature an operation asks for, and how two states differ.
+//! Replay support for compaction: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
 pub mod phrases;
@@ -30,7 +30,7 @@ impl Replayable for Compaction {
         let needs: &[(bool, Feature)] = match operation {
             Operation::Append(append) => &[
                 (append.producer.is_some(), Feature::Transactions),
-                // Only bytes can carry a horizon that the client set.
+                // A client can set a delete horizon only by writing the batch's bytes itself.
                 (append.horizon_ms.is_some(), Feature::Bytes),
             ],
             Operation::AppendBytes(_) => &[(true, Feature::Bytes)],
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_written_or_cannot_be_seen_is_not_compared() {
+    fn omitted_and_unseen_fields_are_not_compared() {
         let (expected, got) = (state(r#"{"segments":[0]}"#), state(r#"{"segments":[0,1],"log_end":2}"#));
         assert_eq!(Compaction::differences(&expected, &got, &BTreeSet::new()).len(), 1);
         assert!(Compaction::differences(&expected, &got, &BTreeSet::from([Unseen::Segments])).is_empty());

@@ -1,4 +1,4 @@
-//! The words in which reports and `show` tell a compaction trace. Two parts that differ never read alike.
+//! Formats the parts of a compaction trace for reports and `show`. Different values must give different text.
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
@@ -15,12 +15,12 @@ pub(super) use self::operation as setup;
 use crate::protocols::formatting::{self, option, word};
 pub(super) use crate::protocols::formatting::{never as completion, never as message};
 
-/// A list in words, or `nothing`.
+/// Joins the formatted items, or returns `nothing` if there are none.
 fn joined<T>(items: impl IntoIterator<Item = T>, separator: &str, word: impl Fn(T) -> String) -> String {
     formatting::joined(items.into_iter().map(word), separator, "nothing")
 }
 
-/// `k=v`, `k=(null)`, `(no key)=v`. A name has no parentheses, so that `null` the name and null the value differ.
+/// Formats `k=v`, `k=(null)` or `(no key)=v`. Names cannot contain parentheses, so these are unambiguous.
 fn pair(key: Option<&RecordName>, value: Option<&RecordName>) -> String {
     let key = key.map_or("(no key)", RecordName::as_str);
     let value = value.map_or("(null)", RecordName::as_str);
@@ -83,7 +83,7 @@ fn alter(alter: &Alter) -> String {
     format!("the topic's configuration changes: {}", joined(&parts, ", ", Clone::clone))
 }
 
-/// An operation.
+/// Formats an operation, as in `the log is truncated to 3`.
 #[must_use]
 pub fn operation(operation: &Operation) -> String {
     match operation {
@@ -126,7 +126,7 @@ pub fn operation(operation: &Operation) -> String {
     }
 }
 
-/// An answer.
+/// Formats a response, as in `offsets 0 to 1`.
 #[must_use]
 pub fn answer(answer: &Answer) -> String {
     let Answer { first, last, from, bound, cleaned_to, map_entries, records, next, timestamp_ms } = answer;
@@ -159,25 +159,25 @@ fn batch(batch: &Batch) -> String {
     format!("[{first}..{last}{producer}{kind}{marker}{emptied}{horizon}{records}]")
 }
 
-/// The batches of a log.
+/// Formats a log's batches, as in `[0..1: 0 k=v, 1 l=w]`.
 #[must_use]
 pub fn log(log: &[Batch]) -> String {
     joined(log, " ", batch)
 }
 
-/// The same, as bytes.
+/// Joins a log's hex-encoded batches with spaces.
 #[must_use]
 pub fn bytes(bytes: &[String]) -> String {
     joined(bytes, " ", Clone::clone)
 }
 
-/// A list of offsets.
+/// Joins offsets with spaces.
 #[must_use]
 pub fn offsets(offsets: &[i64]) -> String {
     joined(offsets, " ", ToString::to_string)
 }
 
-/// The entries of the transaction indexes.
+/// Formats transaction index entries, as in `p 0..1 (last stable offset 2)`.
 #[must_use]
 pub fn aborted(entries: &[AbortedTransaction]) -> String {
     joined(entries, ", ", |AbortedTransaction { producer, first, last, last_stable }| {
@@ -185,7 +185,7 @@ pub fn aborted(entries: &[AbortedTransaction]) -> String {
     })
 }
 
-/// What the log knows of producers.
+/// Formats each producer's epoch, last data offset and last sequence number.
 #[must_use]
 pub fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
     joined(producers, ", ", |(name, ProducerState { epoch, last_data, last_sequence })| {
@@ -193,7 +193,7 @@ pub fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
     })
 }
 
-/// The parts of a state, a line each.
+/// Formats a state, one line per field that is present.
 #[must_use]
 pub fn state(state: &State) -> Vec<String> {
     let parts = [
@@ -210,7 +210,7 @@ pub fn state(state: &State) -> Vec<String> {
     parts.into_iter().flatten().collect()
 }
 
-/// What a call rests on, a line each.
+/// Formats the state that a function call reads, one line per field that is present.
 #[must_use]
 pub fn given(given: &Given) -> Vec<String> {
     let Given { now_ms, delete_retention_ms, map, mapped_to, log_start, log_end, last_stable, segments } = given;
@@ -228,7 +228,7 @@ pub fn given(given: &Given) -> Vec<String> {
     parts.into_iter().flatten().collect()
 }
 
-/// A function call.
+/// Formats the call of a function trace.
 #[must_use]
 pub fn call(call: &Call) -> String {
     match call {
@@ -260,7 +260,7 @@ pub fn call(call: &Call) -> String {
     }
 }
 
-/// What a decision was.
+/// Formats the result of a function call.
 #[must_use]
 pub fn outcome(outcome: &Outcome) -> String {
     match outcome {

@@ -1,5 +1,4 @@
-//! The consumer protocol as the replayer needs it: which feature an operation asks for, what a message is, and how two
-//! states differ.
+//! Replay support for consumers: the features that each operation needs, message routing, and the comparison of states.
 
 pub(crate) mod adapter;
 pub mod phrases;
@@ -163,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_that_is_not_driven_is_not_compared() {
+    fn an_undriven_broker_or_consumer_is_not_compared() {
         let alone = Consumer::state_at(&state(WHOLE), &|place| place.as_str() == CONSUMER);
         assert!(alone.brokers.is_empty() && alone.consumer.is_some());
         let broker = Consumer::state_at(&state(WHOLE), &|place| place.as_str() == "A");

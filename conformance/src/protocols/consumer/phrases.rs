@@ -1,4 +1,4 @@
-//! The words in which reports and `show` tell a consumer's trace. Two parts that differ never read alike.
+//! Formats the parts of a consumer trace for reports and `show`. Different values must give different text.
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
@@ -13,7 +13,7 @@ use fencepost_fixtures::consumer::{
 pub(super) use crate::protocols::formatting::never as completion;
 use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
 
-/// A log, as `0:r0/e1 1:r1/e1 of p`.
+/// Formats records as `OFFSET:ID/eEPOCH`, with the producer of a transactional record: `0:r0/e1, 1:r1/e1 of p`.
 fn log(records: &[LogRecord]) -> String {
     let records = records.iter().map(|LogRecord { offset, epoch, id, producer }| {
         format!("{offset}:{id}/e{epoch}{}", option(" of ", producer.as_ref()))
@@ -25,7 +25,7 @@ fn position(Position { offset, epoch }: Position) -> String {
     format!("{offset}{}", option(" behind a record of epoch ", epoch))
 }
 
-/// An operation.
+/// Formats an operation, as in `seek to offset 3, last epoch 1`.
 #[must_use]
 pub fn operation(operation: &Operation) -> String {
     match operation {
@@ -82,7 +82,7 @@ pub fn operation(operation: &Operation) -> String {
     }
 }
 
-/// A setup operation.
+/// Formats a setup operation, as in `the consumer reads from A up to 3`.
 #[must_use]
 pub fn setup(setup: &Setup) -> String {
     match setup {
@@ -102,7 +102,7 @@ fn exception(exception: &Exception) -> String {
     }
 }
 
-/// An answer.
+/// Formats the result of an operation, such as the records or the exception of a poll.
 #[must_use]
 pub fn answer(answer: &Answer) -> String {
     let Answer { offset, records, exception: thrown, committed, position: at, found } = answer;
@@ -117,7 +117,7 @@ pub fn answer(answer: &Answer) -> String {
     list(parts.into_iter().flatten())
 }
 
-/// A message.
+/// Formats a request or response with its receiver, as in `to A: fetch at 3, leader epoch 1`.
 #[must_use]
 pub fn message(message: &Message) -> String {
     let to = &message.to;
@@ -161,7 +161,7 @@ fn fetch_state(state: FetchState) -> &'static str {
     }
 }
 
-/// What the client remembers.
+/// Formats the consumer's fetch state, position, leader and epoch history.
 #[must_use]
 pub fn consumer(state: &ConsumerState) -> String {
     let parts = [
@@ -175,7 +175,7 @@ pub fn consumer(state: &ConsumerState) -> String {
     list(parts.into_iter().flatten())
 }
 
-/// A replica.
+/// Formats a broker's role, leader epoch, log, high watermark and epoch cache.
 #[must_use]
 pub fn broker(state: &BrokerState) -> String {
     let role = role(state.role);
@@ -189,7 +189,7 @@ pub fn broker(state: &BrokerState) -> String {
     )
 }
 
-/// The places of a state, a line each.
+/// Formats a state: one line for the consumer, and one per broker.
 #[must_use]
 pub fn state(state: &State) -> Vec<String> {
     let reads = state.consumer.iter().map(|state| format!("consumer {}", consumer(state)));
@@ -203,7 +203,7 @@ fn leader_position(position: &LeaderPosition) -> String {
     format!("{offset}{epoch}{leader}{}", option(", leader epoch ", *leader_epoch))
 }
 
-/// What a function call rests on, a line each.
+/// Formats the state that a function call reads, one line per field that is present.
 #[must_use]
 pub fn given(given: &Given) -> Vec<String> {
     let yes = |yes: bool| if yes { "" } else { "not " };
@@ -232,7 +232,7 @@ fn reset_choice(choice: ResetChoice) -> &'static str {
     }
 }
 
-/// A function call.
+/// Formats the call of a function trace.
 #[must_use]
 pub fn call(call: &Call) -> String {
     match call {
@@ -279,7 +279,7 @@ fn reaction(reaction: &Reaction) -> String {
     }
 }
 
-/// What a decision was.
+/// Formats the result of a function call.
 #[must_use]
 pub fn outcome(outcome: &Outcome) -> String {
     match outcome {

@@ -1,4 +1,4 @@
-//! Fencing as the replayer needs it: which feature an operation asks for, and how two states differ.
+//! Replay support for fencing: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
 pub mod phrases;
@@ -87,7 +87,7 @@ impl Replayable for Fencing {
     fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature> {
         let is_load = matches!(function.call, Call::LoadAssignment { .. });
         let bytes = is_load || matches!(function.call, Call::WriteAssignment { .. });
-        // Which epochs are read from the bytes is what such a trace asks.
+        // Such a trace tests the assignment epochs that are read from the bytes, so the target must show them.
         let epochs = is_load
             && matches!(&function.outcome, Ok(Outcome::Member(member))
                 if !(member.assigned.is_empty() && member.pending_revocation.is_empty()));
@@ -170,8 +170,8 @@ fn differ<T: PartialEq>(part: &str, expected: T, got: T, phrase: fn(T) -> String
     (expected != got).then(|| Difference { part: part.to_owned(), expected: phrase(expected), got: phrase(got) })
 }
 
-/// Whether the request breaks a rule that needs no state (docs/fencing.md 2.1), so that the answer comes from in front
-/// of the coordinator.
+/// True if the heartbeat fails request validation (docs/fencing.md 2.1), which Kafka does before it reads any group
+/// state.
 fn is_invalid_heartbeat(heartbeat: &Heartbeat) -> bool {
     let join = heartbeat.epoch == Epoch(0);
     let reports_something = heartbeat.owned.as_ref().is_none_or(|owned| !owned.is_empty());
@@ -182,8 +182,8 @@ fn is_invalid_heartbeat(heartbeat: &Heartbeat) -> bool {
         || heartbeat.assignor.as_deref().is_some_and(|assignor| !["uniform", "range"].contains(&assignor))
 }
 
-/// Whether some partition does not exist (docs/fencing.md 3.1). A trace in which topics change is not looked through:
-/// it needs [`Feature::TopicsChange`] anyway.
+/// True if one of the partitions is not in `configure` (docs/fencing.md 3.1). Later changes to the topics are ignored,
+/// because such a trace needs [`Feature::TopicsChange`] anyway.
 fn names_unknown_topics<'a>(mut partitions: impl Iterator<Item = &'a TopicPartition>, configure: &Configure) -> bool {
     partitions.any(|partition| {
         let count = configure.topics.iter().find(|(topic, _)| topic.as_str() == partition.topic);
@@ -191,7 +191,7 @@ fn names_unknown_topics<'a>(mut partitions: impl Iterator<Item = &'a TopicPartit
     })
 }
 
-/// A member of a whole state: one that is not there is not in the group.
+/// Looks up a member in a whole state. `None` means that it is not in the group.
 fn seen<'a>(state: &'a State, name: &MemberName) -> Option<&'a MemberState> {
     state.members.get(name).and_then(Option::as_ref)
 }
@@ -200,7 +200,7 @@ fn hide_epochs(assigned: &mut Partitions, pending_revocation: &mut Partitions) {
     assigned.values_mut().chain(pending_revocation.values_mut()).for_each(|epoch| *epoch = Epoch(0));
 }
 
-/// The member without what the target can't show, so that two of them can be held against each other.
+/// Replaces the fields that the target cannot show with constants, so that a comparison ignores them.
 fn visible(member: &MemberState, unseen: &BTreeSet<Unseen>) -> MemberState {
     let mut member = member.clone();
     if unseen.contains(&Unseen::AssignmentEpochs) {
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn an_outcome_without_assignment_epochs_still_shows_which_partitions_there_are() {
+    fn partitions_are_still_compared_when_assignment_epochs_are_unseen() {
         let hidden = BTreeSet::from([Unseen::AssignmentEpochs]);
         let equal = |left: &Outcome, right: &Outcome, unseen: &BTreeSet<Unseen>| {
             Fencing::visible_outcome(left, unseen) == Fencing::visible_outcome(right, unseen)
@@ -232,6 +232,6 @@ mod tests {
         let (with, without, other) = (outcome(r#"{"t-0":3}"#), outcome(r#"{"t-0":0}"#), outcome(r#"{"t-1":0}"#));
         assert!(equal(&with, &without, &hidden));
         assert!(!equal(&with, &other, &hidden));
-        assert!(!equal(&with, &without, &BTreeSet::new()), "a target that shows them is held to them");
+        assert!(!equal(&with, &without, &BTreeSet::new()), "visible assignment epochs must be compared");
     }
 }

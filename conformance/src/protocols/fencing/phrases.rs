@@ -1,4 +1,4 @@
-//! The words in which reports and `show` tell a fencing trace: operations, answers and states as a reader would say them.
+//! Formats the parts of a fencing trace for reports and `show`.
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
@@ -15,12 +15,12 @@ use super::Partitions;
 pub(super) use crate::protocols::formatting::never as message;
 use crate::protocols::formatting::{joined, option};
 
-/// `t-0 t-1`, or `nothing`.
+/// Formats partitions as `t-0 t-1`, or `nothing`.
 fn partitions<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> String {
     joined(partitions, " ", "nothing")
 }
 
-/// `t-0@2 t-1@4`, or `nothing`.
+/// Formats partitions with their assignment epochs as `t-0@2 t-1@4`, or `nothing`.
 fn with_epochs(partitions: &Partitions) -> String {
     joined(partitions.iter().map(|(partition, epoch)| format!("{partition}@{epoch}")), " ", "nothing")
 }
@@ -158,7 +158,7 @@ pub fn operation(operation: &Operation) -> String {
     }
 }
 
-/// An answer, as in `committed t-1`.
+/// Formats a response, as in `committed t-1`.
 #[must_use]
 pub fn answer(answer: &Answer) -> String {
     let fetched =
@@ -179,7 +179,7 @@ pub fn answer(answer: &Answer) -> String {
     joined(parts.into_iter().flatten(), ", ", "ok")
 }
 
-/// How an earlier request ended.
+/// Formats the delayed response or error of an earlier request.
 #[must_use]
 pub fn completion(completion: &Completion) -> String {
     match (&completion.answer, completion.error) {
@@ -200,7 +200,7 @@ fn assignment(phase: MemberPhase, assigned: &Partitions, pending_revocation: &Pa
     format!("{phase}, owns {}{revoking}", with_epochs(assigned))
 }
 
-/// A member, as in `epoch 4, stable, owns t-1@4`.
+/// Formats a member's state, as in `epoch 4, stable, owns t-1@4`. `None` is a member that is not in the group.
 #[must_use]
 pub fn member_state(state: Option<&MemberState>) -> String {
     let Some(state) = state else {
@@ -209,7 +209,7 @@ pub fn member_state(state: Option<&MemberState>) -> String {
     format!("epoch {}, {}", state.epoch, assignment(state.state, &state.assigned, &state.pending_revocation))
 }
 
-/// The group as a whole.
+/// Formats the group's epoch, target assignment epoch and state.
 #[must_use]
 pub fn group_state(state: Option<&GroupState>) -> String {
     let Some(state) = state else {
@@ -224,13 +224,13 @@ pub fn group_state(state: Option<&GroupState>) -> String {
     format!("epoch {}, target of epoch {}, {phase}", state.epoch, state.assignment_epoch)
 }
 
-/// The committed offsets.
+/// Formats the committed offsets, as in `t-1 = 50`.
 #[must_use]
 pub fn committed(state: Option<&BTreeMap<TopicPartition, Offset>>) -> String {
     state.map_or_else(|| "not reported".to_owned(), offsets)
 }
 
-/// The offsets that wait for the end of a transaction.
+/// Formats each producer's pending transactional offsets, as in `p: t-1 = 50`.
 #[must_use]
 pub fn staged(state: Option<&BTreeMap<ProducerName, BTreeMap<TopicPartition, Offset>>>) -> String {
     match state {
@@ -242,7 +242,7 @@ pub fn staged(state: Option<&BTreeMap<ProducerName, BTreeMap<TopicPartition, Off
     }
 }
 
-/// The entities of a state, a line each.
+/// Formats a state: one line each for the group, every member, the committed offsets and the staged offsets.
 #[must_use]
 pub fn state(state: &State) -> Vec<String> {
     let mut lines = Vec::new();
@@ -267,13 +267,13 @@ fn given_member(state: &GivenMember) -> String {
     format!("epoch {} (before: {}), {assignment}{classic}", state.epoch, state.previous_epoch)
 }
 
-/// What a function call rests on, a line each.
+/// Formats the state that a function call reads, one line per member.
 #[must_use]
 pub fn given(given: &Given) -> Vec<String> {
     given.members.iter().map(|(name, state)| format!("{name}: {}", given_member(state))).collect()
 }
 
-/// A function call.
+/// Formats the call of a function trace.
 #[must_use]
 pub fn call(call: &Call) -> String {
     match call {
@@ -310,7 +310,7 @@ pub fn call(call: &Call) -> String {
     }
 }
 
-/// What a decision was.
+/// Formats the result of a function call.
 #[must_use]
 pub fn outcome(outcome: &Outcome) -> String {
     match outcome {

@@ -1,5 +1,5 @@
-//! Replication as the replayer needs it: which feature an operation asks for, what a message is, and how two states
-//! differ.
+//! Replay support for replication: the features that each operation needs, message routing, and the comparison of
+//! states.
 
 pub(crate) mod adapter;
 pub mod phrases;
@@ -141,7 +141,8 @@ impl Replayable for Replication {
     worded_by_phrases!();
 }
 
-/// How a replica differs: what is optional and not written is not compared, nor is what the target can't show.
+/// Compares one replica. Skips the optional fields that the trace leaves out, and the fields that the target cannot
+/// show.
 fn replica(
     broker: &BrokerName,
     expected: &BrokerState,
@@ -217,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_written_or_cannot_be_seen_is_not_compared() {
+    fn omitted_and_unseen_fields_are_not_compared() {
         let expected = r#"{"A":{"role":"leader","leader_epoch":1,"log":[[0,1,"r0"]],"high_watermark":1,"isr":["A","B"],
             "remote":{"B":0},"epochs":[]}}"#;
         let unseen = BTreeSet::from([Unseen::Remote, Unseen::Epochs]);
@@ -226,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_that_is_not_driven_is_not_compared() {
+    fn an_undriven_broker_or_controller_is_not_compared() {
         let only_b = Replication::state_at(&state(WHOLE), &|place| place.as_str() == "B");
         assert_eq!(only_b, state(r#"{"B":null}"#));
         let brokers = Replication::state_at(&state(WHOLE), &|place| Replication::place_needs(place).is_none());

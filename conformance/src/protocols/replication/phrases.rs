@@ -1,4 +1,4 @@
-//! The words in which reports and `show` tell a replication trace. Two parts that differ never read alike.
+//! Formats the parts of a replication trace for reports and `show`. Different values must give different text.
 //!
 //! Stored expectation lists contain the text of answers, messages, states and outcomes, so that text must not change.
 
@@ -24,7 +24,7 @@ fn map<T: Display>(brokers: &BTreeMap<BrokerName, T>) -> String {
     format!("{{{}}}", list(brokers.iter().map(|(broker, value)| format!("{broker}: {value}"))))
 }
 
-/// A log, as `0:r0/e1 1:r1/e1`.
+/// Formats records as `OFFSET:ID/eEPOCH`, as in `0:r0/e1 1:r1/e1`.
 fn log(records: &[LogRecord]) -> String {
     let records = records.iter().map(|LogRecord(offset, epoch, id)| format!("{offset}:{id}/e{epoch}"));
     joined(records, " ", "empty")
@@ -62,7 +62,7 @@ fn known(epoch: Option<i32>) -> String {
     option(", current leader epoch ", epoch)
 }
 
-/// An operation.
+/// Formats an operation, as in `checks the ISR for lagging replicas`.
 #[must_use]
 pub fn operation(operation: &Operation) -> String {
     match operation {
@@ -119,7 +119,7 @@ pub fn operation(operation: &Operation) -> String {
     }
 }
 
-/// A setup operation.
+/// Formats a setup operation, as in `replicate to B, C from A until caught up`.
 #[must_use]
 pub fn setup(setup: &Setup) -> String {
     match setup {
@@ -130,7 +130,7 @@ pub fn setup(setup: &Setup) -> String {
     }
 }
 
-/// An answer.
+/// Formats the immediate result of an operation, as in `offset 3, epoch 1`.
 #[must_use]
 pub fn answer(answer: &Answer) -> String {
     let Answer { offset, epoch, end_offset, records: read, high_watermark, appended, truncated_below_high_watermark } =
@@ -170,7 +170,7 @@ fn partition_state(state: &PartitionState) -> String {
     format!("{leader} leads epoch {leader_epoch}, ISR {}, partition epoch {partition_epoch}", set(isr))
 }
 
-/// A message.
+/// Formats a request or response with its receiver, as in `to A: fetch at 2, last epoch 1, leader epoch 2`.
 #[must_use]
 pub fn message(message: &Message) -> String {
     let to = &message.to;
@@ -206,7 +206,7 @@ pub fn message(message: &Message) -> String {
     format!("to {to}: {content}")
 }
 
-/// A completion.
+/// Formats the delayed response to a produce or fetch request, as in `acknowledged at 3`.
 #[must_use]
 pub fn completion(completion: &Completion) -> String {
     match completion {
@@ -216,7 +216,7 @@ pub fn completion(completion: &Completion) -> String {
     }
 }
 
-/// A replica.
+/// Formats a replica's role, leader epoch, log and high watermark, and any optional fields that are present.
 #[must_use]
 pub fn replica(state: &BrokerState) -> String {
     let role = role(state.role);
@@ -240,7 +240,7 @@ pub fn replica(state: &BrokerState) -> String {
     list(parts.into_iter().flatten())
 }
 
-/// The controller.
+/// Formats the controller's partition state, as in `A leads epoch 1, ISR {A, B}, partition epoch 4`.
 #[must_use]
 pub fn controller(state: &ControllerState) -> String {
     let ControllerState { leader, leader_epoch, partition_epoch, isr, elr, recovering } = state;
@@ -254,7 +254,7 @@ pub fn controller(state: &ControllerState) -> String {
     })
 }
 
-/// The places of a state, a line each.
+/// Formats a state: one line per broker, and one for the controller.
 #[must_use]
 pub fn state(state: &State) -> Vec<String> {
     let brokers = state.brokers.iter().map(|(broker, state)| match state {
@@ -271,7 +271,7 @@ fn remote(remote: &Remote) -> String {
     format!("{} ({caught_up}, {eligible}{pending})", remote.end)
 }
 
-/// What a function call rests on, a line each.
+/// Formats the state that a function call reads, one line per field that is present.
 #[must_use]
 pub fn given(given: &Given) -> Vec<String> {
     let parts = [
@@ -306,7 +306,7 @@ pub fn given(given: &Given) -> Vec<String> {
     parts.into_iter().flatten().collect()
 }
 
-/// A function call.
+/// Formats the call of a function trace.
 #[must_use]
 pub fn call(call: &Call) -> String {
     match call {
@@ -351,7 +351,7 @@ pub fn call(call: &Call) -> String {
     }
 }
 
-/// What a decision was.
+/// Formats the result of a function call.
 #[must_use]
 pub fn outcome(outcome: &Outcome) -> String {
     match outcome {

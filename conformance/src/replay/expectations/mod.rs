@@ -1,8 +1,8 @@
-//! The list of a target's expected deviations, made so that it cannot rot.
+//! The expectation list: a file of a target's known failures, which fails the run when it is out of date.
 //!
-//! An entry names a trace (or a pattern, which may match [`WILDCARD_LIMIT`] traces), the step at which it fails and the
-//! message with which it does, a reason and a link. An entry whose trace passes, fails otherwise, does not exist or was
-//! not compared is stale, and so is one without a reason: the run then ends with 3 and the line of the entry.
+//! An entry has a trace id or a pattern, the failing step, the failure message, a reason and an optional link. A
+//! pattern may match at most [`WILDCARD_LIMIT`] traces. An entry is stale if its trace passes, fails differently, does
+//! not exist or was not compared, or if it has no reason. The run then reports the entry's line and exits with 3.
 //!
 //! A list can also pin the traces that the target compares. It is then stale if one of them becomes inconclusive.
 
@@ -30,25 +30,25 @@ use pins::Pins;
 /// The largest list, in bytes.
 const SIZE_LIMIT: u64 = 16 << 20;
 
-/// How many traces an entry with a wildcard may match.
+/// The most traces that an entry with a wildcard may match.
 pub const WILDCARD_LIMIT: usize = 20;
 
-/// The reason that an updated list gives where nobody has written one yet.
+/// The placeholder reason that `--update-expect` gives a new entry.
 const UNEXPLAINED: &str = "not explained yet";
 
-/// One expected deviation.
+/// One known failure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
-    /// The trace's id, or a pattern.
+    /// A trace id, or a pattern with `*`.
     pub trace: String,
-    /// The step, as in `7`, or `7.2` for its second refusal.
+    /// The failing step, such as `7`, or `7.2` for the second refusal of step 7.
     pub step: String,
-    /// What differs there: the failure's message.
+    /// The exact failure message.
     pub message: String,
-    /// Why the target deviates.
+    /// An explanation of the failure. It must not be empty.
     pub reason: String,
-    /// Where more is said of it.
+    /// A link to more information, such as a bug report.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
 }
@@ -72,50 +72,50 @@ impl Entry {
     }
 }
 
-/// A list of expected deviations.
+/// An expectation list, with the path of its file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectations {
     path: PathBuf,
     blocks: Vec<Block>,
 }
 
-/// How a run compares with the list.
+/// The result of comparing a run with the list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Checked {
-    /// The traces that failed as the list says.
+    /// The traces that failed exactly as listed.
     pub listed: BTreeSet<TraceId>,
-    /// What is wrong with the list, with file and line.
+    /// One message per problem with the list. Each starts with the file and, if it is known, the line.
     pub stale: Vec<String>,
 }
 
-/// Why a list could not be read or written.
+/// An error in reading or writing an expectation list.
 #[derive(Debug, thiserror::Error)]
 pub enum ExpectationsError {
     /// The file could not be read or written.
     #[error("{path}: {error}")]
     File {
-        /// The file.
+        /// The path of the list.
         path: PathBuf,
-        /// What went wrong.
+        /// The underlying I/O error.
         error: std::io::Error,
     },
-    /// The file is no list of deviations.
+    /// The file is not a valid expectation list.
     #[error("{path}: {message}\n  Each entry needs `trace`, `step`, `message` and `reason`. `link` is optional.")]
     Form {
-        /// The file.
+        /// The path of the list.
         path: PathBuf,
-        /// What is wrong with it.
+        /// A description of the problem, with its line if that is known.
         message: String,
     },
 }
 
-/// A place as a list writes it.
+/// Formats a position for [`Entry::step`].
 fn step_of(at: Place) -> String {
     at.within.map_or_else(|| at.step.to_string(), |within| format!("{}.{within}", at.step))
 }
 
 impl Expectations {
-    /// Reads a list.
+    /// Reads the list at `path`. A file larger than 16 MiB is an error.
     pub fn read(path: &Path) -> Result<Self, ExpectationsError> {
         let failed = |error| ExpectationsError::File { path: path.to_owned(), error };
         let mut input = std::fs::File::open(path).map_err(failed)?.take(SIZE_LIMIT + 1);
@@ -126,7 +126,7 @@ impl Expectations {
         Self::parse(path, &text.map_err(failed)?)
     }
 
-    /// Reads a list from the text of the file `path`. An empty text is an empty list.
+    /// Parses `text` as the contents of the file `path`. Empty text is an empty list.
     pub fn parse(path: &Path, text: &str) -> Result<Self, ExpectationsError> {
         let invalid = |message| ExpectationsError::Form { path: path.to_owned(), message };
         let blocks = file::parse(text).map_err(|error| match error.place {
@@ -140,7 +140,7 @@ impl Expectations {
         Ok(list)
     }
 
-    /// An empty list, to be updated.
+    /// Creates an empty list that will be written to `path`.
     #[must_use]
     pub fn empty(path: &Path) -> Self {
         Self { path: path.to_owned(), blocks: Vec::new() }
@@ -190,8 +190,8 @@ impl Expectations {
         self.entries().map(|(entry, _)| entry).filter(|entry| !is_kept(&entry.trace)).collect()
     }
 
-    /// Compares the results with the list. Where only some traces were `filtered` out of all, an entry that names none of
-    /// them says nothing.
+    /// Compares `results` with the list. Set `filtered` if only some traces were selected: an entry that matches no
+    /// result is then not stale.
     #[must_use]
     pub fn check(&self, results: &[&TraceResult], filtered: bool) -> Checked {
         let mut checked = Checked::default();
@@ -309,25 +309,25 @@ impl Expectations {
         write_file(path, text).map_err(|error| ExpectationsError::File { path: path.clone(), error })
     }
 
-    /// How many entries there are.
+    /// The number of entries.
     #[must_use]
     pub fn len(&self) -> usize {
         self.entries().count()
     }
 
-    /// Whether there are none.
+    /// True if the list has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The entry of a trace, if it is listed.
+    /// Returns the first entry that matches the trace `id`.
     #[must_use]
     pub fn entry(&self, id: &TraceId) -> Option<&Entry> {
         self.entries().map(|(entry, _)| entry).find(|entry| pattern::matches(&entry.trace, id.as_str()))
     }
 
-    /// The file.
+    /// The path of the list's file.
     #[must_use]
     pub fn path(&self) -> &Path {
         &self.path

@@ -1,5 +1,5 @@
-//! What came out of a step, held against what the trace has: answer, messages and completions are complete
-//! (docs/fixture-format.md).
+//! Compares a step's output with the trace. The response, the sent messages and the completed requests must all match,
+//! with none missing or extra (docs/fixture-format.md).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
@@ -67,7 +67,7 @@ pub(super) fn error_phrase(error: KafkaError) -> String {
     format!("error {error}")
 }
 
-/// What a step answers, in words.
+/// Formats the response or error that a step expects.
 pub(crate) fn expected_phrase<V: Replayable>(step: &Step<V>) -> String {
     match (&step.answer, step.error) {
         (Some(answer), _) => V::answer_phrase(answer),

@@ -21,7 +21,7 @@ impl<V: Replayable> Run<'_, V> {
         self.operations += 1;
         let (equal, got) = match (&decision, &function.outcome) {
             (Decision::Skipped(reason), _) => {
-                return Err(End::Inconclusive(format!("the target skipped it: {reason}")));
+                return Err(End::Inconclusive(format!("the target skipped the call: {reason}")));
             }
             (Decision::Outcome(got), expected) => {
                 let visible = |outcome| V::visible_outcome(outcome, &self.unseen);

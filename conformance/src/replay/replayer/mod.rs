@@ -1,19 +1,20 @@
-//! Replays one trace on one target and compares: no process, no clock, no output.
+//! Replays one trace on one target and compares the results. This module starts no process, reads no clock and prints
+//! nothing.
 //!
-//! Setup operations are only done; an error there fails the trace in its setup. `start` is compared as step 0. In each
-//! step the answer, what was sent and what was completed are complete; the state is partial by entity and complete
-//! within one. Refusals are asked in order after the state was read, and after the last it is read again and must be the
-//! same. The first wrong step ends the trace (docs/fixture-format.md).
+//! Setup operations must succeed, but their responses are not compared. The `start` state is compared as step 0. In
+//! each step, the response, sent messages and completed requests must match exactly, and so must the state of each
+//! entity that the trace lists. The step's refusals (requests that must be rejected) are then sent in order, and the
+//! state must not change. The first wrong step ends the trace (docs/fixture-format.md).
 //!
-//! What the target can't see is counted. A trace *passes* if all that the target can see agrees and its decisive step was
-//! compared; it is *inconclusive* if that could not be.
+//! Expectations that the target cannot show are counted as not compared. A trace *passes* if all compared results match
+//! and they include its decisive step. It is *inconclusive* if that step could not be compared.
 //!
-//! | part | file |
+//! | Subject | File |
 //! |---|---|
-//! | what it came to | `verdict` |
-//! | one step's output against the trace's | `comparing` |
-//! | what must be refused after it | `refusals` |
-//! | whether the target showed enough to pass | `evidence` |
+//! | the result types | `verdict` |
+//! | comparing one step's output | `comparing` |
+//! | requests that must be rejected | `refusals` |
+//! | deciding if the target showed enough to pass | `evidence` |
 //! | function traces | `function` |
 
 mod comparing;
@@ -41,7 +42,7 @@ pub(crate) use comparing::expected_phrase;
 use evidence::{Evidence, Observation};
 pub use verdict::{Breakdown, Counts, Failure, PastStep, Replay, Verdict};
 
-/// Replays `trace` on `target`, which said `hello`, set to `settings`.
+/// Replays `trace` on `target` with `settings`. `hello` is the target's description of itself.
 pub fn replay<V: Replayable>(
     trace: &Trace<V>,
     hello: &Hello,
@@ -108,7 +109,7 @@ pub(crate) fn replay_without<V: Replayable>(
     (Replay { verdict, compared, not_compared, operations: run.operations }, epoch_shift)
 }
 
-/// What the target can't show of a state, by what it says of itself.
+/// The parts of the state that the target cannot show, according to its `hello`.
 fn unseen(hello: &Hello) -> BTreeSet<Unseen> {
     let mut unseen = hello.unseen.clone();
     if !hello.features.contains(&Feature::AssignmentEpochs) {
@@ -117,7 +118,7 @@ fn unseen(hello: &Hello) -> BTreeSet<Unseen> {
     unseen
 }
 
-/// How many expectations a trace has.
+/// Counts the expectations in a trace.
 #[must_use]
 pub fn planned<V: Replayable>(trace: &Trace<V>) -> Counts {
     match &trace.body {
@@ -134,7 +135,7 @@ pub fn planned<V: Replayable>(trace: &Trace<V>) -> Counts {
     }
 }
 
-/// Why a trace ended before its last step.
+/// The reason that a trace did not pass.
 enum End {
     Wrong(Box<Failure>),
     Inconclusive(String),
@@ -191,7 +192,7 @@ impl<V: Replayable> Run<'_, V> {
         self.hello.features.contains(&feature)
     }
 
-    /// Whether the steps of this place go to the target.
+    /// True if the steps at this node are sent to the target. Otherwise its messages come from the trace.
     fn drives(&self, place: &BrokerName) -> bool {
         match self.settings.only {
             Some(only) => place == only,
@@ -200,7 +201,7 @@ impl<V: Replayable> Run<'_, V> {
         }
     }
 
-    /// Makes an empty system, and says by how much its epochs are above those of the trace.
+    /// Resets the target to an empty system, and returns the amount to add to the trace's epochs.
     fn reset(&mut self, behaviour: &Behaviour<V>) -> Result<i32, End> {
         if !self.has(Kind::Wire) && !self.has(Kind::State) {
             return Err(End::Inconclusive("the target has functions only".to_owned()));
@@ -210,7 +211,7 @@ impl<V: Replayable> Run<'_, V> {
         }
         let brokers = V::brokers(&behaviour.configure);
         if brokers > 1 && self.settings.only.is_none() && !self.has_feature(Feature::Cluster) {
-            return Err(End::Inconclusive("the target has one broker: choose which it is with --at".to_owned()));
+            return Err(End::Inconclusive("the target runs only one broker; select it with --at".to_owned()));
         }
         let reset = Reset { trace: self.id, configure: &behaviour.configure, settings: self.settings };
         match self.target.reset(&reset).map_err(|fault| End::Broken(Box::new(Breakdown { at: None, fault })))? {
@@ -260,7 +261,8 @@ impl<V: Replayable> Run<'_, V> {
         }
     }
 
-    /// The step that has to be compared. Where only one broker is driven that is its last one.
+    /// Returns the number of the step that must be compared. If only one broker is driven, it is that broker's last
+    /// step.
     fn decisive(&self, behaviour: &Behaviour<V>, decisive: usize) -> Result<usize, End> {
         let Some(only) = self.settings.only else {
             return Ok(decisive);
@@ -294,7 +296,7 @@ impl<V: Replayable> Run<'_, V> {
         Ok(())
     }
 
-    /// Compares the state after the setup, and returns it as it was read.
+    /// Reads the state after the setup and compares it with `start`. Returns `None` if the target shows no state.
     fn start(&mut self, behaviour: &Behaviour<V>) -> Result<Option<V::State>, End> {
         if !self.has(Kind::State) {
             return Ok(None);
@@ -379,7 +381,7 @@ impl<V: Replayable> Run<'_, V> {
         }
         if wire && !step.refuse.is_empty() {
             let asked = self.refusals(behaviour, step, number, reply.state.as_ref())?;
-            // A step whose refusals were all left out was not compared in what it is for.
+            // The step exists to test its refusals, so it counts as not compared if all of them were skipped.
             observation = if asked { Observation::Output } else { Observation::NotCompared };
         }
         if let Some(read) = reply.state {

@@ -1,5 +1,5 @@
-//! The requests that must be refused after a step: each with its exact error, without any other effect, and with the state as
-//! it was when all have been asked (docs/fixture-format.md).
+//! Checks a step's refusals: requests that the target must reject after the step. Each must return exactly the expected
+//! error, send and complete nothing, and leave the state unchanged (docs/fixture-format.md).
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::replay::relay::compare_sends;
 use crate::targets::{Action, Answered, Place};
 
 impl<V: Replayable> Run<'_, V> {
-    /// Asks what must be refused, looks whether the state stayed as it was, and says whether anything was asked.
+    /// Sends the step's refusals, then checks that the state is unchanged. Returns false if all of them were skipped.
     pub(super) fn refusals(
         &mut self,
         behaviour: &Behaviour<V>,
@@ -62,7 +62,7 @@ impl<V: Replayable> Run<'_, V> {
         }
         let mut differences = V::differences(before, &after, &self.unseen);
         if differences.is_empty() {
-            // What differs is an entity that only one of the two readings has.
+            // `differences` looks only at the entities in `before`, so it misses one that exists only in `after`.
             differences.push(Difference {
                 part: "state".to_owned(),
                 expected: V::state_phrases(before).join("; "),

@@ -1,4 +1,4 @@
-//! What replaying a trace came to: what was compared, how the trace ended, and the first wrong step if there is one
+//! The result of replaying a trace: its verdict, its first wrong step, and counts of the comparisons
 //! (docs/fixture-format.md).
 
 use std::ops::AddAssign;
@@ -8,21 +8,21 @@ use serde::Serialize;
 use crate::protocols::replayable::Difference;
 use crate::targets::{Fault, Place};
 
-/// How many expectations there were of each kind.
+/// The number of expectations of each kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Counts {
-    /// Steps whose answer, messages and completions were compared.
+    /// Steps. A step's response, sent messages and completed requests count as one.
     pub answers: usize,
-    /// Refusals.
+    /// Requests that the target must reject.
     pub refusals: usize,
-    /// States: `start`, `state`, and each one read again after refusals.
+    /// States: `start`, each step's `state`, and each state that is read again after refusals.
     pub states: usize,
-    /// Function calls.
+    /// Calls in function traces.
     pub functions: usize,
 }
 
 impl Counts {
-    /// All of them.
+    /// The sum of all four counts.
     #[must_use]
     pub fn total(self) -> usize {
         self.answers + self.refusals + self.states + self.functions
@@ -38,41 +38,41 @@ impl AddAssign for Counts {
     }
 }
 
-/// How a trace ended.
+/// The result of one trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// All that the target can see agrees, and the decisive step was compared.
+    /// Everything that the target can show matches the trace, and the decisive step was compared.
     Passed,
-    /// The target answered otherwise.
+    /// The target's response or state differs from the trace.
     Failed(Box<Failure>),
-    /// The decisive step could not be compared, for this reason.
+    /// The decisive step could not be compared. The string gives the reason.
     Inconclusive(String),
-    /// The target itself failed.
+    /// The target itself failed, for example by crashing or timing out.
     Broken(Box<Breakdown>),
 }
 
-/// The first wrong step.
+/// The first step at which a target differs from a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// Where.
+    /// The position in the trace.
     pub at: Place,
-    /// How many steps the trace has; 0 for a function trace.
+    /// The number of steps in the trace; 0 for a function trace.
     pub steps: usize,
-    /// What was done there.
+    /// A description of the operation or call that failed.
     pub doing: String,
-    /// What is not as it should be; at least one.
+    /// The mismatches at this step. There is at least one.
     pub differences: Vec<Difference>,
-    /// The steps before, in order.
+    /// The earlier steps, in order.
     pub before: Vec<PastStep>,
-    /// The last state that was read before, a line an entity; for a function trace what the decision rests on.
+    /// The last state that was read before the failure, one line per entity. For a function trace, this is its `given`.
     pub state_before: Vec<String>,
-    /// The step after which that state was read; 0 is the start.
+    /// The step after which `state_before` was read; 0 is the start state.
     pub state_at: Option<usize>,
 }
 
 impl Failure {
-    /// The failure in a line, as in `step 7: answer: expected error STALE_MEMBER_EPOCH, got committed t-1`. Expectation
-    /// lists hold this line without the step.
+    /// The differences on one line, as in `answer: expected error STALE_MEMBER_EPOCH, got committed t-1`. Expectation
+    /// lists store this text, so it must not change.
     #[must_use]
     pub fn message(&self) -> String {
         let differences = self
@@ -83,36 +83,36 @@ impl Failure {
     }
 }
 
-/// A step that agreed.
+/// A step before the failure, at which the target matched the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PastStep {
-    /// Its number.
+    /// The step's number, from 1.
     pub step: usize,
-    /// What was done.
+    /// A description of the operation.
     pub doing: String,
-    /// What was answered.
+    /// A description of the response.
     pub answered: String,
 }
 
-/// Where the target itself failed.
+/// A failure of the target itself during a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breakdown {
-    /// Where in the trace.
+    /// The position in the trace, or `None` if the target failed to start or reset.
     pub at: Option<Place>,
-    /// How.
+    /// The cause of the failure.
     pub fault: Fault,
 }
 
-/// What replaying one trace came to.
+/// The result of replaying one trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replay {
-    /// How it ended.
+    /// The trace's verdict.
     pub verdict: Verdict,
-    /// What was compared.
+    /// The expectations that were compared.
     pub compared: Counts,
-    /// What the trace expects and was not compared: the target can't see it, or the trace ended before.
+    /// The expectations that were not compared, because the target cannot show them or the trace ended early.
     pub not_compared: Counts,
-    /// How many operations were done.
+    /// The number of operations that were sent to the target.
     pub operations: usize,
 }
 
@@ -122,7 +122,7 @@ impl Replay {
         Self::empty(Verdict::Inconclusive(reason.into()))
     }
 
-    /// A trace for which no target could be started.
+    /// A trace for which the target could not be started.
     pub(crate) fn not_started(fault: Fault) -> Self {
         Self::empty(Verdict::Broken(Box::new(Breakdown { at: None, fault })))
     }

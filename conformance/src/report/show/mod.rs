@@ -1,4 +1,4 @@
-//! A trace for a reader: as numbered steps, as a sequence diagram, or as it is written.
+//! Renders a trace as numbered steps, a sequence diagram or YAML.
 
 mod diagram;
 
@@ -15,7 +15,7 @@ use crate::report::printable_lines;
 
 pub use diagram::mermaid;
 
-/// The form in which a trace is shown.
+/// An output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Form {
     /// Numbered steps
@@ -26,7 +26,7 @@ pub enum Form {
     Yaml,
 }
 
-/// Shows a trace.
+/// Renders a trace in the given format. Only YAML output can fail.
 pub fn show(document: &Document, form: Form) -> Result<String, YamlError> {
     match form {
         Form::Text => Ok(with_trace!(document, |trace| text(trace))),
@@ -35,7 +35,7 @@ pub fn show(document: &Document, form: Form) -> Result<String, YamlError> {
     }
 }
 
-/// A trace as numbered steps; the decisive one is marked.
+/// Renders a trace as numbered steps, and marks the decisive step.
 #[must_use]
 pub fn text<V: Replayable>(trace: &Trace<V>) -> String {
     let mut out = String::new();

@@ -1,8 +1,8 @@
-//! The driver protocol as it stands on the wire: one JSON object a line, a command in, an answer out.
+//! The messages of the driver protocol. Each command and each response is one line of JSON.
 //!
-//! The words of operations, states and answers are those of the traces. Each answer repeats the trace and the place of
-//! its command, so that a driver which is one answer behind is found out. `docs/writing-a-driver.md` tells it to whoever
-//! writes a driver; its JSON Schema is `conformance/schema/driver.json`, generated from these types.
+//! Operations, states and responses have the same form as in traces. A response repeats the `trace` and `at` of its
+//! command, so that the replayer detects a driver that is out of step. See `docs/writing-a-driver.md`. The JSON Schema
+//! `conformance/schema/driver.json` is generated from these types.
 
 use std::collections::BTreeMap;
 
@@ -14,154 +14,156 @@ use serde::{Deserialize, Serialize};
 
 use crate::targets::{Hello, Place, Unseen};
 
-/// A command, as one line.
+/// A command from the replayer to a driver.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(tag = "cmd", rename_all = "snake_case", bound = "")]
 #[schemars(bound = "", rename = "Command_{V}")]
 pub enum Command<'a, V: Vocabulary> {
-    /// Who are you? Comes once, first.
+    /// Requests the driver's name and capabilities. It is sent once, as the first command.
     Hello {
-        /// The version that the replayer speaks.
+        /// The replayer's version of the driver protocol.
         protocol_version: u32,
     },
-    /// Make an empty system.
+    /// Discards all state and creates an empty system.
     Reset {
-        /// The trace that follows.
+        /// The id of the trace that is about to run.
         trace: &'a TraceId,
-        /// What the system is made of.
+        /// The configuration of the empty system, such as its topics or brokers.
         configure: &'a V::Configure,
-        /// The variant to be set to; only if hello lists variants.
+        /// The variant to run. Sent only if `hello` lists variants.
         #[serde(skip_serializing_if = "Option::is_none")]
         variant: Option<&'a str>,
-        /// A slip to make; only if hello lists variants. What can't make it goes on as it is.
+        /// The mutant (a planted bug) to enable. Sent only if `hello` lists variants. Ignore an unknown mutant.
         #[serde(skip_serializing_if = "Option::is_none")]
         slip: Option<&'a str>,
-        /// The only broker that steps will go to. The setup still goes to all, and messages come from all.
+        /// If present, steps go only to this broker. The setup still addresses all brokers, and messages come from all
+        /// of them.
         #[serde(skip_serializing_if = "Option::is_none")]
         only: Option<&'a BrokerName>,
     },
-    /// Do one operation, or observe, or make one decision.
+    /// Applies one operation, reads the state, or calls one function.
     Step {
-        /// The trace.
+        /// The id of the current trace.
         trace: &'a TraceId,
-        /// Where in it.
+        /// The position in the trace.
         at: Place,
-        /// The broker, in protocols that have several.
+        /// The node that receives the step, in protocols that have several.
         #[serde(skip_serializing_if = "Option::is_none")]
         broker: Option<&'a BrokerName>,
-        /// The operation; absent where the state is only read.
+        /// The operation to apply. Absent if the step only reads the state or calls a function.
         #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
         operation: Option<Doing<'a, V>>,
-        /// The message that a `deliver` or a `fail` is about.
+        /// The message that a `deliver` or `fail` operation names.
         #[serde(skip_serializing_if = "Option::is_none")]
         message: Option<MessageLine<'a, V>>,
-        /// Whether the whole state is asked for.
+        /// If true, the response must contain the whole state.
         #[serde(skip_serializing_if = "Option::is_none")]
         observe: Option<bool>,
-        /// What a decision rests on.
+        /// For a function call, the state that the function reads.
         #[serde(skip_serializing_if = "Option::is_none")]
         given: Option<&'a V::Given>,
-        /// The decision asked for.
+        /// The function to call, with its arguments.
         #[serde(skip_serializing_if = "Option::is_none")]
         call: Option<&'a V::Call>,
-        /// The variant to decide by; only if hello lists variants.
+        /// For a function call, the variant to use. Sent only if `hello` lists variants.
         #[serde(skip_serializing_if = "Option::is_none")]
         variant: Option<&'a str>,
     },
-    /// No more will be asked; end.
+    /// The last command. The driver must exit with code 0, without a response.
     Bye {},
 }
 
-/// A message that arrives, or that its sender gives up.
+/// A message that is delivered, or a request that fails.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(bound = "")]
 #[schemars(bound = "", rename = "Delivery_{V}")]
 pub struct MessageLine<'a, V: Vocabulary> {
-    /// Who sent it.
+    /// The message's sender.
     pub from: &'a BrokerName,
-    /// The name that the driver gave it in `sends`; absent where it comes from a place that is not driven.
+    /// The driver's name for the message, from `sends`. Absent if the driver did not run the sender's step, and for the
+    /// response to a parked request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub label: Option<&'a MessageName>,
-    /// Of an answer: the name that the driver gave the request.
+    /// For a response, the driver's name for the request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reply_to: Option<&'a MessageName>,
-    /// The message.
+    /// The message as written in the trace.
     pub content: &'a V::Message,
 }
 
-/// An operation of a step or of the setup.
+/// The value of `do`: the operation to apply.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(untagged, bound = "")]
 #[schemars(bound = "", rename = "Doing_{V}")]
 pub enum Doing<'a, V: Vocabulary> {
-    /// Of a step.
+    /// The operation of a step or a refusal.
     Operation(&'a V::Operation),
-    /// Of the setup.
+    /// A setup operation.
     Setup(&'a V::Setup),
 }
 
-/// The answer to hello, as one line.
+/// A driver's response to `hello`.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HelloLine {
-    /// What the target says of itself.
+    /// The driver's name and capabilities.
     pub hello: Hello,
 }
 
-/// The answer to reset or step, as one line. Exactly one of `ok`, `error`, `skipped` and `broken`.
+/// A driver's response to `reset` or `step`. It has exactly one of `ok`, `error`, `skipped` and `broken`.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Answer_{V}")]
 pub struct AnswerLine<V: Vocabulary> {
-    /// The trace of the command.
+    /// The command's `trace`, repeated.
     pub trace: String,
-    /// The place of the command; absent in the answer to reset.
+    /// The command's `at`, repeated. Absent in the response to `reset`.
     #[serde(default)]
     pub at: Option<Place>,
-    /// It worked.
+    /// The command succeeded, with these results.
     #[serde(default)]
     pub ok: Option<Ok<V>>,
-    /// It was refused, by Kafka's name of the error.
+    /// The implementation rejected the request. The value is the name of the Kafka error.
     #[serde(default)]
     pub error: Option<String>,
-    /// The target can't do this, for this reason.
+    /// The driver does not support this command. The value is the reason.
     #[serde(default)]
     pub skipped: Option<String>,
-    /// The driver itself failed.
+    /// The driver itself failed. The value describes the failure.
     #[serde(default)]
     pub broken: Option<String>,
-    /// Beside `error`: earlier requests that were answered now.
+    /// With `error`: the earlier requests that this step completed.
     #[serde(default)]
     pub completes: BTreeMap<MessageName, V::Completion>,
-    /// Beside `error`: the whole state, where it was asked for.
+    /// With `error`: the whole state, if `observe` was true.
     #[serde(default)]
     pub state: Option<V::State>,
 }
 
-/// What came of a command that worked.
+/// The results of a successful command.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Ok_{V}")]
 pub struct Ok<V: Vocabulary> {
-    /// The answer to the operation, if it is answered at once.
+    /// The operation's immediate response, if it has one.
     #[serde(default)]
     pub answer: Option<V::Answer>,
-    /// The messages sent, by names of the driver's own, which no two messages of a trace share.
+    /// The messages that the step sent. The driver chooses their names, which must be unique within the trace.
     #[serde(default)]
     pub sends: BTreeMap<MessageName, V::Message>,
-    /// Earlier requests that were answered now.
+    /// The earlier requests that this step completed, by the trace's names for them.
     #[serde(default)]
     pub completes: BTreeMap<MessageName, V::Completion>,
-    /// The whole state, where it was asked for.
+    /// The whole state, if `observe` was true.
     #[serde(default)]
     pub state: Option<V::State>,
-    /// What a decision was.
+    /// The result of a function call.
     #[serde(default)]
     pub outcome: Option<V::Outcome>,
-    /// In the answer to reset: the first member epoch, if it is not that of hello.
+    /// After `reset`: the first member epoch, if it differs from the one in `hello`.
     #[serde(default)]
     pub first_epoch: Option<i32>,
-    /// In the answer to reset: what can't be shown, beyond what hello named.
+    /// After `reset`: the parts of the state that cannot be shown, in addition to those in `hello`.
     #[serde(default)]
     pub unseen: Vec<Unseen>,
 }

@@ -1,7 +1,7 @@
-//! A driver as a target: a child process that answers the four questions as JSON lines ([`crate::wire`]).
+//! A driver as a target: a child process that exchanges JSON lines with the replayer ([`crate::wire`]).
 //!
-//! Whatever a driver does wrong is a [`Fault`] with a sentence for whoever writes it. After a fault the driver is dead;
-//! the runner starts another for the next trace.
+//! A crash, timeout or invalid response becomes a [`Fault`] with a message for the driver's author. The driver is then
+//! killed, and the runner starts a new one for the next trace.
 
 pub mod lines;
 pub mod process;
@@ -28,7 +28,7 @@ use crate::targets::{
     Ready, Reply, Reset, Settings, Target,
 };
 
-/// How a driver is started, and how long it may take.
+/// A driver's command line and time limits.
 #[derive(Clone, Debug)]
 pub struct DriverCommand {
     program: String,
@@ -39,7 +39,8 @@ pub struct DriverCommand {
 }
 
 impl DriverCommand {
-    /// Splits a command line as a shell would, without anything else that a shell does. The error says what is wrong.
+    /// Splits `command` into words with shell quoting, but expands nothing. Fails if it is empty or has an unclosed
+    /// quote.
     pub fn parse(
         command: &str,
         start_limit: Duration,
@@ -59,7 +60,7 @@ impl Launcher for DriverCommand {
     }
 }
 
-/// A running driver.
+/// A running driver process.
 #[derive(Debug)]
 pub struct Driver {
     command: DriverCommand,
@@ -68,7 +69,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// Starts the driver and says hello.
+    /// Starts the driver, sends `hello`, and checks its protocol version.
     pub fn start(command: DriverCommand) -> Result<Self, Fault> {
         let process = Process::start(&command.program, &command.arguments, Arc::clone(&command.cancelled));
         let mut process = process.map_err(|error| {
@@ -102,8 +103,8 @@ impl Driver {
         if answer.trace != trace.as_str() || answer.at != at {
             let place = answer.at.map_or_else(|| "reset".to_owned(), |at| at.to_string());
             let message = format!(
-                "asked for {what} of {trace}, the driver answered {place} of {}; each command has exactly one answer, \
-                 which repeats its `trace` and `at`",
+                "the command was for {what} of {trace}, but the driver answered {place} of {}; each command has \
+                 exactly one answer, which repeats its `trace` and `at`",
                 answer.trace
             );
             return Err(ended(&mut self.process, FaultKind::WrongStep, message));
@@ -134,7 +135,7 @@ fn cut(line: &str) -> String {
     if line.chars().count() <= SHOWN { line.to_owned() } else { line.chars().take(SHOWN).collect::<String>() + "..." }
 }
 
-/// The driver is of no use any more: kills it and takes what it wrote to standard error.
+/// Kills the driver, and returns a fault that includes the end of its standard error.
 fn ended(process: &mut Process, kind: FaultKind, message: String) -> Fault {
     Fault { kind, message, standard_error: process.kill() }
 }

@@ -1,10 +1,10 @@
-//! A child process that answers lines with lines, held at arm's length.
+//! A child process with line-based input and output, which cannot block the caller or exhaust its memory.
 //!
-//! Nothing that the child does can hold up or fill the caller: its input is written and its two outputs are read by
-//! threads of their own, a line has a limit, standard error is drained and only its end is kept, and every wait has a
-//! deadline. The child leads a process group of its own, and dropping a [`Process`] kills that group and reaps it, so that
-//! neither the child nor what it started is left behind, whatever ended the run. Process groups exist only on Unix;
-//! elsewhere only the child itself is killed.
+//! Separate threads write the child's input and read its two outputs. Lines have a size limit, only the end of standard
+//! error is kept, and every wait has a deadline.
+//!
+//! The child leads its own process group. Dropping a [`Process`] kills that group and reaps the child, so none of its
+//! descendants is left running. Process groups exist only on Unix; elsewhere only the child itself is killed.
 
 use std::collections::VecDeque;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -18,18 +18,19 @@ use std::time::{Duration, Instant};
 use fencepost_fixtures::program::ExitGuard;
 use process_wrap::std::{ChildWrapper, CommandWrap};
 
-/// The longest line that a child may write, in bytes. The largest answers of the project's traces are a thousandth of it.
+/// The longest line that a child may write, in bytes. This is about 1,000 times the longest response in the built-in
+/// traces.
 const LINE_LIMIT: usize = 4 << 20;
-/// How much of standard error is kept, in bytes.
+/// The number of bytes kept from the end of standard error.
 const STANDARD_ERROR_LIMIT: usize = 4 << 10;
-/// How many unasked lines wait until the child is no longer read.
+/// The most unread lines that are buffered. Beyond that, the child's writes block once the pipe is full.
 const UNREAD_LINES: usize = 16;
-/// How often a wait looks whether the run was cancelled.
+/// The interval at which a wait checks for cancellation.
 pub(crate) const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
-/// How long a child that closed its output, or was told goodbye, has to end.
+/// The time that a child gets to exit after it closes its output or receives `bye`.
 const END_LIMIT: Duration = Duration::from_secs(2);
 
-/// A child process.
+/// A running child process, which is killed on drop.
 #[derive(Debug)]
 pub struct Process {
     child: Box<dyn ChildWrapper>,
@@ -48,23 +49,23 @@ enum Line {
     NotText(String),
 }
 
-/// Why no line came.
+/// The reason that [`Process::read`] returned no line.
 #[derive(Debug)]
 pub enum NoLine {
     /// The deadline passed.
     TimedOut,
-    /// The child closed its output; with how it ended, if it did.
+    /// The child closed its standard output. Contains its exit status if it has exited.
     Ended(Option<ExitStatus>),
-    /// A line beyond the limit, with the limit in bytes.
+    /// The line exceeds the size limit. Contains the limit in bytes.
     TooLong(usize),
-    /// A line that is not UTF-8, with what can be shown of it.
+    /// The line is not UTF-8. Contains its first 200 characters, with invalid bytes replaced.
     NotText(String),
     /// The run was cancelled.
     Cancelled,
 }
 
 impl Process {
-    /// Starts `program` with `arguments`. `cancelled` ends every wait early.
+    /// Starts `program` with `arguments`. Setting `cancelled` ends any wait early.
     pub fn start(program: &str, arguments: &[String], cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
         let mut command = Command::new(program);
         command.args(arguments);
@@ -84,7 +85,7 @@ impl Process {
 
         let (input, lines_in) = mpsc::channel::<String>();
         if let Some(mut stdin) = child.stdin().take() {
-            // Ends when the sender is dropped, or the child no longer reads.
+            // The thread ends when the sender is dropped or the child closes its input.
             thread::spawn(move || {
                 for line in lines_in {
                     if stdin.write_all(line.as_bytes()).and_then(|()| stdin.flush()).is_err() {
@@ -103,7 +104,7 @@ impl Process {
             let tail = Arc::clone(&standard_error);
             thread::spawn(move || {
                 drain(stderr, &tail);
-                // Nobody may be waiting for it any more.
+                // The receiver may already have been dropped.
                 let _ = ended.send(());
             });
         }
@@ -118,16 +119,16 @@ impl Process {
         })
     }
 
-    /// Writes a line, without waiting until it is read.
+    /// Queues a line for the child's standard input. Never blocks.
     pub fn write(&self, mut line: String) {
         line.push('\n');
         if let Some(input) = &self.input {
-            // A child that no longer reads is found out when no answer comes.
+            // If the child has stopped reading, the next `read` reports the failure.
             let _ = input.send(line);
         }
     }
 
-    /// The next line of the child, at most `limit` from now.
+    /// Waits at most `limit` for the next line of the child's standard output.
     pub fn read(&mut self, limit: Duration) -> Result<String, NoLine> {
         let deadline = Instant::now() + limit;
         loop {
@@ -146,7 +147,7 @@ impl Process {
         }
     }
 
-    /// Closes the child's input and waits until it ended: at most `END_LIMIT`.
+    /// Closes the child's input and waits for it to exit. Returns `None` after two seconds, or if the run is cancelled.
     pub fn end(&mut self) -> Option<ExitStatus> {
         self.input = None;
         let deadline = Instant::now() + END_LIMIT;
@@ -159,13 +160,13 @@ impl Process {
         None
     }
 
-    /// Kills the child and its group, and gives the end of what it wrote to standard error.
+    /// Kills the child and its process group, and returns the end of its standard error.
     pub fn kill(&mut self) -> String {
         self.input = None;
-        // It may have ended already.
+        // Errors are ignored, because the child may have exited already.
         let _ = self.child.start_kill();
         let _ = self.child.wait();
-        // What was written before the end is in the pipe; a grandchild that keeps it open is not waited for.
+        // Let the reader drain the pipe, but only briefly: a grandchild may keep it open.
         let _ = self.standard_error_ended.recv_timeout(Duration::from_millis(200));
         self.standard_error.lock().unwrap_or_else(PoisonError::into_inner).text()
     }
@@ -183,7 +184,7 @@ fn read_lines(stdout: impl Read, mut give: impl FnMut(Line) -> bool) {
     let mut reader = BufReader::new(stdout);
     loop {
         let mut line = Vec::new();
-        // One byte more than the limit tells a line that is too long from one that just fits.
+        // Read one byte past the limit, to distinguish a line that is too long from one that just fits.
         match reader.by_ref().take(LINE_LIMIT as u64 + 1).read_until(b'\n', &mut line) {
             Err(_) | Ok(0) => return,
             Ok(_) if line.len() > LINE_LIMIT => {

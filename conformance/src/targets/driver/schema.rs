@@ -1,6 +1,6 @@
 //! The JSON Schema of the driver protocol, generated from the types of [`crate::wire`].
 //!
-//! `conformance/schema/driver.json` is this; a test keeps it current.
+//! A test checks that `conformance/schema/driver.json` matches this schema.
 
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 
 use crate::targets::driver::lines::{AnswerLine, Command, HelloLine};
 
-/// The schema: what a driver is asked and what it answers, a line each, for each protocol.
+/// Returns the JSON Schema of the commands and responses of all four protocols.
 #[must_use]
 pub fn schema() -> Value {
     let mut generator = SchemaSettings::draft2020_12().into_generator();
@@ -32,7 +32,7 @@ pub fn schema() -> Value {
     json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "The driver protocol of fencepost, version 0",
-        "description": "One line each way. `command` is what a driver reads; it answers `hello` with `hello`, `reset` and `step` with `answer`, and `bye` by ending.",
+        "description": "Each message is one line. A driver reads a `command`. It responds to `hello` with `hello`, responds to `reset` and `step` with `answer`, and exits on `bye`.",
         "type": "object",
         "properties": { "command": { "anyOf": commands }, "hello": hello, "answer": { "anyOf": answers } },
         "$defs": definitions,

@@ -1,4 +1,4 @@
-//! A model, as the dataflow sees it: encoded states in, encoded states out.
+//! Adapts a model to the dataflow, which handles only encoded states.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -7,18 +7,19 @@ use stateright::{Expectation, Model, Property};
 use super::fingerprint::{Encoder, Fingerprint, decode};
 use super::records::Record;
 
-/// What a property has first: of one that should always hold, a violation; of one that should hold somewhere, an example.
-/// The least depth, and at that depth the smallest fingerprint.
+/// The depth and fingerprint of the first violation of an `always` property, or the first example of a `sometimes`
+/// property. Among states at the same depth, the smallest fingerprint wins.
 pub(super) type Find<F> = Option<(u32, F)>;
 
-/// A model behind a pointer, so that the dataflow is compiled once for all models.
+/// A model as a trait object, so that the dataflow is compiled once for all models.
 pub(super) trait Expand<F: Fingerprint> {
-    /// How many properties it has.
+    /// Returns the number of properties.
     fn properties(&self) -> usize;
-    /// Makes the initial states.
+    /// Passes each initial state to `give`, with its fingerprint.
     fn start(&mut self, give: &mut dyn FnMut(F, &[u8])) -> Result<(), String>;
-    /// Makes every state one step further than an encoded one, and looks at the properties of that one, which is so deep
-    /// and has this fingerprint. Returns how many it made.
+    /// Checks the properties of an encoded state and passes each successor to `give`. Returns the number of successors.
+    ///
+    /// `here` is the state's depth and fingerprint.
     fn expand(
         &mut self,
         encoded: &[u8],
@@ -28,7 +29,7 @@ pub(super) trait Expand<F: Fingerprint> {
     ) -> Result<u64, String>;
 }
 
-/// A Stateright model.
+/// Implements [`Expand`] for a Stateright model.
 pub(super) struct Expander<M: Model> {
     model: M,
     properties: Vec<Property<M>>,
@@ -41,7 +42,7 @@ impl<M: Model> Expander<M> {
         Self { properties: model.properties(), model, actions: Vec::new(), encoder: Encoder::default() }
     }
 
-    /// Looks at a state's properties, but for those that were found nearer to the start.
+    /// Checks a state against each property, unless that property already has an earlier [`Find`].
     fn look<F: Fingerprint>(&self, state: &M::State, here: (u32, F), first: &mut [Find<F>]) {
         for (property, first) in self.properties.iter().zip(first) {
             if first.is_some_and(|first| first <= here) {
@@ -50,7 +51,7 @@ impl<M: Model> Expander<M> {
             let found = match property.expectation {
                 Expectation::Always => !(property.condition)(&self.model, state),
                 Expectation::Sometimes => (property.condition)(&self.model, state),
-                // Not decided by looking at states one by one; see `docs/architecture.md`.
+                // A single state cannot decide an `eventually` property; see `docs/architecture.md`.
                 Expectation::Eventually => false,
             };
             if found {

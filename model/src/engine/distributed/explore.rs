@@ -1,21 +1,18 @@
-//! The dataflow: one operator in a loop, whose times are depths.
+//! The search as a dataflow: one operator in a feedback loop. A record's timestamp is the depth of its state.
 //!
 //! ```text
-//!              +--------------------------------------------------------------+
-//!              |                                                              |
-//!              v                                                              |
-//!   by fingerprint to the owner --> known? dropped : it waits --> expanded when the
-//!              ^                                                  frontier has passed its depth
-//!              |                                                              |
-//!              +----------------------- one step deeper ----------------------+
+//!   +--> route by fingerprint to the owner --> drop if visited, else queue
+//!   |                                                        |
+//!   |                                                        v
+//!   +------- successors, at depth + 1 <------- expand once the depth is complete
 //! ```
 //!
-//! A state that the worker who made it owns does not go round the loop; it is taken in where it is made, with a hold on
-//! its depth. So one worker alone sends nothing.
+//! If a worker owns a successor that it generates, it queues that state directly and holds a capability for its depth.
+//! So a single worker sends no records.
 //!
-//! The frontier passes a depth when every record of that depth has been taken in, by whichever worker. So a state is
-//! known by its smallest depth, and all its possible parents have been seen. Expansion goes in chunks, and the operator
-//! gives way between them: what has arrived meanwhile is taken in before more is sent.
+//! The frontier passes a depth once all workers have received all records of that depth. Each state therefore has its
+//! smallest depth, and its owner has seen all candidate parents. The operator expands states in chunks and yields
+//! between them, so it receives pending records before it sends more.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -38,30 +35,30 @@ use super::live::{Live, Stopped};
 use super::records::{Record, Records};
 use super::waiting::Waiting;
 
-/// How many states are expanded before the operator gives way, for each worker there is: enough to fill a container for
-/// each of them.
+/// The number of states, per worker in the search, to expand before the operator yields. This is enough to fill one
+/// container for each worker.
 const CHUNK: usize = 256;
 
-/// How long a worker sleeps that has nothing to do, before it looks whether it has to stop.
-const NAP: Duration = Duration::from_millis(20);
+/// How long an idle worker parks before it checks the stop flag.
+const PARK_TIMEOUT: Duration = Duration::from_millis(20);
 
-/// What one worker has of the state space.
+/// One worker's partition of the state space.
 pub(super) struct Owned<F: Fingerprint> {
-    /// The states that it owns.
+    /// The visited states that this worker owns.
     pub known: Known<F>,
-    /// How many states it made.
+    /// The number of states that this worker generated, including duplicates.
     pub generated: u64,
-    /// The first find of each property, of those that this worker made.
+    /// For each property, the first violation or example among this worker's states.
     pub first: Vec<Find<F>>,
 }
 
 struct Explorer<F: Fingerprint> {
     expander: Box<dyn Expand<F>>,
     owned: Owned<F>,
-    /// This worker, and how many there are.
+    /// This worker's index. `peers` is the total number of workers.
     index: u64,
     peers: u64,
-    /// Why it can't go on.
+    /// The error that stopped this worker, if any.
     broken: Option<String>,
 }
 
@@ -72,7 +69,7 @@ impl<F: Fingerprint> Explorer<F> {
         Self { expander, owned, index: worker.index() as u64, peers: worker.peers() as u64, broken: None }
     }
 
-    /// The initial states that this worker owns.
+    /// Returns the initial states that this worker owns.
     fn start(&mut self) -> Waiting<F> {
         let mut waiting = Waiting::default();
         let Self { owned, index, peers, .. } = self;
@@ -88,7 +85,8 @@ impl<F: Fingerprint> Explorer<F> {
         waiting
     }
 
-    /// Expands some states of a depth. What they lead to is put with what waits one step deeper, or given away.
+    /// Expands one chunk of the states in `waiting`. New successors that this worker owns go to `deeper`, and those of
+    /// other workers go to `give`.
     fn expand(
         &mut self,
         depth: u32,
@@ -121,7 +119,7 @@ impl<F: Fingerprint> Explorer<F> {
     }
 }
 
-/// Exhausts the states of a model, together with all other workers.
+/// Searches all states of a model. Every worker must call this.
 pub(super) fn explore<M, F>(worker: &mut Worker, model: M, live: &Live) -> Result<Owned<F>, Stopped>
 where
     M: Model + 'static,
@@ -145,7 +143,7 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
             "own and expand",
             |capability, info| {
                 let again = scope.activator_for(info.address);
-                // What waits, by depth: seldom more than the depth that is expanded and the next.
+                // The queued states by depth. Usually only the current depth and the next are present.
                 let mut levels: BTreeMap<u32, (Capability<u32>, Waiting<F>)> = BTreeMap::new();
                 let start = inside.borrow_mut().start();
                 if !start.is_empty() {
@@ -199,7 +197,7 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
             return Err(live.broken(broken));
         }
     }
-    // The dataflow is over, and with it its hold of the explorer, as soon as the worker has looked at it once more.
+    // A finished dataflow keeps its reference to the explorer until the worker's next step drops it.
     while Rc::strong_count(&explorer) > 1 && worker.has_dataflows() {
         step(worker, live)?;
     }
@@ -209,8 +207,8 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
     }
 }
 
-/// One turn of a worker, unless it has to stop.
+/// Runs one scheduling step of a worker, then checks the stop flag.
 pub(super) fn step(worker: &mut Worker, live: &Live) -> Result<(), Stopped> {
-    worker.step_or_park(Some(NAP));
+    worker.step_or_park(Some(PARK_TIMEOUT));
     live.check()
 }

@@ -1,8 +1,8 @@
-//! What a state is known by: a hash of its encoded bytes, the same on every machine.
+//! State fingerprints: hashes of the encoded state that are the same on every machine.
 //!
-//! A state is encoded once, by serde and postcard: integers in a fixed form, sequences with their length first, nothing
-//! that depends on the machine. So equal states have equal bytes, and the fingerprint (XXH3) is taken of the bytes. 64
-//! bits do for some hundred millions of states; `--exact` has 128.
+//! Each state is encoded once with postcard, whose integer and length formats do not depend on the machine. Equal
+//! states therefore have equal bytes, and the fingerprint is their XXH3 hash. 64 bits are enough for a few hundred
+//! million states, and `--exact` uses 128.
 
 use std::fmt;
 use std::hash::Hash;
@@ -12,21 +12,21 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use twox_hash::{XxHash3_64, XxHash3_128};
 
-/// The name of a state.
+/// A hash that identifies a state.
 pub trait Fingerprint:
     Copy + Ord + Hash + Default + fmt::Debug + Serialize + DeserializeOwned + Send + Sync + 'static
 {
-    /// As it is stored: bytes, which need no alignment.
+    /// The stored form: a byte array, which needs no alignment padding.
     type Bytes: Copy + Eq + AsRef<[u8]> + for<'a> TryFrom<&'a [u8]> + 'static;
-    /// How many bytes it has.
+    /// The size in bytes.
     const WIDTH: usize;
-    /// Of an encoded state.
+    /// Hashes an encoded state.
     fn of(encoded: &[u8]) -> Self;
-    /// As bytes.
+    /// Converts the fingerprint to its stored form.
     fn to_bytes(self) -> Self::Bytes;
-    /// From bytes.
+    /// Converts the stored form back to a fingerprint.
     fn from_bytes(bytes: Self::Bytes) -> Self;
-    /// 64 bits of it, for the choice of an owner and of a place in a table.
+    /// Returns the low 64 bits, which select the owning worker and the hash table slot.
     fn bits(self) -> u64;
 }
 
@@ -72,19 +72,20 @@ impl Fingerprint for u128 {
     }
 }
 
-/// How many bits a fingerprint has.
+/// The size of the fingerprints in a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Width {
-    /// 64.
+    /// 64 bits.
     #[default]
     Short,
-    /// 128.
+    /// 128 bits, selected by `--exact`.
     Exact,
 }
 
 impl Width {
-    /// The expected number of pairs of different states that share a fingerprint: n²/2 of them, each with a chance of
-    /// one in 2⁶⁴ or 2¹²⁸.
+    /// Returns the expected number of fingerprint collisions among `states` states.
+    ///
+    /// There are about n²/2 pairs, and each collides with probability 2⁻⁶⁴ or 2⁻¹²⁸.
     #[must_use]
     pub fn expected_collisions(self, states: u64) -> f64 {
         #[expect(clippy::cast_precision_loss, reason = "an estimate")]
@@ -97,11 +98,13 @@ impl Width {
     }
 }
 
-/// How long the encoder's buffer is at first, in bytes.
+/// The initial size of the encoder's buffer, in bytes.
 const ROOM: usize = 1 << 10;
 
-/// Encodes states into a buffer that is used again. postcard's own writers take an integer, which is one byte nearly
-/// always, as a slice of unknown length, and to a growing buffer byte by byte: that was a third of all CPU time.
+/// Encodes states into a reusable buffer.
+///
+/// Nearly every integer encodes to one byte, but postcard's own writers copy it as a variable-length slice, or grow
+/// their buffer byte by byte. With them, encoding takes a third of all CPU time.
 #[derive(Debug)]
 pub(crate) struct Encoder(Vec<u8>);
 
@@ -112,7 +115,7 @@ impl Default for Encoder {
 }
 
 impl Encoder {
-    /// The bytes of a state.
+    /// Encodes a state, and doubles the buffer until it fits.
     #[inline]
     pub(crate) fn encode<S: Serialize>(&mut self, state: &S) -> Result<&[u8], String> {
         let length = loop {
@@ -126,7 +129,7 @@ impl Encoder {
     }
 }
 
-/// Where the encoder is in its buffer.
+/// A postcard output that writes into a fixed buffer at position `at`.
 struct Into<'a> {
     buffer: &'a mut [u8],
     at: usize,
@@ -158,7 +161,7 @@ impl Flavor for Into<'_> {
     }
 }
 
-/// Reads a state back.
+/// Decodes a state that [`Encoder`] encoded.
 pub(super) fn decode<S: DeserializeOwned>(bytes: &[u8]) -> Result<S, String> {
     postcard::from_bytes(bytes).map_err(|error| format!("an encoded state can't be read back: {error}"))
 }
@@ -167,8 +170,8 @@ pub(super) fn decode<S: DeserializeOwned>(bytes: &[u8]) -> Result<S, String> {
 mod tests {
     use super::*;
 
-    /// The values for an empty input of the published test vectors of XXH3 (seed 0): a fingerprint is the same
-    /// everywhere, and for ever.
+    /// The expected values are XXH3's published test vectors for empty input and seed 0. Fingerprints must not vary
+    /// between machines or releases.
     #[test]
     fn a_fingerprint_is_xxh3() {
         assert_eq!(<u64 as Fingerprint>::of(b""), 0x2d06_8005_38d3_94c2);
@@ -176,14 +179,14 @@ mod tests {
     }
 
     #[test]
-    fn collisions_are_expected_by_the_birthday_rule() {
-        // 2³² states have 2⁶³ pairs, and each collides with a chance of 2⁻⁶⁴.
+    fn expected_collisions_follow_the_birthday_bound() {
+        // 2³² states form 2⁶³ pairs, and each pair collides with probability 2⁻⁶⁴.
         assert!((Width::Short.expected_collisions(1 << 32) - 0.5).abs() < 1e-9);
         assert!(Width::Exact.expected_collisions(1 << 32) < 1e-19);
     }
 
     #[test]
-    fn a_fingerprint_survives_its_bytes() {
+    fn a_fingerprint_round_trips_through_bytes() {
         assert_eq!(u64::from_bytes(Fingerprint::to_bytes(77_u64)), 77);
         assert_eq!(u128::from_bytes(Fingerprint::to_bytes(1_u128 << 100)), 1 << 100);
         assert_eq!(((1_u128 << 100) + 5).bits(), 5);

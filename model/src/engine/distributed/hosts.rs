@@ -1,12 +1,12 @@
-//! The hosts file: where each process is, one a line, in the order of their numbers.
+//! Parses the hosts file, which has one line per process, in the order of the process indices.
 //!
 //! ```text
-//! # where the others reach it     where it binds, if that differs
+//! # advertised address            bind address, if different
 //! 10.0.0.1:2101
 //! 10.0.0.2:2101                   0.0.0.0:2101
 //! ```
 //!
-//! Every machine has the same file: it is compared when the processes meet.
+//! Every machine must have the same file. The processes compare it during the handshake.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -16,12 +16,12 @@ use std::path::{Path, PathBuf};
 
 const MAX_BYTES: u64 = 1 << 20;
 
-/// One process.
+/// The addresses of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Host {
-    /// Where the others reach it.
+    /// The advertised address, to which the other processes connect.
     pub address: String,
-    /// Where it binds.
+    /// The address on which the process listens.
     pub bind: String,
 }
 
@@ -31,40 +31,40 @@ impl fmt::Display for Host {
     }
 }
 
-/// Why a hosts file is none.
+/// An error from reading a hosts file.
 #[derive(Debug, thiserror::Error)]
 pub enum HostsError {
     /// The file could not be read.
     #[error("{}: {source}", path.display())]
     File {
-        /// The file.
+        /// The path of the hosts file.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: std::io::Error,
     },
-    /// A line is wrong.
+    /// A line is invalid.
     #[error("{}:{line}: {message}", path.display())]
     Line {
-        /// The file.
+        /// The path of the hosts file.
         path: PathBuf,
-        /// The line, from 1.
+        /// The line number, starting at 1.
         line: usize,
-        /// What is wrong.
+        /// A description of the problem.
         message: String,
     },
-    /// There is no such process.
+    /// The file has no line for this process's index.
     #[error("{} names {hosts} processes, numbered from 0; there is no process {process}", path.display())]
     Process {
-        /// The file.
+        /// The path of the hosts file.
         path: PathBuf,
-        /// How many it names.
+        /// The number of processes in the file.
         hosts: usize,
-        /// The process.
+        /// The requested process index.
         process: usize,
     },
 }
 
-/// Reads a hosts file, for the process with this number.
+/// Reads a hosts file, and checks that it has a line for the index `process`.
 pub fn read(path: &Path, process: usize) -> Result<Vec<Host>, HostsError> {
     let (mut text, unreadable) = (String::new(), |source| HostsError::File { path: path.to_owned(), source });
     let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
@@ -110,13 +110,13 @@ fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
     if hosts.is_empty() { Err((1, "it names no process".to_owned())) } else { Ok(hosts) }
 }
 
-/// The socket addresses of `HOST:PORT`.
+/// Resolves `HOST:PORT` to at least one socket address.
 pub(super) fn resolve(address: &str) -> Result<Vec<SocketAddr>, String> {
     let found: Vec<SocketAddr> = address.to_socket_addrs().map_err(|error| format!("{address}: {error}"))?.collect();
     if found.is_empty() { Err(format!("{address} has no address")) } else { Ok(found) }
 }
 
-/// Whether only this machine, or its own network, reaches an address.
+/// Returns true for a loopback, link-local or private address.
 #[must_use]
 pub fn is_private(address: &IpAddr) -> bool {
     match address {
@@ -133,14 +133,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_is_a_process_in_order() {
+    fn each_line_defines_the_next_process() {
         let hosts = parse("# three\n10.0.0.1:2101\n\nb:2101  0.0.0.0:2101 # behind a router\n[::1]:7\n").unwrap();
         let shown: Vec<_> = hosts.iter().map(|host| (host.address.as_str(), host.bind.as_str())).collect();
         assert_eq!(shown, [("10.0.0.1:2101", "10.0.0.1:2101"), ("b:2101", "0.0.0.0:2101"), ("[::1]:7", "[::1]:7")]);
     }
 
     #[test]
-    fn a_wrong_line_is_named() {
+    fn an_error_gives_the_number_of_the_invalid_line() {
         for (text, line) in
             [("a:1\nb\n", 2), ("a:1\n\na:1\n", 3), ("a:70000", 1), ("a:0", 1), (":5", 1), ("", 1), ("a:1 b:2 c:3", 1)]
         {
@@ -148,9 +148,9 @@ mod tests {
         }
     }
 
-    /// RFC 1918, RFC 4193, RFC 3927 and RFC 4291 say which addresses are private, link-local or loopback.
+    /// RFC 1918, RFC 4193, RFC 3927 and RFC 4291 define the private, link-local and loopback ranges.
     #[test]
-    fn a_public_address_is_none_of_the_private_ones() {
+    fn only_loopback_link_local_and_private_ranges_are_private() {
         for private in [
             "127.0.0.1",
             "10.1.2.3",

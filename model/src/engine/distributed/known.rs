@@ -1,23 +1,23 @@
-//! The states that a worker owns, by fingerprint: each with its parent and its depth.
+//! The visited states that a worker owns: a table from each fingerprint to the state's parent and depth.
 //!
-//! The parent of a state is the one with the smallest fingerprint among those one step nearer to the start, whoever's
-//! record came first. So the tree of parents, and every trace that is read off it, is the same for any number of workers.
+//! If a state has several predecessors at the previous depth, its parent is the one with the smallest fingerprint. The
+//! arrival order does not matter, so every path is the same for any number of workers.
 //!
-//! The table is cut into parts by the fingerprint. A part that grows is copied alone: nothing stands still while gigabytes
-//! are moved, and not all of the table is there twice.
+//! The table is sharded by fingerprint, and each shard grows separately. This avoids long pauses to rehash gigabytes,
+//! and never needs memory for two copies of the whole table.
 
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry::{Occupied, Vacant};
 
 use super::fingerprint::Fingerprint;
 
-/// How many parts a table has.
+/// The number of shards.
 const PARTS: usize = 256;
 
-/// The deepest state that can be stored, in steps.
+/// The maximum depth that an entry can store, in steps.
 pub(super) const DEEPEST: u32 = u16::MAX as u32;
 
-/// One state. All of bytes, so that no room is lost to alignment.
+/// One visited state. All fields are byte arrays, so there is no padding.
 #[derive(Clone, Copy)]
 struct Entry<F: Fingerprint> {
     fingerprint: F::Bytes,
@@ -25,21 +25,21 @@ struct Entry<F: Fingerprint> {
     depth: [u8; 2],
 }
 
-/// The states of one worker.
+/// The visited states of one worker.
 pub(super) struct Known<F: Fingerprint> {
     parts: Vec<HashTable<Entry<F>>>,
     unique: u64,
     deepest: u32,
 }
 
-/// The bits that choose an owner are the low ones; those of a part must be others, or a worker would have only some of
-/// the parts. The table itself takes the low ones for the place, and the highest seven besides.
+/// Selects the shard. It avoids the low bits, because they select the owner, and a worker would then use only some
+/// shards. It also avoids the bits that the hash table reads from [`place`].
 fn part(bits: u64) -> usize {
     usize::from(bits.to_le_bytes()[6])
 }
 
-/// The bits that choose a place in a table. Those that choose the owner are equal in all of a worker's states, so they
-/// are moved out of the way.
+/// Returns the hash for a shard's table. The low bits select the owner and can be equal in all of a worker's states, so
+/// they are rotated away.
 fn place(bits: u64) -> u64 {
     bits.rotate_right(20)
 }
@@ -51,11 +51,11 @@ impl<F: Fingerprint> Default for Known<F> {
 }
 
 impl<F: Fingerprint> Known<F> {
-    /// Takes in a state. Returns whether it is new.
+    /// Records a state, and returns true if it is new. A known state at the same depth keeps the smaller parent.
     pub(super) fn insert(&mut self, fingerprint: F, parent: F, depth: u32) -> bool {
         let bits = fingerprint.bits();
         let stored = fingerprint.to_bytes();
-        // Deeper ones are refused before they come here.
+        // The caller rejects depths above `DEEPEST`.
         let short = u16::try_from(depth).unwrap_or(u16::MAX).to_le_bytes();
         let moved = |entry: &Entry<F>| place(F::from_bytes(entry.fingerprint).bits());
         match self.parts[part(bits)].entry(place(bits), |entry| entry.fingerprint == stored, moved) {
@@ -75,17 +75,17 @@ impl<F: Fingerprint> Known<F> {
         }
     }
 
-    /// How many states there are.
+    /// Returns the number of distinct states.
     pub(super) fn unique(&self) -> u64 {
         self.unique
     }
 
-    /// The depth of the deepest one, in steps.
+    /// Returns the greatest depth of any state, in steps.
     pub(super) fn deepest(&self) -> u32 {
         self.deepest
     }
 
-    /// The parent and the depth of a state.
+    /// Returns the parent and depth of a state, or `None` if it was not visited.
     pub(super) fn parent(&self, fingerprint: F) -> Option<(F, u32)> {
         let bits = fingerprint.bits();
         let stored = fingerprint.to_bytes();
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn the_smallest_parent_wins_whoever_comes_first() {
+    fn the_smallest_parent_wins_in_any_arrival_order() {
         for order in [[5, 2, 9], [9, 5, 2], [2, 9, 5]] {
             let mut known = Known::<u64>::default();
             for parent in order {

@@ -1,8 +1,8 @@
-//! What the processes of a run tell each other beside the dataflow: that they live, how far they are, and why they end.
+//! The control connection between two processes. It carries heartbeats, progress and the reason why a process stops.
 //!
-//! `timely` notices a connection that is closed, by a panic, and nothing else: not a peer that hangs, nor a machine that
-//! is gone without a word. So every process says something to every other one twice a second, and one that has said
-//! nothing for [`SILENCE`] is lost.
+//! `timely` detects only a closed connection, and reports it by panicking. It does not detect a hung peer or a machine
+//! that has disappeared. So every process sends each peer a heartbeat twice per second, and a peer that sends nothing
+//! for [`PEER_TIMEOUT`] has failed.
 
 use std::io::{self, Read, Write};
 use std::net::{Shutdown, TcpStream};
@@ -14,63 +14,64 @@ use timely::communication::allocator::zero_copy::stream::Stream;
 
 use crate::engine::limits::{Cut, Progress};
 
-/// How often a process says that it lives.
-pub(super) const BEAT: Duration = Duration::from_millis(500);
-/// How long a process may say nothing.
-pub(super) const SILENCE: Duration = Duration::from_secs(6);
-/// The longest that a process says at once.
-const LONGEST: usize = u16::MAX as usize;
+/// The interval between heartbeats.
+pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
+/// A peer that sends nothing for this long has failed.
+pub(super) const PEER_TIMEOUT: Duration = Duration::from_secs(6);
+/// The maximum size of an encoded message, set by its 16-bit length prefix.
+const MAX_MESSAGE_BYTES: usize = u16::MAX as usize;
 
-/// What a process says.
+/// A control message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Word {
-    /// It lives, and is so far.
+pub(super) enum Message {
+    /// A heartbeat, with the sender's progress.
     Beat(Progress),
-    /// A limit of its own, or Ctrl-C, ends the run.
+    /// The sender stops the search because of a limit or Ctrl-C.
     Cut(Cut),
-    /// It found a fault, in itself or in another one.
+    /// The sender detected a failure in itself or in another process.
     Fault(String),
-    /// It is done.
+    /// The sender has finished normally.
     Bye,
 }
 
-/// What is heard of a peer.
+/// The result of reading from a peer's control connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Heard {
-    /// A word.
-    Word(Word),
-    /// It has said nothing for too long.
+pub(super) enum Received {
+    /// A message arrived.
+    Message(Message),
+    /// The read timed out.
     Silent,
-    /// The connection is gone.
+    /// The connection closed or failed, with this cause.
     Lost(String),
 }
 
-/// Says something to a peer.
-pub(super) fn say(stream: &mut TcpStream, word: &Word) -> io::Result<()> {
-    let mut bytes = postcard::to_stdvec(word).map_err(io::Error::other)?;
-    // A long fault is told in part, which is better than not at all.
-    if bytes.len() > LONGEST {
-        bytes = postcard::to_stdvec(&Word::Fault("a fault too long to tell".to_owned())).map_err(io::Error::other)?;
+/// Sends a length-prefixed message to a peer.
+pub(super) fn send(stream: &mut TcpStream, message: &Message) -> io::Result<()> {
+    let mut bytes = postcard::to_stdvec(message).map_err(io::Error::other)?;
+    // Only an error text can be this long. Send a fixed text instead, so that the peer still stops.
+    if bytes.len() > MAX_MESSAGE_BYTES {
+        bytes =
+            postcard::to_stdvec(&Message::Fault("a fault too long to tell".to_owned())).map_err(io::Error::other)?;
     }
     let length = u16::try_from(bytes.len()).unwrap_or(u16::MAX).to_le_bytes();
     stream.write_all(&[&length, bytes.as_slice()].concat())
 }
 
-/// Listens to a peer until it is gone.
-pub(super) fn listen(mut stream: TcpStream, tell: impl Fn(Heard)) {
-    if let Err(error) = stream.set_read_timeout(Some(SILENCE)) {
-        tell(Heard::Lost(error.to_string()));
+/// Passes each message from a peer to `tell`, until the connection fails or times out.
+pub(super) fn listen(mut stream: TcpStream, tell: impl Fn(Received)) {
+    if let Err(error) = stream.set_read_timeout(Some(PEER_TIMEOUT)) {
+        tell(Received::Lost(error.to_string()));
         return;
     }
     loop {
-        match hear(&mut stream) {
-            Ok(word) => tell(Heard::Word(word)),
+        match receive(&mut stream) {
+            Ok(message) => tell(Received::Message(message)),
             Err(error) if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) => {
-                tell(Heard::Silent);
+                tell(Received::Silent);
                 return;
             }
             Err(error) => {
-                tell(Heard::Lost(cause(&error)));
+                tell(Received::Lost(cause(&error)));
                 return;
             }
         }
@@ -81,7 +82,7 @@ fn cause(error: &io::Error) -> String {
     if error.kind() == io::ErrorKind::UnexpectedEof { "it closed the connection".to_owned() } else { error.to_string() }
 }
 
-fn hear(stream: &mut TcpStream) -> io::Result<Word> {
+fn receive(stream: &mut TcpStream) -> io::Result<Message> {
     let mut length = [0; 2];
     stream.read_exact(&mut length)?;
     let mut bytes = vec![0; usize::from(u16::from_le_bytes(length))];
@@ -89,8 +90,10 @@ fn hear(stream: &mut TcpStream) -> io::Result<Word> {
     postcard::from_bytes(&bytes).map_err(io::Error::other)
 }
 
-/// A connection of the dataflow. `timely` ends such a connection's thread by a panic when it is lost; on that way the
-/// stream is dropped, and tells.
+/// A data connection that reports when it is lost.
+///
+/// If a connection fails, `timely` panics in that connection's thread. Unwinding drops this stream, which then calls
+/// `lost`.
 pub(super) struct Watched {
     stream: TcpStream,
     cause: Arc<Mutex<String>>,
@@ -145,7 +148,7 @@ impl Stream for Watched {
     }
 
     fn set_nonblocking(&self, nonblocking: bool) -> io::Result<()> {
-        // Those are of the meeting; a dataflow may be quiet for as long as a level takes.
+        // Clear the handshake's timeouts, because a data connection can be idle for a whole level of the search.
         self.stream.set_read_timeout(None)?;
         self.stream.set_write_timeout(None)?;
         self.stream.set_nonblocking(nonblocking)

@@ -1,4 +1,4 @@
-//! What the workers of a process show while they run, and by what they are told to stop.
+//! The progress counters and the stop flag that the workers of one process share.
 
 use std::sync::Arc;
 use std::sync::Mutex;
@@ -9,11 +9,11 @@ use timely::worker::Worker;
 
 use crate::engine::limits::Progress;
 
-/// A worker was told to stop. Why, the one who told it knows.
+/// A worker ended early because the stop flag was set. The code that set the flag records the reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stopped;
 
-/// What one worker has done so far.
+/// The progress of one worker.
 #[derive(Debug, Default)]
 pub struct Counters {
     unique: AtomicU64,
@@ -22,7 +22,7 @@ pub struct Counters {
 }
 
 impl Counters {
-    /// Writes down how far the worker is.
+    /// Publishes the worker's current state counts and depth.
     pub fn set(&self, unique: u64, generated: u64, depth: u32) {
         self.unique.store(unique, Ordering::Relaxed);
         self.generated.store(generated, Ordering::Relaxed);
@@ -30,7 +30,7 @@ impl Counters {
     }
 }
 
-/// What the workers of a process share.
+/// The counters, stop flag and first error that the workers of one process share.
 #[derive(Debug)]
 pub struct Live {
     workers: Vec<Arc<Counters>>,
@@ -39,24 +39,24 @@ pub struct Live {
 }
 
 impl Live {
-    /// For so many workers.
+    /// Creates the shared state for a process with `workers` workers.
     #[must_use]
     pub fn new(workers: usize) -> Self {
         let workers = (0..workers).map(|_| Arc::default()).collect();
         Self { workers, stop: AtomicBool::new(false), broken: Mutex::new(None) }
     }
 
-    /// The counters of a worker of this process.
+    /// Returns the counters of one of this process's workers.
     pub(super) fn counters(&self, worker: &Worker) -> Arc<Counters> {
         self.workers.get(worker.index() % self.workers.len().max(1)).cloned().unwrap_or_default()
     }
 
-    /// The process that a worker belongs to: each has as many workers as this one.
+    /// Returns the index of a worker's process. All processes have the same number of workers.
     pub(super) fn process_of(&self, worker: &Worker) -> usize {
         worker.index() / self.workers.len().max(1)
     }
 
-    /// How far the workers of this process are, together.
+    /// Returns the combined progress of this process's workers.
     #[must_use]
     pub fn progress(&self) -> Progress {
         let mut sum = Progress::default();
@@ -68,24 +68,24 @@ impl Live {
         sum
     }
 
-    /// Tells the workers to stop.
+    /// Sets the stop flag for all workers of this process.
     pub fn stop(&self) {
         self.stop.store(true, Ordering::Relaxed);
     }
 
-    /// Whether the workers may go on.
+    /// Returns an error if the stop flag is set.
     pub(super) fn check(&self) -> Result<(), Stopped> {
         if self.stop.load(Ordering::Relaxed) { Err(Stopped) } else { Ok(()) }
     }
 
-    /// A worker can't go on, for a reason of its own.
+    /// Records a worker's error, unless an earlier one exists, and stops all workers.
     pub(super) fn broken(&self, why: String) -> Stopped {
         self.broken.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(why);
         self.stop();
         Stopped
     }
 
-    /// Why a worker could not go on.
+    /// Returns the first error that a worker recorded.
     pub(super) fn why_broken(&self) -> Option<String> {
         self.broken.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }

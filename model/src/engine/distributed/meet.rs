@@ -1,8 +1,11 @@
-//! How the processes of a run meet: two connections between any two of them, and a hello over each.
+//! The startup handshake. Each pair of processes opens two connections and exchanges a hello message on each.
 //!
-//! One connection is for the dataflow, one for `link`. The process with the larger number connects. The
-//! hello says who it is and what it is about to run; where two do not agree, both refuse before anything was computed.
-//! `timely` would connect by itself, but it asks nothing, waits for ever, and panics at a stranger.
+//! One connection carries the dataflow, and the other carries the control messages of `link`. The process with the
+//! higher index connects. A hello identifies its sender and the search that it will run. If two hellos disagree, both
+//! processes exit before the search starts.
+//!
+//! `timely` can open connections itself, but it validates nothing, has no timeout, and panics if an unrelated client
+//! connects.
 
 use std::io::{self, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -13,29 +16,29 @@ use serde::{Deserialize, Serialize};
 use super::fingerprint::Width;
 use super::hosts::{Host, is_private, resolve};
 
-/// What every connection begins with. It never changes, so that other versions can be told.
+/// The first bytes on every connection. They must never change, so that a version mismatch can be reported.
 const MAGIC: &[u8; 8] = b"fencpost";
-/// What the caller says last: that it has heard the answer.
+/// The connecting process sends this last, to confirm that it received the peer's hello.
 const GO: &[u8; 2] = b"go";
-/// The longest hello.
-const LONGEST: usize = 4096;
-/// How long one hello may take.
-const PATIENCE: Duration = Duration::from_secs(3);
-/// How long to wait before another attempt.
-const PAUSE: Duration = Duration::from_millis(50);
+/// The maximum size of a hello, in bytes.
+const MAX_HELLO_BYTES: usize = 4096;
+/// The timeout for each connect, read and write during the handshake.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(3);
+/// The delay between connection attempts.
+const RETRY_BACKOFF: Duration = Duration::from_millis(50);
 
-/// What all processes of a run have in common.
+/// The settings that must be equal in all processes of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Common {
-    /// How many workers each process has.
+    /// The number of workers per process.
     pub workers: usize,
-    /// How many bits a fingerprint has.
+    /// The size of the state fingerprints.
     pub width: Width,
-    /// The addresses of the hosts file.
+    /// The advertised addresses from the hosts file.
     pub hosts: Vec<String>,
-    /// A hash of the names of the configurations, in order.
+    /// A hash of the configuration names, in order.
     pub configurations: u64,
-    /// A hash of what they mean: bounds, rules, first states.
+    /// A hash of the configurations' bounds, rules and first states, which detects builds with different models.
     pub models: u64,
 }
 
@@ -52,53 +55,53 @@ struct Hello {
     common: Common,
 }
 
-/// Why a run did not start.
+/// An error during the startup handshake.
 #[derive(Debug, thiserror::Error)]
 pub enum MeetError {
-    /// It can't be reached by others.
+    /// This process cannot listen on its bind address.
     #[error("can't bind {address}: {source}")]
     Bind {
-        /// Where.
+        /// The bind address from the hosts file.
         address: String,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// A name that is none.
+    /// An address in the hosts file cannot be resolved.
     #[error("the hosts file has an invalid address: {0}")]
     Address(String),
-    /// A peer is about to do something else.
+    /// A peer has a different version, hosts file, option or model.
     #[error("{peer} {difference}")]
     Differs {
-        /// The peer, and where it is.
+        /// The peer's index and address.
         peer: String,
-        /// In what.
+        /// A description of the mismatch.
         difference: String,
     },
-    /// A peer did not come.
+    /// A peer did not connect in time.
     #[error("process {process} ({address}) did not connect within {seconds} s: {why}")]
     Absent {
-        /// The peer.
+        /// The peer's index.
         process: usize,
-        /// Where it is.
+        /// The peer's address.
         address: String,
-        /// How long it was waited for.
+        /// How long this process waited.
         seconds: u64,
-        /// What the last attempt gave.
+        /// The error from the last connection attempt.
         why: String,
     },
-    /// Ctrl-C, while waiting.
+    /// The user pressed Ctrl-C while this process was waiting for its peers.
     #[error("interrupted while waiting for the other processes")]
     Interrupted,
 }
 
-/// The connections to one peer.
+/// The data and control connections to one peer.
 pub(super) struct Peer {
     pub process: usize,
     pub data: TcpStream,
     pub link: TcpStream,
 }
 
-/// A warning about where a process binds, if there is one to give.
+/// Returns a warning if the host binds an address that is neither loopback nor private.
 pub(super) fn warning(host: &Host) -> Option<String> {
     let open = resolve(&host.bind).ok()?.into_iter().find(|address| !is_private(&address.ip()))?;
     Some(format!(
@@ -115,7 +118,7 @@ struct Meeting<'a> {
     interrupted: &'a dyn Fn() -> bool,
 }
 
-/// Connects this process with all others.
+/// Connects this process to all others, and validates their hellos.
 pub(super) fn meet(
     hosts: &[Host],
     process: usize,
@@ -142,7 +145,7 @@ impl Meeting<'_> {
         let mut link: Vec<Option<TcpStream>> = self.hosts.iter().map(|_| None).collect();
         let mut why: Vec<String> = self.hosts.iter().map(|_| "no connection from it".to_owned()).collect();
         loop {
-            // Those with smaller numbers are called.
+            // Connect to the peers with lower indices.
             for peer in 0..self.process {
                 for (purpose, streams) in [(Purpose::Data, &mut data), (Purpose::Link, &mut link)] {
                     if streams[peer].is_none() {
@@ -153,7 +156,7 @@ impl Meeting<'_> {
                     }
                 }
             }
-            // Those with larger numbers call. A connection that does not say what it should is a stranger's, and closed.
+            // Accept the peers with higher indices. A connection without a valid handshake is closed.
             while let Ok((stream, _)) = listener.accept() {
                 if let Some((peer, purpose, stream)) = self.answer(stream)? {
                     let streams = if purpose == Purpose::Data { &mut data } else { &mut link };
@@ -174,25 +177,25 @@ impl Meeting<'_> {
                     why: std::mem::take(&mut why[missing]),
                 });
             }
-            std::thread::sleep(PAUSE);
+            std::thread::sleep(RETRY_BACKOFF);
         }
         let peers = data.into_iter().zip(link).enumerate();
         Ok(peers.filter_map(|(process, (data, link))| Some(Peer { process, data: data?, link: link? })).collect())
     }
 
-    /// Calls a peer. The inner error is one that may pass.
+    /// Connects to a peer. The inner error is retriable, and the outer one is fatal.
     fn call(&self, peer: usize, purpose: Purpose) -> Result<Result<TcpStream, String>, MeetError> {
         let addresses = resolve(&self.hosts[peer].address).map_err(MeetError::Address)?;
         let mut why = String::new();
         for address in addresses {
-            let connected = TcpStream::connect_timeout(&address, PATIENCE).and_then(|mut stream| {
+            let connected = TcpStream::connect_timeout(&address, HANDSHAKE_TIMEOUT).and_then(|mut stream| {
                 prepare(&stream)?;
-                self.say(&mut stream, purpose)?;
-                Ok((hear(&mut stream)?, stream))
+                self.send_hello(&mut stream, purpose)?;
+                Ok((read_hello(&mut stream)?, stream))
             });
             match connected {
-                Ok((heard, stream)) => {
-                    let hello = self.judge(heard, Some(peer))?;
+                Ok((received, stream)) => {
+                    let hello = self.validate_hello(received, Some(peer))?;
                     if hello.is_some_and(|hello| hello.process == peer && hello.purpose == purpose) {
                         let mut stream = stream;
                         return Ok(stream.write_all(GO).map(|()| stream).map_err(|error| error.to_string()));
@@ -205,20 +208,21 @@ impl Meeting<'_> {
         Ok(Err(why))
     }
 
-    /// Answers a call; `None` for a stranger.
+    /// Completes the handshake on an accepted connection. Returns `None` if it is not from a peer or was abandoned.
     fn answer(&self, mut stream: TcpStream) -> Result<Option<(usize, Purpose, TcpStream)>, MeetError> {
-        let heard = stream.set_nonblocking(false).and_then(|()| prepare(&stream)).and_then(|()| hear(&mut stream));
-        let Ok(heard) = heard else { return Ok(None) };
-        // The other side has to hear why it is refused.
-        let purpose = match &heard {
-            Heard::Hello { hello, .. } => hello.purpose,
-            Heard::OtherVersion(_) => Purpose::Link,
+        let received =
+            stream.set_nonblocking(false).and_then(|()| prepare(&stream)).and_then(|()| read_hello(&mut stream));
+        let Ok(received) = received else { return Ok(None) };
+        // Respond before validating, so that the peer can also report a mismatch.
+        let purpose = match &received {
+            Received::Hello { hello, .. } => hello.purpose,
+            Received::OtherVersion(_) => Purpose::Link,
         };
-        if self.say(&mut stream, purpose).is_err() {
+        if self.send_hello(&mut stream, purpose).is_err() {
             return Ok(None);
         }
-        let Some(hello) = self.judge(heard, None)? else { return Ok(None) };
-        // A caller that has lost its patience meanwhile has called again, and this connection is dead.
+        let Some(hello) = self.validate_hello(received, None)? else { return Ok(None) };
+        // Without the confirmation, the peer has timed out and will retry on a new connection.
         let mut go = [0; GO.len()];
         if stream.read_exact(&mut go).is_err() || &go != GO {
             return Ok(None);
@@ -227,7 +231,7 @@ impl Meeting<'_> {
         Ok(known.then_some((hello.process, hello.purpose, stream)))
     }
 
-    fn say(&self, stream: &mut TcpStream, purpose: Purpose) -> io::Result<()> {
+    fn send_hello(&self, stream: &mut TcpStream, purpose: Purpose) -> io::Result<()> {
         let hello = Hello { process: self.process, purpose, common: self.common.clone() };
         let mut bytes = MAGIC.to_vec();
         let mut put = |part: &[u8]| {
@@ -247,11 +251,11 @@ impl Meeting<'_> {
         MeetError::Differs { peer, difference }
     }
 
-    /// Whether what a peer says is what this process would say.
-    fn judge(&self, heard: Heard, called: Option<usize>) -> Result<Option<Hello>, MeetError> {
-        let (version, hello) = match heard {
-            Heard::Hello { version, hello } => (version, Some(hello)),
-            Heard::OtherVersion(version) => (version, None),
+    /// Checks that a peer has the same version and [`Common`] settings as this process.
+    fn validate_hello(&self, received: Received, called: Option<usize>) -> Result<Option<Hello>, MeetError> {
+        let (version, hello) = match received {
+            Received::Hello { version, hello } => (version, Some(hello)),
+            Received::OtherVersion(version) => (version, None),
         };
         let process = called.or(hello.as_ref().map(|hello| hello.process)).unwrap_or(usize::MAX);
         if version != self.version || hello.is_none() {
@@ -279,16 +283,16 @@ impl Meeting<'_> {
 
 fn prepare(stream: &TcpStream) -> io::Result<()> {
     stream.set_nodelay(true)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
-    stream.set_write_timeout(Some(PATIENCE))
+    stream.set_read_timeout(Some(HANDSHAKE_TIMEOUT))?;
+    stream.set_write_timeout(Some(HANDSHAKE_TIMEOUT))
 }
 
-enum Heard {
+enum Received {
     Hello { version: String, hello: Hello },
     OtherVersion(String),
 }
 
-fn hear(stream: &mut TcpStream) -> io::Result<Heard> {
+fn read_hello(stream: &mut TcpStream) -> io::Result<Received> {
     let mut magic = [0; 8];
     stream.read_exact(&mut magic)?;
     if &magic != MAGIC {
@@ -298,7 +302,7 @@ fn hear(stream: &mut TcpStream) -> io::Result<Heard> {
         let mut length = [0; 4];
         stream.read_exact(&mut length)?;
         let length = u32::from_le_bytes(length) as usize;
-        if length > LONGEST {
+        if length > MAX_HELLO_BYTES {
             return Err(io::Error::other("its hello is too long"));
         }
         let mut bytes = vec![0; length];
@@ -306,9 +310,9 @@ fn hear(stream: &mut TcpStream) -> io::Result<Heard> {
         Ok(bytes)
     };
     let version = String::from_utf8_lossy(&part()?).into_owned();
-    // Another version may say something else; that is told by the version.
+    // Another version may use a different hello format, so report a decoding error as a version mismatch.
     Ok(match postcard::from_bytes(&part()?) {
-        Ok(hello) => Heard::Hello { version, hello },
-        Err(_) => Heard::OtherVersion(version),
+        Ok(hello) => Received::Hello { version, hello },
+        Err(_) => Received::OtherVersion(version),
     })
 }

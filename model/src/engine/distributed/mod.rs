@@ -1,26 +1,26 @@
-//! The exhaustive check on several threads and several machines, on the dataflow engine `timely`.
+//! An exhaustive search across several workers and machines, built on the `timely` dataflow engine.
 //!
-//! One generic module over a Stateright `Model` whose states have serde: it knows no protocol. A state goes, encoded
-//! once, to the worker that owns its fingerprint; it is dropped there if it is known, and expanded when every state of
-//! its depth has arrived. So the numbers of states are those of the local search, the depths are exact, and the first
-//! violation of every property is a shortest one, all in the same run. How to run it: `docs/distributed.md`.
+//! It works with any Stateright `Model` whose states implement serde's traits. Each state is encoded once and sent to
+//! the worker that owns its fingerprint. That worker drops duplicates, and expands a new state once all states of its
+//! depth have arrived. So one pass gives the same state counts as the local search, exact depths, and a shortest
+//! violation of every property. `docs/distributed.md` explains how to run it.
 //!
 //! | module | subject |
 //! |---|---|
-//! | [`fingerprint`] | what a state is known by, on every machine |
-//! | `records` | states on their way: a container of bytes |
-//! | `known` | the states that a worker owns, with their parents |
-//! | `waiting` | the states of a depth that wait for their expansion |
-//! | `expand` | a model, as the dataflow sees it |
-//! | `explore` | the dataflow |
-//! | [`settle`] | sums and paths, after the search |
-//! | [`live`] | what workers show while they run, and how they are stopped |
+//! | [`fingerprint`] | state encoding, and hashes that are the same on every machine |
+//! | `records` | batches of encoded states sent between workers |
+//! | `known` | a worker's visited states, with their parents |
+//! | `waiting` | the queue of states to expand at one depth |
+//! | `expand` | the adapter from a model to encoded states |
+//! | `explore` | the search dataflow |
+//! | [`settle`] | totals and counterexample paths, computed after the search |
+//! | [`live`] | progress counters and the stop flag |
 //! | [`hosts`] | the hosts file |
-//! | [`meet`] | how processes meet, and refuse each other |
-//! | `link` | that a peer lives, how far it is, why it ends |
-//! | [`team`] | a run, on all workers of all processes |
-//! | `threads` | the workers of this process |
-//! | [`watch`] | the watch over them and over the peers |
+//! | [`meet`] | the startup handshake |
+//! | `link` | heartbeats and other control messages |
+//! | [`team`] | runs a list of searches on all processes |
+//! | `threads` | this process's worker threads |
+//! | [`watch`] | supervises the workers, the peers and the limits |
 
 mod expand;
 mod explore;
@@ -46,7 +46,9 @@ use fingerprint::Width;
 use live::{Live, Stopped};
 use settle::Explored;
 
-/// A worker's part in the exploration of a model. `remark` is asked when the search is over.
+/// Runs one worker's share of a search, and returns the combined result of all workers.
+///
+/// `remark` is called after the search, and supplies [`Explored::remark`].
 pub fn explore<M>(
     worker: &mut Worker,
     model: &M,

@@ -1,8 +1,8 @@
-//! States on their way to their owners: a container of bytes, in which records stand one behind the other.
+//! The batches in which workers send states to their owners. A batch is one byte buffer of consecutive records.
 //!
-//! A record is the fingerprint of a state, that of its parent, the length of the encoded state, and the encoded state.
-//! Nothing is allocated for a record, and nothing is converted on the way into a socket: a `Vec` of records, which is
-//! what the dataflow would use by itself, allocates for each of them, and encodes them a second time.
+//! A record holds the state's fingerprint, its parent's fingerprint, the length of the encoded state, and the encoded
+//! state. This needs no allocation per record, and no conversion for the socket. The default container, a `Vec` of
+//! records, would allocate for each record and encode it a second time.
 
 use std::marker::PhantomData;
 
@@ -13,21 +13,21 @@ use timely::dataflow::channels::ContainerBytes;
 
 use super::fingerprint::Fingerprint;
 
-/// At how many bytes a container is sent.
+/// A batch is sent once it holds this many bytes.
 const FULL: usize = 1 << 15;
 
-/// A state on its way.
+/// A state that is being sent to its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Record<'a, F> {
-    /// The state's fingerprint, which names its owner.
+    /// The state's fingerprint, which determines its owner.
     pub fingerprint: F,
-    /// The fingerprint of the state that it was made from.
+    /// The fingerprint of the predecessor that generated it.
     pub parent: F,
-    /// The state.
+    /// The state in postcard encoding.
     pub encoded: &'a [u8],
 }
 
-/// Records, one behind the other.
+/// A batch of records in one buffer.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records<F> {
     bytes: Vec<u8>,
@@ -62,7 +62,7 @@ impl<F: Fingerprint> PushInto<Record<'_, F>> for Records<F> {
     fn push_into(&mut self, record: Record<'_, F>) {
         self.bytes.extend_from_slice(record.fingerprint.to_bytes().as_ref());
         self.bytes.extend_from_slice(record.parent.to_bytes().as_ref());
-        // A state of four gigabytes would not have been made.
+        // No state comes close to the 4 GiB that the length field allows.
         let length = u32::try_from(record.encoded.len()).unwrap_or(u32::MAX);
         self.bytes.extend_from_slice(&length.to_le_bytes());
         self.bytes.extend_from_slice(record.encoded);
@@ -70,7 +70,7 @@ impl<F: Fingerprint> PushInto<Record<'_, F>> for Records<F> {
     }
 }
 
-/// Goes through the records of a container.
+/// Iterates over the records of a batch.
 pub(super) struct Iter<'a, F> {
     left: &'a [u8],
     width: PhantomData<F>,
@@ -103,7 +103,7 @@ impl<F: Fingerprint> ContainerBytes for Records<F> {
     fn from_bytes(bytes: Bytes) -> Self {
         let (count, left) =
             bytes.split_first_chunk::<8>().map_or((0, &[][..]), |(count, left)| (i64::from_le_bytes(*count), left));
-        // The connection fills up to whole words; the last eight bytes say how many there are in earnest.
+        // The payload is padded to a multiple of 8 bytes. The second header field gives its length without padding.
         let length = left.split_first_chunk::<8>().map_or(0, |(length, _)| u64::from_le_bytes(*length));
         let length = usize::try_from(length).unwrap_or(0);
         let bytes = left.get(8..8 + length).unwrap_or_default().to_vec();
@@ -123,8 +123,7 @@ impl<F: Fingerprint> ContainerBytes for Records<F> {
             .and_then(|()| writer.write_all(&(length as u64).to_le_bytes()))
             .and_then(|()| writer.write_all(&self.bytes))
             .and_then(|()| writer.write_all(&ZEROS[..filling]));
-        // The writer is a piece of memory of the length that was asked for. Were it too short, what is missing would
-        // show at the other side, which counts.
+        // `timely` supplies a buffer of `length_in_bytes` bytes, so a write fails only if that length is wrong.
         assert!(written.is_ok(), "a container has the length that it says");
     }
 }
@@ -148,14 +147,14 @@ mod tests {
     }
 
     #[test]
-    fn what_goes_in_comes_out_in_order() {
+    fn records_are_drained_in_insertion_order() {
         let expected = vec![(1, 9, b"one".to_vec()), (2, 9, Vec::new()), (3, 9, b"three and some".to_vec())];
         assert_eq!(three().record_count(), 3);
         assert_eq!(seen(&mut three()), expected);
     }
 
     #[test]
-    fn a_container_is_the_same_behind_a_connection() {
+    fn a_batch_round_trips_through_its_wire_format() {
         let mut written = Vec::new();
         three().into_bytes(&mut written);
         assert_eq!(written.len(), three().length_in_bytes());
@@ -166,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_container_that_is_cut_off_gives_what_is_whole() {
+    fn a_truncated_batch_yields_only_complete_records() {
         let mut records = three();
         records.bytes.truncate(records.bytes.len() - 1);
         assert_eq!(seen(&mut records).len(), 2);

@@ -1,9 +1,9 @@
-//! After the search: the sums over all workers, and the paths to what was found.
+//! Combines the workers' results after a search, and reconstructs the counterexample paths.
 //!
-//! A path is rebuilt from its end: the owner of a state knows the state's parent, and hands the question on to the
-//! parent's owner. What comes out is a list of fingerprints, and the model replays it: of the actions that lead to a
-//! state of the next fingerprint, it takes the first. The choice among several finds and several parents is by the
-//! smallest fingerprint, so the path is the same for any number of workers.
+//! A path is rebuilt backwards. The owner of a state appends the state's parent, and forwards the partial path to the
+//! parent's owner. The model then replays the resulting fingerprints, and takes the first action that leads to each.
+//! Ties between violations and between parents go to the smallest fingerprint, so the path is the same for any number
+//! of workers.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,51 +23,52 @@ use super::explore::{Owned, step};
 use super::fingerprint::{Encoder, Fingerprint};
 use super::live::{Live, Stopped};
 
-/// What one worker did.
+/// One worker's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Share {
-    /// The worker, counted over all processes.
+    /// The worker's index among the workers of all processes.
     pub worker: usize,
-    /// Its process.
+    /// The index of the worker's process.
     pub process: usize,
-    /// How many states it owns.
+    /// The number of distinct states that the worker owns.
     pub unique: u64,
-    /// How many states it made.
+    /// The number of states that the worker generated, including duplicates.
     pub generated: u64,
-    /// The memory of its process at the end of the run, in bytes.
+    /// The resident memory of the worker's process at the end of the search, in bytes.
     pub memory_bytes: u64,
 }
 
-/// The first find of a property.
+/// The first violation of an `always` property, or the first example of a `sometimes` property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct First {
-    /// After how many steps.
+    /// The number of steps from the initial state.
     pub depth: u32,
-    /// The path to it; of a violation only.
+    /// The path to a violation. `None` for an example.
     pub path: Option<Indices>,
 }
 
-/// What a run found, equal for every worker.
+/// The result of a search. Every worker receives the same value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Explored {
-    /// What each worker did.
+    /// The statistics of each worker.
     pub shares: Vec<Share>,
     /// The depth of the deepest state, in steps.
     pub depth: u32,
-    /// The first find of each of the model's properties.
+    /// For each of the model's properties, its first violation or example, if any.
     pub first: Vec<Option<First>>,
-    /// What a worker had to remark; see `settle`.
+    /// A note from the lowest-numbered worker that supplied one. `check` uses it to report an event that a handler
+    /// ignored.
     pub remark: Option<String>,
 }
 
 impl Explored {
-    /// How many states there are.
+    /// Returns the total number of distinct states.
     #[must_use]
     pub fn unique(&self) -> u64 {
         self.shares.iter().map(|share| share.unique).sum()
     }
 
-    /// How many states were made.
+    /// Returns the total number of generated states, including duplicates.
     #[must_use]
     pub fn generated(&self) -> u64 {
         self.shares.iter().map(|share| share.generated).sum()
@@ -82,7 +83,8 @@ struct Sum<F> {
     remark: Option<String>,
 }
 
-/// A path that is being rebuilt: which find it is for, and the fingerprints so far, the last state first.
+/// A partly rebuilt path for one property. The fingerprints start with the last state, and `begins` is true once they
+/// reach an initial state.
 #[derive(Clone, Serialize, Deserialize)]
 struct Chain<F> {
     property: usize,
@@ -90,8 +92,9 @@ struct Chain<F> {
     begins: bool,
 }
 
-/// Sums up what the workers found, and rebuilds the paths. `remark` is asked at the end; of several remarks, that of the
-/// first worker counts.
+/// Combines the results of all workers, and rebuilds the path to each violation.
+///
+/// If several workers pass a `remark`, the result has that of the lowest-numbered one.
 pub(super) fn settle<M, F>(
     worker: &mut Worker,
     model: &M,
@@ -142,7 +145,7 @@ where
     })
 }
 
-/// Everything that every worker has to say, at every worker.
+/// Broadcasts one value from each worker, and returns the values of all workers.
 fn gather<D: ExchangeData + Clone>(worker: &mut Worker, said: D, live: &Live) -> Result<Vec<D>, Stopped> {
     let heard = Rc::new(RefCell::new(Vec::new()));
     let ear = Rc::clone(&heard);
@@ -156,14 +159,15 @@ fn gather<D: ExchangeData + Clone>(worker: &mut Worker, said: D, live: &Live) ->
     Ok(heard.take())
 }
 
-/// Follows the parents from owner to owner. Every worker has the same `wanted`, and gets all that came of it.
+/// Follows parent links from owner to owner. Every worker passes the same `wanted` chains and receives all completed
+/// ones.
 fn rebuild<F: Fingerprint>(
     worker: &mut Worker,
     wanted: &[Chain<F>],
     owned: Owned<F>,
     live: &Live,
 ) -> Result<Vec<Chain<F>>, Stopped> {
-    // One worker asks, the others know that it does.
+    // All workers have the same chains, so only worker 0 submits them.
     let asked = if worker.index() == 0 { wanted.to_vec() } else { Vec::new() };
     let whole = Rc::new(RefCell::new(Vec::new()));
     let stranger = Rc::new(RefCell::new(None));
@@ -199,7 +203,7 @@ fn rebuild<F: Fingerprint>(
     Ok(whole.take())
 }
 
-/// Finds the actions that lead along fingerprints, the last state first.
+/// Converts a list of fingerprints, which starts with the last state, into action indices.
 fn replay<M, F>(model: &M, fingerprints: &[F]) -> Result<Indices, String>
 where
     M: Model,

@@ -1,8 +1,8 @@
-//! A run: tasks, one after the other, on all workers of all processes.
+//! Runs a list of searches in order, each on all workers of all processes.
 //!
-//! Whatever ends one process before its time ends every other one, and none of them gives a verdict: a worker that
-//! panics, a peer that dies, hangs or is cut off, a limit that is reached, Ctrl-C. The first who notices tells the others,
-//! so that all name the same cause.
+//! If one process stops early, all processes stop without a verdict. The causes are a worker panic, a peer that dies,
+//! hangs or disconnects, a limit, and Ctrl-C. The first process to detect the cause notifies the others, so they all
+//! report the same one.
 
 use std::sync::Arc;
 use std::sync::mpsc;
@@ -20,30 +20,30 @@ use super::settle::Explored;
 use super::threads::{connect, start};
 use super::watch::{Event, Link, Watch};
 
-/// One thing to explore, by all workers together.
+/// One search. Every worker calls the function to run its share.
 pub type Task = Arc<dyn Fn(&mut Worker, &Live) -> Result<Explored, Stopped> + Send + Sync>;
 
-/// Who explores.
+/// The processes and workers that share a search.
 #[derive(Clone, Debug)]
 pub struct Team {
-    /// How many workers each process has.
+    /// The number of workers per process.
     pub workers: usize,
-    /// The processes, if there are several: where each is.
+    /// The addresses of all processes. Empty for a search within one process.
     pub hosts: Vec<Host>,
-    /// The number of this process.
+    /// This process's index in `hosts`.
     pub process: usize,
-    /// How long to wait for the others at the start.
+    /// How long to wait for the other processes at startup.
     pub wait: Duration,
 }
 
 impl Team {
-    /// Workers of one process.
+    /// Creates a team within this process, with at least one worker.
     #[must_use]
     pub fn local(workers: usize) -> Self {
         Self { workers: workers.max(1), hosts: Vec::new(), process: 0, wait: Duration::ZERO }
     }
 
-    /// A process, as errors name it.
+    /// Describes a process for an error message.
     pub(super) fn name(&self, process: usize) -> String {
         match self.hosts.get(process) {
             Some(host) => format!("process {process} ({host})"),
@@ -52,39 +52,39 @@ impl Team {
     }
 }
 
-/// What is shown of a run.
+/// Receives the progress of a list of tasks.
 pub trait Shown {
-    /// The task with this number is so far, over all processes.
+    /// Reports the progress of the task with this index, summed over all processes.
     fn progress(&self, task: usize, progress: Progress);
-    /// It is done.
+    /// Reports that the task with this index has finished.
     fn finished(&self, task: usize);
 }
 
-/// One task that is done.
+/// The result of a finished task.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Done {
-    /// What was found.
+    /// The state counts and violations.
     pub explored: Explored,
-    /// Wall time, in seconds.
+    /// The elapsed wall-clock time, in seconds.
     pub seconds: f64,
 }
 
-/// What a run gave.
+/// The result of [`run`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ran {
-    /// The tasks that are done, in order.
+    /// The finished tasks, in order.
     pub done: Vec<Done>,
-    /// Why the run ended before the others were, and how far the first of them was.
+    /// The reason for an early stop, if any, and the progress of the task that was running.
     pub cut: Option<(Cut, Progress)>,
 }
 
-/// Why a run gave nothing.
+/// A failure that leaves [`run`] without a result.
 #[derive(Debug, thiserror::Error)]
 pub enum TeamError {
-    /// It did not start.
+    /// The startup handshake failed.
     #[error(transparent)]
     Meet(#[from] MeetError),
-    /// The system refused threads or sockets.
+    /// The operating system could not create a thread or socket.
     #[error("the workers could not be started: {0}")]
     Start(String),
     /// A process or a worker failed.
@@ -92,7 +92,7 @@ pub enum TeamError {
     Fault(String),
 }
 
-/// Runs tasks, one after the other, on all workers of all processes.
+/// Runs the tasks in order, each on all workers of all processes.
 pub fn run(
     team: &Team,
     tasks: Vec<Task>,
@@ -112,7 +112,7 @@ pub fn run(
         let (listening, beating) = (clone()?, clone()?);
         let (tell, process) = (tell.clone(), *process);
         std::thread::spawn(move || {
-            // Nobody listens any more only when the run is over.
+            // A send fails only after the run has ended.
             link::listen(listening, |heard| drop(tell.send(Event::Peer(process, heard))));
         });
         links.push(Link::new(process, beating));
@@ -123,7 +123,7 @@ pub fn run(
     Watch::new(team, &live, limits, shown, links, count).over(guards, &events, &tell)
 }
 
-/// Meets the other processes, if there are any.
+/// Performs the handshake with the other processes, if there are any.
 fn assemble(team: &Team, common: &Common, limits: &Limits) -> Result<Vec<Peer>, TeamError> {
     if team.hosts.len() < 2 {
         return Ok(Vec::new());

@@ -1,4 +1,4 @@
-//! The threads of this process: the workers, and those that `timely` has for the connections between processes.
+//! Starts this process's threads: the workers, and the network threads of `timely`.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
@@ -18,23 +18,23 @@ use super::settle::Explored;
 use super::team::{Task, Team};
 use super::watch::Event;
 
-/// How long a worker that is done sleeps before it looks whether it has to stop.
-const NAP: Duration = Duration::from_millis(50);
+/// How long a finished worker parks before it checks the stop flag.
+const PARK_TIMEOUT: Duration = Duration::from_millis(50);
 
 type Built = (Vec<AllocatorBuilder>, Box<dyn std::any::Any + Send>);
 
-/// Gives the connections to the dataflow engine, if there are any.
+/// Builds the channels between workers, and hands the data connections to `timely` if there are peers.
 pub(super) fn connect(team: &Team, peers: Vec<Peer>, tell: &Sender<Event>) -> Result<Built, String> {
     if peers.is_empty() {
         return CommunicationConfig::Process(team.workers).try_build();
     }
     let mut sockets: Vec<Option<Watched>> = team.hosts.iter().map(|_| None).collect();
     for Peer { process, data, .. } in peers {
-        // Several threads hold on to it, and a sender may be in one of them only.
+        // Several network threads share the callback, so a mutex guards the sender.
         let tell = std::sync::Mutex::new(tell.clone());
         let lost = move |cause| {
             if let Ok(tell) = tell.lock() {
-                let _ = tell.send(Event::Cable(process, cause));
+                let _ = tell.send(Event::DataConnectionLost(process, cause));
             }
         };
         sockets[process] = Some(Watched::new(data, Arc::new(lost)));
@@ -46,7 +46,7 @@ pub(super) fn connect(team: &Team, peers: Vec<Peer>, tell: &Sender<Event>) -> Re
     Ok((builders.into_iter().map(AllocatorBuilder::Tcp).collect(), Box::new(guard)))
 }
 
-/// Starts the workers of this process. Unlike `timely::execute`, a worker here can end before its dataflows do.
+/// Starts this process's workers. Unlike with `timely::execute`, a worker can exit before its dataflows finish.
 pub(super) fn start(
     builders: Vec<AllocatorBuilder>,
     others: Box<dyn std::any::Any + Send>,
@@ -66,7 +66,7 @@ pub(super) fn start(
         let index = worker.index();
         let result = catch_unwind(AssertUnwindSafe(|| {
             work(&mut worker, &tasks, &live, |number, explored, seconds| {
-                // One of them tells; they all found the same.
+                // All workers have the same result, so only the first of each process reports it.
                 if index.is_multiple_of(local) {
                     let _ = tell.send(Event::Done(number, explored, seconds));
                 }
@@ -81,8 +81,8 @@ pub(super) fn start(
             }
         };
         if !matches!(event, Event::Ended) {
-            // Its dataflows are in the middle of something, and so are the channels to the other workers. To take them
-            // apart could block or panic, and the program is about to end.
+            // Leak the worker. Its dataflows and channels are still in use, so dropping them could block or panic.
+            // The program is about to exit anyway.
             std::mem::forget(worker);
         }
         let _ = tell.send(event);
@@ -96,13 +96,13 @@ fn work(worker: &mut Worker, tasks: &[Task], live: &Live, done: impl Fn(usize, E
         done(number, explored, start.elapsed().as_secs_f64());
     }
     while worker.has_dataflows() {
-        worker.step_or_park(Some(NAP));
+        worker.step_or_park(Some(PARK_TIMEOUT));
         live.check()?;
     }
     Ok(())
 }
 
-/// What a panic said.
+/// Extracts the message from a panic's payload.
 fn message(panic: &(dyn std::any::Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_else(|| "no message".to_owned())

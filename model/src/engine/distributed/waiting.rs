@@ -1,19 +1,20 @@
-//! The states of one depth that wait for their expansion, encoded, one behind the other, each with its fingerprint.
+//! The queue of encoded states that await expansion at one depth, each with its fingerprint.
 //!
-//! In pieces, so that what was expanded is given back at once, and what is added never moves what is there.
+//! The queue is a list of fixed-size buffers. A buffer is freed once its states are expanded, and a push never copies
+//! existing entries.
 
 use std::collections::VecDeque;
 use std::marker::PhantomData;
 
 use super::fingerprint::Fingerprint;
 
-/// How large a piece is, in bytes.
+/// The size of one buffer, in bytes.
 const PIECE: usize = 1 << 18;
 
 /// A queue of encoded states.
 pub(super) struct Waiting<F> {
     pieces: VecDeque<Vec<u8>>,
-    /// Up to where the first piece has been read.
+    /// The read position in the first buffer.
     at: usize,
     width: PhantomData<F>,
 }
@@ -25,7 +26,6 @@ impl<F> Default for Waiting<F> {
 }
 
 impl<F: Fingerprint> Waiting<F> {
-    /// Adds a state.
     pub(super) fn push(&mut self, fingerprint: F, encoded: &[u8]) {
         let room = F::WIDTH + 4 + encoded.len();
         if self.pieces.back().is_none_or(|piece| piece.len() + room > piece.capacity()) {
@@ -38,7 +38,7 @@ impl<F: Fingerprint> Waiting<F> {
         }
     }
 
-    /// Takes out the oldest state.
+    /// Removes and returns the oldest state.
     pub(super) fn pop(&mut self) -> Option<(F, &[u8])> {
         while self.pieces.front().is_some_and(|piece| self.at >= piece.len()) {
             self.pieces.pop_front();
@@ -51,7 +51,6 @@ impl<F: Fingerprint> Waiting<F> {
         Some((F::Bytes::try_from(fingerprint).ok().map(F::from_bytes)?, encoded))
     }
 
-    /// Whether no state waits.
     pub(super) fn is_empty(&self) -> bool {
         self.pieces.len() <= 1 && self.pieces.front().is_none_or(|piece| self.at >= piece.len())
     }
@@ -62,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn states_come_out_as_they_went_in_across_pieces() {
+    fn states_keep_their_order_across_buffers() {
         let mut waiting = Waiting::default();
         let states: Vec<Vec<u8>> =
             (0..2_000_u32).map(|number| number.to_le_bytes().repeat(number as usize % 200)).collect();

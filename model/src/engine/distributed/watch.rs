@@ -1,4 +1,5 @@
-//! The watch over a run: what the workers and the peers tell, the limits, and how the run ends.
+//! Supervises a distributed search: handles events from workers and peers, enforces the limits, and decides the
+//! outcome.
 
 use std::net::TcpStream;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -9,44 +10,44 @@ use timely::communication::WorkerGuards;
 
 use crate::engine::limits::{Cut, Limits, Progress};
 
-use super::link::{self, BEAT, Heard, SILENCE, Word};
+use super::link::{self, HEARTBEAT_INTERVAL, Message, PEER_TIMEOUT, Received};
 use super::live::Live;
 use super::settle::Explored;
 use super::team::{Done, Ran, Shown, Team, TeamError};
 
-/// How often a run is looked at.
+/// How often the supervisor checks the limits and reports progress.
 const INTERVAL: Duration = Duration::from_millis(50);
-/// How long a lost connection waits for a word that explains it.
+/// After a connection is lost, how long to wait for a peer's message with the root cause.
 const GRACE: Duration = Duration::from_millis(700);
-/// How long an end is given to reach the others.
-const FAREWELL: Duration = Duration::from_millis(300);
+/// How long to wait before exiting, so that the last message reaches the peers.
+const EXIT_DELAY: Duration = Duration::from_millis(300);
 
-/// How a worker's panic begins that comes of a lost connection.
+/// The prefix of the message with which `timely` panics in a worker after a connection is lost.
 pub(crate) const ENGINE_QUEUE: &str = "MergeQueue";
 
-/// What happens in a run.
+/// An event from a worker or a connection.
 pub(super) enum Event {
     Done(usize, Explored, f64),
-    /// A worker of this process has done all.
+    /// A local worker has finished all tasks.
     Ended,
-    /// A worker of this process was told to stop.
+    /// A local worker exited because the stop flag was set.
     Stopped,
-    /// A worker of this process panicked.
+    /// The local worker with this index panicked with this message.
     Panicked(usize, String),
-    /// Something of a peer.
-    Peer(usize, Heard),
-    /// A connection of the dataflow is gone.
-    Cable(usize, String),
-    /// Every connection of the dataflow is closed in order.
+    /// An event on the control connection to the peer with this index.
+    Peer(usize, Received),
+    /// The data connection to the peer with this index was lost.
+    DataConnectionLost(usize, String),
+    /// All data connections have closed cleanly.
     Closed,
 }
 
-/// A peer, as it is told and heard beside the dataflow.
+/// The control connection to a peer, and the peer's last reported progress.
 pub(super) struct Link {
     process: usize,
     stream: TcpStream,
     progress: Progress,
-    /// Whether the peer has said goodbye.
+    /// True once the peer has reported that it finished normally.
     gone: bool,
 }
 
@@ -56,7 +57,7 @@ impl Link {
     }
 }
 
-/// The watch over a run.
+/// The supervisor's state.
 pub(super) struct Watch<'a> {
     team: &'a Team,
     live: &'a Live,
@@ -65,7 +66,7 @@ pub(super) struct Watch<'a> {
     links: Vec<Link>,
     count: usize,
     done: Vec<Done>,
-    /// A connection that is gone, since when, and what to say if nobody explains it.
+    /// The time at which a connection was first lost, and the error to report if no peer sends the root cause.
     lost: Option<(Instant, Option<String>)>,
 }
 
@@ -83,7 +84,7 @@ impl<'a> Watch<'a> {
 }
 
 impl Watch<'_> {
-    /// Watches until all tasks are done everywhere, or something ends the run.
+    /// Handles events until all processes have finished all tasks, or a limit or failure stops them.
     pub(super) fn over(
         mut self,
         guards: WorkerGuards<()>,
@@ -109,7 +110,7 @@ impl Watch<'_> {
                         && let Some(guards) = guards.take()
                     {
                         let tell = tell.clone();
-                        // Joining waits until every peer is done as well, and panics if one is lost meanwhile.
+                        // Join on another thread: joining blocks until all peers finish, and panics if one is lost.
                         std::thread::spawn(move || {
                             if catch_unwind(AssertUnwindSafe(|| drop(guards.join()))).is_ok() {
                                 let _ = tell.send(Event::Closed);
@@ -119,12 +120,12 @@ impl Watch<'_> {
                 }
                 Ok(Event::Closed) => break Ok(()),
                 Ok(Event::Stopped) => {
-                    // Only a worker that can't go on stops the others without a word from here.
+                    // This loop has not set the stop flag, so a worker has. Report that worker's error.
                     if let Some(why) = self.live.why_broken() {
                         break Err(Err(format!("{}: {why}", self.team.name(self.team.process))));
                     }
                 }
-                // The engine's queues go with the connection that they belong to; which one that is will be told.
+                // A lost connection also breaks `timely`'s queues. A separate event identifies the peer.
                 Ok(Event::Panicked(_, said)) if said.starts_with(ENGINE_QUEUE) => {
                     self.lost.get_or_insert((Instant::now(), None));
                 }
@@ -134,12 +135,12 @@ impl Watch<'_> {
                         self.team.name(self.team.process)
                     )));
                 }
-                Ok(Event::Peer(process, heard)) => {
-                    if let Some(end) = self.heard(process, heard) {
+                Ok(Event::Peer(process, received)) => {
+                    if let Some(end) = self.received(process, received) {
                         break Err(end);
                     }
                 }
-                Ok(Event::Cable(process, cause)) => self.lose(process, &cause),
+                Ok(Event::DataConnectionLost(process, cause)) => self.lose(process, &cause),
                 Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected) => {}
             }
             let progress = self.progress();
@@ -155,9 +156,9 @@ impl Watch<'_> {
                 let why = why.clone().unwrap_or_else(|| "a connection is lost".to_owned());
                 break Err(Err(why));
             }
-            if beat.elapsed() >= BEAT {
+            if beat.elapsed() >= HEARTBEAT_INTERVAL {
                 beat = Instant::now();
-                self.say(&Word::Beat(self.live.progress()));
+                self.send(&Message::Beat(self.live.progress()));
             }
         };
         self.end(verdict, guards)
@@ -169,35 +170,35 @@ impl Watch<'_> {
         guards: Option<WorkerGuards<()>>,
     ) -> Result<Ran, TeamError> {
         let progress = self.progress();
-        let (word, result) = match verdict {
-            Ok(()) => (Word::Bye, Ok(None)),
-            Err(Ok(cut)) => (Word::Cut(cut), Ok(Some((cut, progress)))),
-            Err(Err(why)) => (Word::Fault(why.clone()), Err(TeamError::Fault(why))),
+        let (message, result) = match verdict {
+            Ok(()) => (Message::Bye, Ok(None)),
+            Err(Ok(cut)) => (Message::Cut(cut), Ok(Some((cut, progress)))),
+            Err(Err(why)) => (Message::Fault(why.clone()), Err(TeamError::Fault(why))),
         };
-        self.say(&word);
-        if word != Word::Bye {
+        self.send(&message);
+        if message != Message::Bye {
             self.live.stop();
-            // The threads of the connections end with the program: joining them would wait for peers that are gone.
+            // Do not join the network threads, which could wait forever for a dead peer. They end with the process.
             std::mem::forget(guards);
             if !self.links.is_empty() {
-                std::thread::sleep(FAREWELL);
+                std::thread::sleep(EXIT_DELAY);
             }
         }
         result.map(|cut| Ran { done: self.done, cut })
     }
 
-    /// What a peer has said, or that it says nothing any more. Returns how the run ends, if it does.
-    fn heard(&mut self, process: usize, heard: Heard) -> Option<Result<Cut, String>> {
+    /// Handles an event on a peer's control connection. Returns the limit or error if the event ends the search.
+    fn received(&mut self, process: usize, received: Received) -> Option<Result<Cut, String>> {
         let name = self.team.name(process);
         let link = self.links.iter_mut().find(|link| link.process == process)?;
-        match heard {
-            Heard::Word(Word::Beat(progress)) => link.progress = progress,
-            Heard::Word(Word::Bye) => link.gone = true,
-            Heard::Word(Word::Cut(cut)) => return Some(Ok(cut)),
-            Heard::Word(Word::Fault(why)) => return Some(Err(why)),
-            Heard::Silent => return Some(Err(format!("{name} has not responded for {} s", SILENCE.as_secs()))),
-            Heard::Lost(cause) if !link.gone => self.lose(process, &cause),
-            Heard::Lost(_) => {}
+        match received {
+            Received::Message(Message::Beat(progress)) => link.progress = progress,
+            Received::Message(Message::Bye) => link.gone = true,
+            Received::Message(Message::Cut(cut)) => return Some(Ok(cut)),
+            Received::Message(Message::Fault(why)) => return Some(Err(why)),
+            Received::Silent => return Some(Err(format!("{name} has not responded for {} s", PEER_TIMEOUT.as_secs()))),
+            Received::Lost(cause) if !link.gone => self.lose(process, &cause),
+            Received::Lost(_) => {}
         }
         None
     }
@@ -207,14 +208,14 @@ impl Watch<'_> {
         why.get_or_insert(format!("the connection to {} is lost: {cause}", self.team.name(process)));
     }
 
-    fn say(&mut self, word: &Word) {
+    fn send(&mut self, message: &Message) {
         for link in &mut self.links {
-            // Whether it arrived is seen by what the peer says.
-            let _ = link::say(&mut link.stream, word);
+            // Ignore a failed write. The thread that reads from this peer detects a broken connection.
+            let _ = link::send(&mut link.stream, message);
         }
     }
 
-    /// How far all processes are, together.
+    /// Returns the combined progress of all processes.
     fn progress(&self) -> Progress {
         let mut sum = self.live.progress();
         for link in &self.links {

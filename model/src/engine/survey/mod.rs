@@ -176,7 +176,7 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    /// The shortest path to a violation of the property with this index.
+    /// Returns the shortest path to a violation of the property with this index, if one was found.
     pub(crate) fn violation(&self, property: usize) -> Option<Indices> {
         self.shortest(property).path
     }

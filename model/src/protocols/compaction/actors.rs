@@ -1,6 +1,7 @@
-//! The Stateright actors: which state and which handler an index stands for, and how the states are packed together.
+//! The Stateright actors, their states, and the dispatch of events to their handlers.
 //!
-//! The replicas come first (0 leads at the start), then the consumer where there is one.
+//! The replicas have the lowest actor indices, and replica 0 is the first leader. The consumer, if there is one, comes
+//! last.
 
 use std::borrow::Cow;
 
@@ -14,59 +15,59 @@ use super::message::{Msg, Timer};
 use super::reader::Reader;
 use crate::engine::world::to;
 
-/// The state of one actor.
+/// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(clippy::large_enum_variant, reason = "it is taken out of a state for one step, and not kept")]
+#[allow(clippy::large_enum_variant, reason = "a value only lives for one step")]
 pub enum ActorState {
-    /// A replica's.
+    /// The state of a replica.
     Broker(Broker),
-    /// The consumer's.
+    /// The state of the consumer.
     Reader(Reader),
 }
 
-/// The states of all actors.
+/// The states of all actors, packed into one value for the search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actors {
-    /// The first replica.
+    /// Replica 0, which is the first leader.
     pub broker: Broker,
-    /// The second, where there is one.
+    /// Replica 1, if the configuration has two replicas.
     pub other: Option<Box<Broker>>,
-    /// The consumer; as it begins where there is none.
+    /// The consumer. It keeps its initial state if the configuration has no consumer.
     pub reader: Reader,
 }
 
 impl Actors {
-    /// The replicas.
+    /// Returns the replicas in order of their ids.
     pub fn brokers(&self) -> impl Iterator<Item = &Broker> {
         std::iter::once(&self.broker).chain(self.other.as_deref())
     }
 
-    /// The replicas that lead: one, but for the time between a resignation and the election.
+    /// Returns the current leader. The iterator is empty while the leadership moves between replicas.
     pub fn leaders(&self) -> impl Iterator<Item = &Broker> {
         self.brokers().filter(|broker| broker.role == super::broker::Role::Leader)
     }
 }
 
-/// Which actor.
+/// Identifies an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A replica, from 0.
+    /// The replica with this id. Ids start at 0.
     Broker(u8),
-    /// The consumer.
+    /// The only consumer.
     Reader,
 }
 
-/// An actor of the protocol.
+/// A replica or the consumer, as a Stateright actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Actor {
-    /// Which one.
+    /// Selects the replica or consumer that this actor runs.
     pub part: Part,
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
 }
 
-/// Which timers are set is a pure function of the state, so no handler sets or cancels one: the shared world asks
-/// [`ActorState::timers`]. (`tests/protocols/parity.rs` wraps this actor in one that does, for Stateright's own model.)
+/// Handlers never set or cancel timers, because [`ActorState::timers`] computes the enabled ones from the state.
+/// `tests/protocols/parity.rs` wraps this actor in one that does set them, to run it in Stateright's `ActorModel`.
 impl StaterightActor for Actor {
     type Msg = Msg;
     type State = ActorState;
@@ -124,7 +125,7 @@ impl StaterightActor for Actor {
 }
 
 impl ActorState {
-    /// The timers that are set in this state, ascending: a pure function of it.
+    /// Calls `each` for every timer that is enabled in this state, in ascending order.
     pub fn timers(&self, setting: &Setting, part: Part, each: &mut dyn FnMut(Timer)) {
         if let (Self::Broker(broker), Part::Broker(id)) = (self, part) {
             enabled::timers(setting, id, broker, each);

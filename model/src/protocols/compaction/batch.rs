@@ -1,65 +1,69 @@
-//! A batch as the log holds it, packed into eight bytes (1.1, 1.7): offsets, kind, producer, horizon, what records are left.
+//! A record batch, packed into a few bytes (`docs/compaction.md` 1).
 
 use serde::{Deserialize, Serialize};
 
-/// No offset.
+/// The value that stands for "no offset".
 pub const NONE: u8 = 0xff;
-/// An epoch of -1: the producer is known, its epoch is not (N5).
+/// Kafka's producer epoch -1: the log has an entry for the producer, but not its epoch (finding N5).
 pub const UNKNOWN: u8 = 0xfe;
-/// In place of a horizon: a client has set the bit, and the design does not look at it.
+/// A value of [`Batch::horizon`]: a client set the delete horizon flag, but the variant ignores that flag.
 pub const CLIENT_BIT: u8 = 0xff;
-/// The key of a record without one.
+/// The value of [`Record::key`] for a record without a key.
 pub const UNKEYED: u8 = 3;
-/// The key that a marker has where a slip gives it one: the number of its type.
+/// The bit that marks a record as present in its four bits of `Batch::records`.
 const RECORD: u8 = 1;
 /// The bits of `Batch::head` that say which marker the batch's transaction has lost.
 const LOST_COMMIT: u8 = 1 << 5;
 const LOST_ABORT: u8 = 1 << 6;
 
-/// What a batch is.
+/// The type of a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Kind {
-    /// Data outside transactions.
+    /// Non-transactional data.
     Plain,
-    /// Data of a transaction.
+    /// Data that belongs to a transaction.
     Transactional,
-    /// A marker: the transaction committed.
+    /// A COMMIT marker.
     Commit,
-    /// A marker: it was aborted.
+    /// An ABORT marker.
     Abort,
 }
 
-/// A record. The offset stands for the value.
+/// A data record. It stores no value, because its offset serves as one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Record {
-    /// The key, or [`UNKEYED`].
+    /// The key's number, or [`UNKEYED`].
     pub key: u8,
-    /// Whether the value is null.
+    /// True if the value is null.
     pub tombstone: bool,
 }
 
-/// A batch of one record, or of two.
+/// A batch that was written with one or two records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Batch {
-    /// The base offset, which compaction never changes.
+    /// The base offset. Compaction never changes it.
     pub base: u8,
-    /// Kind, producer (from 1, 0 for none), and whether it was written with two records.
+    /// The [`Kind`] in bits 0 and 1, and the producer in bits 2 and 3. Bit 4 is set if the batch was written with two
+    /// records.
     head: u8,
-    /// The producer's epoch.
+    /// The producer epoch with which the batch was written.
     pub epoch: u8,
-    /// The delete horizon, 0 for none. Under the rejected header design: when the round that stamped it began, plus 1.
+    /// The delete horizon, or 0 if there is none. The `record-header` variant stores the stamping round's start time
+    /// instead.
     pub horizon: u8,
-    /// A nibble a record: whether it is there, whether it is a tombstone, its key.
+    /// Four bits per record: one for its presence, one for a tombstone, and two for its key.
     records: u8,
-    /// Ghost of S7: the earliest time at which what this batch holds of tombstones, or the marker, may go; 0 as long as
-    /// nobody knows.
+    /// Ghost state: the earliest time at which `delete-retention-honoured` (S7) allows removing the batch's tombstones
+    /// or marker. It is 0 until the retention starts.
     pub due: u8,
-    /// Ghost of L2 and L4: the latest, plus 1; 1 where one round passed over it, and 0 before.
+    /// Ghost state: the deadline for removing the batch's tombstones (L2) or marker (L4), plus 1.
+    ///
+    /// It is 0 until a round covers the batch, and 1 until a second round sets the deadline.
     pub late: u8,
 }
 
 impl Batch {
-    /// A batch with these records, of `producer` (0 for none) and epoch.
+    /// Creates a data batch. `producer` is 0 for a producer without an id.
     #[must_use]
     pub fn data(base: u8, kind: Kind, producer: u8, epoch: u8, records: &[Record]) -> Self {
         let mut batch = Self { base, head: kind as u8 | producer << 2, epoch, horizon: 0, records: 0, due: 0, late: 0 };
@@ -70,20 +74,20 @@ impl Batch {
         batch
     }
 
-    /// A marker.
+    /// Creates a COMMIT or ABORT marker at offset `base`.
     #[must_use]
     pub fn marker(base: u8, commit: bool, producer: u8, epoch: u8) -> Self {
         let kind = if commit { Kind::Commit } else { Kind::Abort };
         Self { base, head: kind as u8 | producer << 2, epoch, horizon: 0, records: RECORD, due: 0, late: 0 }
     }
 
-    /// The bytes that are hashed.
+    /// Returns the fields as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; 8] {
         [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late, 0]
     }
 
-    /// What it is.
+    /// Returns the batch's type.
     #[must_use]
     pub fn kind(&self) -> Kind {
         match self.head & 3 {
@@ -94,19 +98,19 @@ impl Batch {
         }
     }
 
-    /// The producer, from 1; 0 for none.
+    /// Returns the producer id, which starts at 1, or 0 if the batch has none.
     #[must_use]
     pub fn producer(&self) -> u8 {
         self.head >> 2 & 3
     }
 
-    /// Whether it is a marker.
+    /// Returns true for a COMMIT or ABORT marker, even if it has been emptied.
     #[must_use]
     pub fn is_control(&self) -> bool {
         self.head & 2 != 0
     }
 
-    /// Whether it is data of a transaction.
+    /// Returns true if the batch is a data batch of a transaction.
     #[must_use]
     pub fn is_transactional_data(&self) -> bool {
         self.head & 3 == Kind::Transactional as u8
@@ -128,25 +132,25 @@ impl Batch {
         self
     }
 
-    /// The last offset that it was written with.
+    /// Returns the batch's last offset. Removing records does not change it.
     #[must_use]
     pub fn last(&self) -> u8 {
         self.base + (self.head >> 4 & 1)
     }
 
-    /// The offset after its last one.
+    /// Returns the offset that follows the batch.
     #[must_use]
     pub fn next(&self) -> u8 {
         self.last() + 1
     }
 
-    /// Whether nothing is left but the header.
+    /// Returns true if all records were removed and only the header remains.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.records & 0x11 == 0
     }
 
-    /// The records that are left, with their places in the batch. Only for data.
+    /// Returns the remaining records, each with its offset delta. Only meaningful for a data batch.
     pub fn records(&self) -> impl Iterator<Item = (u8, Record)> + use<> {
         let (records, mut left) = (self.records, self.records & (RECORD | RECORD << 4));
         std::iter::from_fn(move || {
@@ -157,7 +161,7 @@ impl Batch {
         })
     }
 
-    /// The records that are left, with their offsets. Only for data: a marker has none that counts.
+    /// Returns the remaining records that have a key, each with its offset. Returns nothing for a marker.
     pub fn keyed(&self) -> impl Iterator<Item = (u8, Record)> + use<> {
         let (base, data) = (self.base, !self.is_control());
         self.records()
@@ -174,18 +178,19 @@ impl Batch {
         (has_key(nibble) && key != UNKEYED).then_some((self.base + index, nibble & 2 != 0))
     }
 
-    /// Drops the record at this place.
+    /// Removes the record with the offset delta `at`.
     pub fn drop_record(&mut self, at: u8) {
         self.records &= !(0xf << (4 * at));
     }
 
-    /// Whether a tombstone is left.
+    /// Returns true if the batch still contains a tombstone.
     #[must_use]
     pub fn has_tombstone(&self) -> bool {
         !self.is_control() && self.records().any(|(_, record)| record.tombstone)
     }
 
-    /// What is left when all records go but the header stays (1.8): the horizon goes with them.
+    /// Returns the batch's header without records. As in Kafka, this also clears the delete horizon
+    /// (`docs/compaction.md` 1.8).
     #[must_use]
     pub fn emptied(mut self) -> Self {
         self.records = 0;

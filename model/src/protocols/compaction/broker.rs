@@ -1,4 +1,4 @@
-//! A replica of the partition: its log, its cleaner, its clock, and what happens to it.
+//! A replica of the partition, with its log, cleaner and clock, and the handlers for its events.
 //!
 //! Every input is one step.
 
@@ -15,60 +15,61 @@ use super::message::{Msg, Timer};
 use super::recovery::{Moment, recover};
 use super::round::{self, Round};
 
-/// What a replica is to the partition.
+/// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Role {
-    /// Clients write to it and read from it.
+    /// The replica serves producers and consumers.
     Leader,
-    /// It fetches from the leader.
+    /// The replica fetches from the leader.
     Follower,
 }
 
-/// What was spent of the budgets, and what else the world around the log remembers.
+/// A log's environment: topic settings, client state, and the counters that the bounds limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct World {
-    /// The producers' epochs, as their clients know them.
+    /// The epoch that each producer's client currently uses.
     pub epochs: [u8; MAX_PRODUCERS],
-    /// Segments closed.
+    /// The number of segment rolls so far.
     pub rolls: u8,
-    /// Truncations, and losses of the log's end.
+    /// The number of truncations so far, including crashes that lost the end of the log.
     pub cuts: u8,
-    /// Changes of the policy.
+    /// The number of changes to `cleanup.policy` so far.
     pub policies: u8,
-    /// Losses of the checkpoint.
+    /// The number of times that the cleaner's checkpoint has been lost.
     pub forgets: u8,
-    /// Whether the policy contains compact.
+    /// True if `cleanup.policy` includes `compact`.
     pub compacts: bool,
-    /// `delete.retention.ms`.
+    /// The current `delete.retention.ms`, in ticks.
     pub retention: u8,
-    /// Whether the leadership moved.
+    /// True once the leadership has moved. It moves at most once.
     pub elected: bool,
-    /// How many batches of the other log are dirty.
+    /// The number of dirty batches in the second log, which competes for the cleaner thread.
     pub other: u8,
-    /// Writes to the other log, where they are bounded.
+    /// The number of writes to the second log. It stays 0 if the bounds do not limit them.
     pub other_writes: u8,
 }
 
-/// A replica.
+/// One broker's replica of the partition.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broker {
-    /// The log.
+    /// The replica's segments, batches and producer state.
     pub log: Log,
-    /// The round that goes on.
+    /// The cleaning round in progress, if any.
     pub round: Option<Round>,
-    /// The clock.
+    /// The broker's local time, in ticks. It starts at 1.
     pub clock: u8,
-    /// Leader or follower.
+    /// The replica's current role.
     pub role: Role,
-    /// The end of the follower's log, as the leader knows it; [`NONE`] where there is none.
+    /// On a leader, the follower's last fetch offset. It is [`NONE`] if the configuration has no follower.
     pub replicated: u8,
-    /// The first dirty offset and the time of cleaning of past rounds: the file of the rejected checkpoint designs.
+    /// The checkpoint file of the rejected `checkpoint-pair` and `checkpoint-list` designs: the first dirty offset
+    /// after past rounds, and the time at which each ended.
     pub pairs: SmallVec<[(u8, u8); 2]>,
-    /// The world around the log.
+    /// The topic settings, client state and event counters.
     pub world: World,
-    /// The ghost.
+    /// Ghost state: the history that compaction removes from the log.
     pub truth: Truth,
-    /// The properties about steps that this path has violated, a bit each.
+    /// Ghost state: the properties that this replica's steps have violated, one bit each.
     pub wrong: u32,
 }
 
@@ -79,19 +80,19 @@ impl Clone for Broker {
     }
 }
 
-/// What a replica makes of an input.
+/// The outputs of one step of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Effect {
-    /// The answer, or the message to the other replica.
+    /// The response to the sender, or a message to the other replica.
     pub sends: Option<Msg>,
-    /// The rows that it went through.
+    /// The coverage labels that the step reached.
     pub trail: Trail,
-    /// What a round of one step did, or the start of one in steps: F, U, E, entries of the map. For a trace.
+    /// The round that this step started, mapped or ran completely. Traces and descriptions show its offsets and map.
     pub round: Option<Round>,
 }
 
 impl Broker {
-    /// An empty replica.
+    /// Creates a replica with an empty log. Replica 0 is the leader.
     #[must_use]
     pub fn new(setting: &Setting, id: u8) -> Self {
         Self {
@@ -118,7 +119,7 @@ impl Broker {
         }
     }
 
-    /// Something happens of its own accord.
+    /// Handles a local event, such as a write, a step of the cleaner or a fault.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -218,7 +219,7 @@ impl Broker {
         effect
     }
 
-    /// A message arrives.
+    /// Handles a message from the consumer or the other replica.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -271,7 +272,7 @@ impl Broker {
     fn write_stamped(&mut self, setting: &Setting, key: u8, trail: &mut Trail) {
         let mut batch = Batch::data(self.log.end, Kind::Plain, 0, 0, &[Record { key, tombstone: true }]);
         match setting.rules.client_horizon {
-            // A design that notes its time in a record's header does not look at the bit, and loses it where it adds the header.
+            // The `record-header` design ignores the batch's horizon flag, and clears it when it adds its own header.
             ClientHorizon::Kept if setting.rules.tombstones == HorizonRule::RecordHeader => batch.horizon = CLIENT_BIT,
             ClientHorizon::Kept => {
                 trail.mark(Label::HorizonFromClient);
@@ -379,7 +380,7 @@ impl Broker {
             }
             _ => trail.mark(Label::TruncatedUnclamped),
         }
-        // A design with a file of its own lowers what it says there as well.
+        // The designs with their own checkpoint file must also discard its entries above the truncation.
         if clamps {
             self.pairs.retain(|(first_dirty, _)| *first_dirty <= active);
         }
@@ -392,7 +393,7 @@ impl Broker {
         }
     }
 
-    /// A consumer's fetch (3.5): the batch at the position, or the next one.
+    /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap.
     #[must_use]
     pub fn read(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
         let end = match isolation {
@@ -424,7 +425,7 @@ impl Broker {
         Msg::Fetched { batch: seen, next: batch.next(), end, time }
     }
 
-    /// A follower appends what the leader sent (6.1).
+    /// Appends a fetched batch unchanged, including its delete horizon (`docs/compaction.md` 6.1).
     fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, truth: &Truth, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
@@ -433,7 +434,7 @@ impl Broker {
             if batch.horizon != 0 {
                 trail.mark(Label::FetchedStamped);
             }
-            // The ghosts count by this replica's clock, but for what the batch brings with it.
+            // The ghost deadlines restart on this replica's clock, unless the batch carries a horizon that fixes them.
             let mut batch = batch;
             if batch.horizon == 0 {
                 batch.due = 0;
@@ -450,7 +451,7 @@ impl Broker {
         for (mine, known) in self.truth.ended.iter_mut().zip(&truth.ended) {
             *mine = (*mine).max(*known);
         }
-        // What is gone at the leader is gone for good; what is above the end was not asked for yet.
+        // A tombstone that the leader removed counts as missed only once the follower has fetched past its offset.
         for (mine, known) in self.truth.dead.iter_mut().zip(&truth.dead) {
             if *known <= self.log.end {
                 *mine = (*mine).max(*known);

@@ -27,14 +27,17 @@ impl Broker {
         round.next = self.log.segments[0].base;
         round.first = round.next;
         if setting.mutant == Mutant::EmptyRangeCleaned && round.from >= round.bound {
-            // Nothing was mapped, so nothing is copied.
+            // Mutant: the round started with an empty range, so it copies no segment and makes no progress
+            // (KAFKA-9826).
             round.next = round.cleaned_to;
         }
         if setting.mutant == Mutant::CheckpointFirst {
+            // Mutant: the range counts as clean before it is rewritten, so an abort or a crash skips it forever.
             self.log.checkpoint = round.cleaned_to;
         }
     }
 
+    /// Returns the round's next group in cleaned form, and the round's state afterwards. Does not change the log.
     pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = Pass {
@@ -73,6 +76,8 @@ impl Broker {
         let partial = round.cleaned_to < round.bound;
         trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
         self.note_round_end(setting, &round);
+        // The next round must start where the offset map ended, because later records have not been compared yet.
+        // Mutant: `DirtyFromBound` marks the whole range as clean, even after a partial round.
         self.log.checkpoint = if setting.mutant == Mutant::DirtyFromBound { round.bound } else { round.cleaned_to };
         let open = |producer: u8| {
             let data = |batch: &&Batch| batch.producer() == producer && batch.base < round.bound;

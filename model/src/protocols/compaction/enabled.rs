@@ -1,4 +1,4 @@
-//! What may happen at a replica, in the order of [`Timer`]: a pure function of its state and the bounds.
+//! Decides which local events ([`Timer`]s) are enabled at a replica, from its state and the bounds.
 
 use super::batch::{Batch, Kind, NONE};
 use super::bounds::{Grain, Setting};
@@ -8,7 +8,7 @@ use super::message::Timer;
 use super::recovery::Moment;
 use super::round::Round;
 
-/// Calls `each` for everything that may happen at `broker` now.
+/// Calls `each` for every event that is enabled at the replica `id`.
 pub fn timers(setting: &Setting, id: u8, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let leads = broker.role == Role::Leader;
@@ -107,7 +107,7 @@ fn rounds(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     }
 }
 
-/// The log that shares the cleaner's one thread.
+/// Calls `each` for the enabled events of the second log, which shares the single cleaner thread.
 fn other_log(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if log_selection::other_is_written(setting, broker) {
         each(Timer::WriteOther);
@@ -123,10 +123,11 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if bounds.crashes {
         let within = broker.round.as_ref().is_some_and(Round::has_group);
         let moments = std::iter::once(Moment::Between).chain(Moment::WITHIN).filter(|moment| {
-            // A crash that finds nothing half done matters only if snapshots are lost.
+            // A crash inside a swap needs a group that is still to be swapped.
             *moment == Moment::Between || within
         });
         for moment in moments {
+            // Outside a round, a crash changes nothing unless it loses the producer snapshots.
             if broker.round.is_some() {
                 each(Timer::Crash { moment, replays: false });
             }

@@ -1,7 +1,7 @@
-//! What really happened, which the log itself forgets: the ghost that the properties compare with.
+//! Ghost state that remembers the facts that compaction removes from the log, so that the properties can check them.
 //!
-//! A record is *committed* if it is below the last stable offset and its transaction, if any, was not aborted; that is
-//! decided when the marker is appended, and remembered by offset.
+//! A record is *committed* if it is below the last stable offset and does not belong to an aborted transaction. A
+//! transaction's outcome is recorded by offset when its marker is appended.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,16 +9,19 @@ use super::batch::{Batch, Kind};
 use super::bounds::{MAX_KEYS, MAX_PRODUCERS};
 use super::log::Log;
 
-/// The ghost. Offsets stand plus 1, and 0 for none.
+/// The history of one log. `dead` and `ended` store an offset plus 1, with 0 for none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Truth {
-    /// S2, S3: the tombstone that is a key's newest committed record, once it is gone.
+    /// For each key, the removed tombstone that was its latest committed record. S2 and S3 use it to check deletions.
     pub dead: [u8; MAX_KEYS],
-    /// S8: the last marker of each producer that was removed or emptied.
+    /// For each producer, the last marker that was removed or emptied. `marker-outlives-data` (S8) uses it.
     pub ended: [u8; MAX_PRODUCERS],
-    /// S1, S2, S8 to S10, S13: the base offsets of aborted data, a bit each.
+    /// The base offsets of aborted data batches, as a bit mask. S1, S2, S8 to S10 and S13 use it to identify committed
+    /// data.
     pub aborted: u16,
-    /// S3: how long after the start of its round the last older record of a deleted key went.
+    /// For each deleted key, the time from a round's start to the swap that removed the key's last older record.
+    ///
+    /// `consumer-sees-deletion` (S3) subtracts it from the retention.
     pub slack: [u8; MAX_KEYS],
 }
 
@@ -28,7 +31,7 @@ fn bit(batch: &Batch) -> u16 {
 }
 
 impl Truth {
-    /// Bytes that identify it.
+    /// Returns the fields as bytes that identify this history.
     #[must_use]
     pub fn image(&self) -> [u8; 2 * MAX_KEYS + MAX_PRODUCERS + 2] {
         let mut image = [0; 2 * MAX_KEYS + MAX_PRODUCERS + 2];
@@ -39,26 +42,26 @@ impl Truth {
         image
     }
 
-    /// Whether these data were aborted.
+    /// Returns true if the batch belongs to an aborted transaction.
     #[must_use]
     pub fn is_aborted(&self, batch: &Batch) -> bool {
         self.aborted & bit(batch) != 0
     }
 
-    /// Whether the batch's records are committed.
+    /// Returns true if the batch holds committed data, given the last stable offset `stable`.
     #[must_use]
     pub fn is_committed(&self, stable: u8, batch: &Batch) -> bool {
         batch.base < stable && !batch.is_control() && !self.is_aborted(batch)
     }
 
-    /// The newest committed record of a key in the log, and whether it is a tombstone.
+    /// Returns the offset of the key's latest committed record in the log, and true if that record is a tombstone.
     #[must_use]
     pub fn newest(&self, log: &Log, key: u8) -> Option<(u8, bool)> {
         let stable = log.stable();
         log.batches.iter().rev().find_map(|batch| batch.latest(key).filter(|_| self.is_committed(stable, batch)))
     }
 
-    /// The tombstone that is a key's newest committed record, in the log or gone.
+    /// If the key is currently deleted, returns the offset of its tombstone, even if the cleaner has removed it.
     #[must_use]
     pub fn deleted_at(&self, log: &Log, key: u8) -> Option<u8> {
         let gone = self.dead[usize::from(key)].checked_sub(1);
@@ -68,7 +71,7 @@ impl Truth {
         }
     }
 
-    /// A marker ends a transaction that began at `first`.
+    /// Records the outcome of the producer's transaction that started at offset `first`.
     pub fn decide(&mut self, log: &Log, producer: u8, first: u8, commit: bool) {
         if commit {
             return;
@@ -80,7 +83,7 @@ impl Truth {
         }
     }
 
-    /// Notes the tombstones that went when `before` became `after`. Returns whether a newest value went (S1).
+    /// Records the tombstones that `before` has and `after` lacks. Returns true if a key lost its latest value (S1).
     pub fn note_losses(&mut self, keys: u8, before: &Log, after: &Log) -> bool {
         let mut lost = false;
         for key in 0..keys {
@@ -100,8 +103,10 @@ impl Truth {
         lost
     }
 
-    /// Forgets what no longer matters: a key's deletion once a newer record of it is committed, and where there is one
-    /// replica, what is said of batches that are gone.
+    /// Drops history that no property needs any more, so that it does not distinguish equivalent states.
+    ///
+    /// A deletion is dropped once its key has a newer committed record. If `alone` is true, there is no other replica,
+    /// so the outcomes of removed batches are dropped too.
     pub fn tidy(&mut self, keys: u8, alone: bool, log: &Log) {
         for key in 0..keys {
             let gone = self.dead[usize::from(key)];
@@ -121,7 +126,7 @@ impl Truth {
         }
     }
 
-    /// The log was cut at `to`: what was above never happened.
+    /// Drops the history at and after offset `to`, because the log was truncated there.
     pub fn forget_from(&mut self, to: u8) {
         for offset in self.dead.iter_mut().chain(&mut self.ended) {
             if *offset > to {

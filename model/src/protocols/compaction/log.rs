@@ -1,6 +1,6 @@
-//! One partition's log: segments, batches, the transaction index, producers, the end and the stable offset (2.2, 3.4).
+//! One partition's log, with its segments, transaction index and producer state.
 //!
-//! `UnifiedLog`, `ProducerStateManager` and `TransactionIndex` in Kafka.
+//! See Kafka's `UnifiedLog`, `ProducerStateManager` and `TransactionIndex`.
 
 use fencepost_fixtures::variants::{CompactionRules, EmptiedMarker};
 use serde::{Deserialize, Serialize};
@@ -11,40 +11,41 @@ use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 
-/// A segment's file. The last one is active.
+/// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Segment {
-    /// Its base offset.
+    /// The segment's base offset.
     pub base: u8,
-    /// When it was modified last; a cleaned segment has its last source's.
+    /// The file's modification time. A cleaned segment inherits it from its last source segment.
     pub mtime: u8,
 }
 
-/// An entry of the transaction index, which stands in the segment that holds the marker.
+/// An aborted transaction in the transaction index. The entry belongs to the segment that contains the marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Entry {
-    /// The marker's offset.
+    /// The offset of the ABORT marker.
     pub last: u8,
-    /// The first offset of the transaction.
+    /// The offset of the transaction's first record.
     pub first: u8,
-    /// The producer, from 1.
+    /// The producer id, which starts at 1.
     pub producer: u8,
 }
 
-/// What the log knows of a producer.
+/// The log's state for one producer (`ProducerStateEntry`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Producer {
-    /// Whether it is known at all.
+    /// True if the log has state for this producer.
     pub exists: bool,
-    /// Its epoch, or [`UNKNOWN`].
+    /// The producer's epoch, or [`UNKNOWN`].
     pub epoch: u8,
-    /// The last offset of its last data batch at this epoch; stands for the sequence too. [`NONE`].
+    /// The last offset of the producer's last data batch in this epoch, or [`NONE`]. It also represents the sequence
+    /// number.
     pub last_data: u8,
-    /// Where its open transaction begins, or [`NONE`].
+    /// The first offset of the producer's open transaction, or [`NONE`].
     pub open: u8,
-    /// Where its oldest transaction begins whose marker is not below the high watermark, or [`NONE`].
+    /// The first offset of the producer's oldest transaction whose marker is not replicated yet, or [`NONE`].
     pub undecided: u8,
-    /// When it wrote last, 0 where nobody asks.
+    /// The time of the producer's last write. It is 0 if producers never expire in this configuration.
     pub seen: u8,
 }
 
@@ -54,16 +55,16 @@ impl Default for Producer {
     }
 }
 
-/// The log.
+/// One replica's log.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Log {
-    /// The batches, ascending.
+    /// The batches of all segments, in offset order.
     pub batches: SmallVec<[Batch; 8]>,
-    /// The segments, ascending.
+    /// The segments in offset order. The last one is the active segment.
     pub segments: SmallVec<[Segment; 6]>,
-    /// The transaction index of all segments, by marker.
+    /// The transaction index entries of all segments, ordered by marker offset.
     pub aborted: SmallVec<[Entry; 3]>,
-    /// The producers.
+    /// The producer state, indexed by producer id minus 1.
     pub producers: [Producer; MAX_PRODUCERS],
     /// The log start offset.
     pub start: u8,
@@ -71,14 +72,14 @@ pub struct Log {
     pub end: u8,
     /// The high watermark.
     pub high: u8,
-    /// The cleaner's checkpoint, or [`NONE`].
+    /// The first dirty offset in the cleaner's checkpoint file, or [`NONE`] if there is no checkpoint.
     pub checkpoint: u8,
-    /// When the record at each offset was written; empty where nobody asks.
+    /// The write time of each offset. It is empty unless the bounds need these times.
     pub times: SmallVec<[u8; 8]>,
 }
 
 impl Log {
-    /// An empty log.
+    /// Creates an empty log with one segment, modified at the time `clock`.
     #[must_use]
     pub fn new(clock: u8) -> Self {
         Self {
@@ -94,37 +95,38 @@ impl Log {
         }
     }
 
-    /// When the record at this offset was written, 0 where nobody asks.
+    /// Returns the write time of `offset`, or 0 if write times are not recorded.
     #[must_use]
     pub fn written_at(&self, offset: u8) -> u8 {
         self.times.get(usize::from(offset)).copied().unwrap_or(0)
     }
 
-    /// The producer, which has an id.
+    /// Returns the state of a producer. The id must be at least 1.
     #[must_use]
     pub fn producer(&self, producer: u8) -> &Producer {
         &self.producers[usize::from(producer - 1)]
     }
 
-    /// The base of the active segment.
+    /// Returns the active segment's base offset.
     #[must_use]
     pub fn active(&self) -> u8 {
         self.segments.last().map_or(0, |segment| segment.base)
     }
 
-    /// The place of the segment that holds `offset`: the last whose base is not above it.
+    /// Returns the index of the segment that contains `offset`, which is the last one that starts at or below it.
     #[must_use]
     pub fn segment_of(&self, offset: u8) -> usize {
         self.segments.partition_point(|segment| segment.base <= offset).saturating_sub(1)
     }
 
-    /// Where the segment at this place ends: the next one's base, or the log's end.
+    /// Returns the offset at which the segment with the index `at` ends: the next segment's base, or the log end
+    /// offset.
     #[must_use]
     pub fn segment_end(&self, at: usize) -> u8 {
         self.segments.get(at + 1).map_or(self.end, |next| next.base)
     }
 
-    /// The batches of the segment at this place.
+    /// Returns the batches of the segment with the index `at`.
     pub fn batches_of(&self, at: usize) -> impl Iterator<Item = &Batch> {
         self.segment_batches(at).iter()
     }
@@ -139,30 +141,30 @@ impl Log {
         &self.batches[from..to.max(from)]
     }
 
-    /// The first offset of the oldest transaction that is not decided.
+    /// Returns the first offset of the oldest transaction that is open or has an unreplicated marker, or [`NONE`].
     #[must_use]
     pub fn first_unstable(&self) -> u8 {
         self.producers.iter().map(|producer| producer.open.min(producer.undecided)).min().unwrap_or(NONE)
     }
 
-    /// The last stable offset.
+    /// Returns the last stable offset.
     #[must_use]
     pub fn stable(&self) -> u8 {
         self.high.min(self.first_unstable().max(self.start))
     }
 
-    /// Whether the active segment has a batch.
+    /// Returns true if the active segment is not empty.
     #[must_use]
     pub fn can_roll(&self) -> bool {
         self.end > self.active()
     }
 
-    /// Closes the active segment.
+    /// Starts a new active segment at the log end offset.
     pub fn roll(&mut self, clock: u8) {
         self.segments.push(Segment { base: self.end, mtime: clock });
     }
 
-    /// Raises the high watermark.
+    /// Sets the high watermark. Once it reaches the log end offset, all ended transactions become stable.
     pub fn raise_high(&mut self, to: u8) {
         self.high = to;
         for (id, producer) in (1..).zip(&mut self.producers).filter(|(_, producer)| producer.undecided != NONE) {
@@ -181,12 +183,14 @@ impl Log {
         }
     }
 
-    /// Appends a batch, as leader or as follower: both do the same to producers and to the index.
+    /// Appends a batch, and updates the producer state and the transaction index. Leaders and followers both use it.
     pub fn append(&mut self, rules: &CompactionRules, mutant: Mutant, batch: Batch, clock: u8, trail: &mut Trail) {
         if batch.producer() != 0 {
             let mut producer = *self.producer(batch.producer());
             let (first, epoch) = (producer.open, producer.exists.then_some(producer.epoch));
             learn(&mut producer, rules, &batch, trail);
+            // Mutant: `ExpiresByData` does not count a marker as a write, so the producer expires too early
+            // (KAFKA-9144).
             let data_only = mutant == Mutant::ExpiresByData && batch.is_control() && producer.seen != 0;
             // An emptied marker counts as activity only if it raises the epoch.
             let ignored =
@@ -209,7 +213,7 @@ impl Log {
         }
     }
 
-    /// The producers that a replay of the batches gives: a broker without snapshots, or a new replica.
+    /// Returns the producer state that replaying the log gives, as on a new replica or a broker without snapshots.
     #[must_use]
     pub fn replayed(&self, rules: &CompactionRules, trail: &mut Trail) -> [Producer; MAX_PRODUCERS] {
         let mut producers = [Producer::default(); MAX_PRODUCERS];
@@ -219,7 +223,7 @@ impl Log {
         producers
     }
 
-    /// Deletes the oldest segment, which is not the active one.
+    /// Deletes the oldest segment and advances the log start offset. The log must have at least two segments.
     pub fn delete_oldest(&mut self) {
         self.segments.remove(0);
         let base = self.segments[0].base;
@@ -270,8 +274,9 @@ pub(super) fn copied<A: smallvec::Array<Item: Copy>>(items: &SmallVec<A>) -> Sma
     if items.is_empty() { SmallVec::new() } else { SmallVec::from_slice(items) }
 }
 
-/// What a producer's entry learns from a batch (3.4), live and in a replay. A transactional data batch opens a transaction
-/// though it is empty; a control batch without a record closes none.
+/// Updates a producer's state for one batch, during an append or a replay (`docs/compaction.md` 3.4).
+///
+/// A transactional data batch opens a transaction even if it is empty. An empty control batch does not close one.
 fn learn(producer: &mut Producer, rules: &CompactionRules, batch: &Batch, trail: &mut Trail) {
     let known = producer.exists;
     if batch.is_control() && batch.is_empty() {
@@ -299,7 +304,7 @@ fn learn(producer: &mut Producer, rules: &CompactionRules, batch: &Batch, trail:
     producer.exists = true;
 }
 
-/// A change of epoch clears the batches that are remembered.
+/// Sets the producer's epoch. A different epoch clears its last data batch.
 fn enter(producer: &mut Producer, epoch: u8) {
     if !producer.exists || producer.epoch != epoch {
         producer.epoch = epoch;
@@ -307,7 +312,7 @@ fn enter(producer: &mut Producer, epoch: u8) {
     }
 }
 
-/// Whether a fetch at the batch lists a transaction to which it belongs.
+/// Returns true if the transaction index covers the batch, so that a `read_committed` consumer skips it as aborted.
 #[must_use]
 pub fn is_listed(log: &Log, batch: &Batch) -> bool {
     batch.is_transactional_data()

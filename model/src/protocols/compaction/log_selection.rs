@@ -1,8 +1,8 @@
-//! Which log the cleaner's thread takes (2.1): whether a log is worth a round, and which of two goes first.
+//! Decides if a log is eligible for cleaning, and which of two logs the cleaner takes first (`docs/compaction.md` 2.1).
 //!
-//! `LogCleanerManager#grabFilthiestCompactedLog`, `#maxCompactionDelay`, `#calculateCleanableBytes` and `LogToClean` in
-//! Kafka; the maximum lag is KIP-354. The other log has nothing but what the choice needs: one clean batch, and batches of
-//! the same key that are dirty until it is cleaned.
+//! See Kafka's `LogCleanerManager#grabFilthiestCompactedLog`, `#maxCompactionDelay`, `#calculateCleanableBytes` and
+//! `LogToClean`, and KIP-354 for the maximum lag. The second log only competes for the cleaner. It has one clean batch,
+//! and a number of dirty batches with the same key.
 
 use super::batch::Batch;
 use super::bounds::Setting;
@@ -11,17 +11,17 @@ use super::labels::{Label, Trail};
 use super::log::Log;
 use super::round;
 
-/// The dirty part of a log's clean and dirty bytes; a batch counts as one.
+/// A log's dirty ratio. Sizes count batches instead of bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
-    /// What a round would read from F on.
+    /// The size of the segments that a round would map.
     pub dirty: u16,
-    /// That, and the segments that begin below F. A segment that F is inside of counts in both.
+    /// `dirty` plus the size of the segments that start below the first dirty offset. A segment can count in both.
     pub total: u16,
 }
 
 impl Share {
-    /// The log's, between F and U.
+    /// Returns the dirty ratio of `log`, for the first dirty offset `from` and the upper bound `bound`.
     #[must_use]
     pub fn of(log: &Log, from: u8, bound: u8) -> Self {
         Self::weighed(log, from, bound, |_| 1)
@@ -41,27 +41,26 @@ impl Share {
         Self { dirty, total: clean + dirty }
     }
 
-    /// The other log's, of which so many batches are dirty.
+    /// Returns the dirty ratio of the second log when it has `dirty` dirty batches.
     #[must_use]
     pub fn of_other(dirty: u8) -> Self {
         Self { dirty: dirty.into(), total: u16::from(dirty) + 1 }
     }
 
-    /// Whether it is above `min.cleanable.dirty.ratio`, in per cent.
+    /// Returns true if the ratio is strictly above `percent` per cent.
     #[must_use]
     pub fn is_above(self, percent: u8) -> bool {
         self.dirty * 100 > u16::from(percent) * self.total
     }
 
-    /// Whether a log with this share goes before one with that.
+    /// Returns true if this ratio is strictly higher than `that`.
     #[must_use]
     pub fn outdoes(self, that: Self) -> bool {
         self.dirty * that.total > that.dirty * self.total
     }
 }
 
-/// Whether the log is overdue: a closed segment that is not clean begins with a record older than
-/// `max.compaction.lag.ms`.
+/// Returns true if an inactive dirty segment starts with a record that is older than `max.compaction.lag.ms`.
 #[must_use]
 pub fn is_overdue(setting: &Setting, log: &Log, from: u8, clock: u8) -> bool {
     let Some(lag) = setting.bounds.max_lag else { return false };
@@ -69,7 +68,7 @@ pub fn is_overdue(setting: &Setting, log: &Log, from: u8, clock: u8) -> bool {
     closed.filter_map(|at| log.batches_of(at).next()).any(|first| log.written_at(first.base) + lag < clock)
 }
 
-/// Which row makes a log that has something to clean worth a round, if one does.
+/// Returns the label for the reason why the log is eligible for cleaning, or `None` if it is not eligible.
 #[must_use]
 pub fn worth(setting: &Setting, log: &Log, (from, bound): (u8, u8), clock: u8) -> Option<Label> {
     let share = Share::of(log, from, bound);
@@ -80,16 +79,16 @@ pub fn worth(setting: &Setting, log: &Log, (from, bound): (u8, u8), clock: u8) -
     }
 }
 
-/// The logs that the thread may take now: of logs with equal shares either.
+/// The logs that the cleaner may take next. Both flags are set if two eligible logs have the same dirty ratio.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turn {
-    /// The log.
+    /// True if the cleaner may take the modelled log.
     pub this: bool,
-    /// The other.
+    /// True if the cleaner may take the second log.
     pub other: bool,
 }
 
-/// Whose turn it is. That a log is overdue makes it worth a round, and gives it no precedence.
+/// Chooses the eligible log with the highest dirty ratio. An overdue log is eligible, but has no priority.
 #[must_use]
 pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
     let this = broker
@@ -109,15 +108,16 @@ pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
     }
 }
 
-/// Whether the other log can be written to.
+/// Returns true if the bounds allow another write to the second log.
 #[must_use]
 pub fn other_is_written(setting: &Setting, broker: &Broker) -> bool {
     broker.world.other < setting.bounds.other
         && setting.bounds.other_writes.is_none_or(|most| broker.world.other_writes < most)
 }
 
-/// Whether this log can be left as it is for ever: nothing is left to write, no time to pass, and the thread need not take
-/// it. The other log, where it is written without end, can be as dirty again each time that the thread chooses.
+/// Returns true if the log can stay uncleaned forever: no write or tick is left, and the cleaner cannot take it now.
+///
+/// With unlimited writes, the second log can be this dirty again at every choice. With limited writes, it must be idle.
 #[must_use]
 pub fn is_left_alone(setting: &Setting, broker: &Broker) -> bool {
     let bounds = &setting.bounds;
@@ -129,7 +129,7 @@ pub fn is_left_alone(setting: &Setting, broker: &Broker) -> bool {
         && (bounds.other_writes.is_none() || !turn.other && !other_is_written(setting, broker))
 }
 
-/// Whether a record between these offsets was written longer ago than somebody waits.
+/// Returns true if a batch in `from..bound` was written more than `patience` ticks ago.
 #[must_use]
 pub fn has_waited(setting: &Setting, broker: &Broker, from: u8, bound: u8) -> bool {
     let Some(patience) = setting.bounds.patience else { return false };

@@ -1,6 +1,7 @@
-//! What the actors say to each other, and what may happen at each of its own accord.
+//! The messages between actors, and the local events ([`Timer`]s) at each replica.
 //!
-//! Both enums name paths by their order: append variants, never insert them.
+//! Stored paths depend on the order of the variants of [`Msg`] and [`Timer`]. Append new variants, and never insert
+//! them.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,143 +9,144 @@ use super::batch::Batch;
 use super::history::Truth;
 use super::recovery::Moment;
 
-/// A message.
+/// A message between a replica and the consumer, or between the two replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Msg {
-    /// A consumer asks for what is at its position.
+    /// A consumer's fetch request.
     Fetch {
-        /// The position.
+        /// The fetch offset.
         from: u8,
     },
-    /// Its answer: one batch at most.
+    /// The response to a consumer's fetch, with at most one batch.
     Fetched {
-        /// What the consumer sees of the batch, if there is one: without what was aborted, without producer and horizon.
+        /// The records that the consumer receives, if any. Aborted records, the producer and the horizon are left out.
         batch: Option<Batch>,
-        /// The consumer's next position.
+        /// The consumer's next fetch offset.
         next: u8,
-        /// The end of what the consumer may see.
+        /// The last stable offset for a `read_committed` consumer, and the high watermark otherwise.
         end: u8,
-        /// What the clock showed.
+        /// The time at which the broker served the fetch.
         time: u8,
     },
-    /// A follower asks for what is at its log's end.
+    /// A follower's fetch request.
     Replicate {
-        /// The end.
+        /// The follower's log end offset.
         from: u8,
     },
-    /// Its answer: one batch at most, byte for byte.
+    /// The response to a follower's fetch, with at most one batch.
     Replicated {
-        /// The batch.
+        /// An exact copy of the leader's next batch, or `None` if the follower has caught up.
         batch: Option<Batch>,
         /// The leader's high watermark.
         high: u8,
-        /// Ghost: what the leader knows to be true.
+        /// Ghost state: the history of the leader's log.
         truth: Truth,
     },
-    /// The controller makes the receiver the leader. With it goes what the producers' clients know.
+    /// Makes the receiver the leader.
     Elect {
-        /// The producers' epochs.
+        /// The epochs that the producers' clients use. They move to the new leader with the clients.
         epochs: [u8; 2],
     },
 }
 
-/// An input of the log from outside, a step of its cleaner, or the clock. Clients of a log do not wait for each other, so
-/// the order in which their requests reach it is all that matters.
+/// A local event at a replica: a client request, a step of the cleaner, a clock tick or a fault.
+///
+/// Client requests need no messages, because only the order in which they reach the log matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
-    /// A batch of one record is appended, by a producer (from 1) or by the writer without an id (0).
+    /// A client appends a batch with one record.
     Write {
-        /// The producer.
+        /// The producer id, or 0 for the producer without an id.
         producer: u8,
-        /// The key.
+        /// The record's key.
         key: u8,
-        /// Whether the value is null.
+        /// True if the record is a tombstone.
         tombstone: bool,
     },
-    /// A plain batch of two records is appended, of the first two keys.
+    /// A client appends a non-transactional batch with two records, for keys 0 and 1.
     WritePair {
-        /// Whether the first value is null.
+        /// True if the first record is a tombstone.
         first: bool,
-        /// Whether the second is.
+        /// True if the second record is a tombstone.
         second: bool,
     },
-    /// A plain batch is appended whose record has no key.
+    /// A client appends a non-transactional record without a key.
     WriteUnkeyed,
-    /// A client appends a tombstone with a horizon that has passed.
+    /// A client appends a tombstone with a delete horizon that has already passed.
     WriteStamped {
-        /// The key.
+        /// The tombstone's key.
         key: u8,
     },
-    /// A marker is appended.
+    /// A marker ends a producer's transaction.
     End {
-        /// The producer.
+        /// The producer id.
         producer: u8,
-        /// Whether the transaction committed.
+        /// True for a COMMIT marker, false for an ABORT marker.
         commit: bool,
     },
-    /// The active segment is closed.
+    /// The log rolls a new active segment.
     Roll,
-    /// The high watermark reaches the log's end.
+    /// The high watermark advances to the log end offset.
     RaiseHigh,
-    /// The clock goes on.
+    /// The clock advances by one tick.
     Tick,
-    /// A whole round.
+    /// The cleaner runs a whole round in one step.
     Clean {
-        /// How many entries its map holds.
+        /// The number of keys that the offset map holds.
         entries: u8,
     },
-    /// A round begins: the clock is sampled, the bounds are chosen.
+    /// The cleaner starts a round: it reads the clock and chooses the range to clean.
     StartRound,
-    /// The round's map is built.
+    /// The cleaner builds the round's offset map.
     BuildMap {
-        /// How many entries it holds.
+        /// The number of keys that the offset map holds.
         entries: u8,
     },
-    /// The next group is rewritten and swapped in.
+    /// The cleaner rewrites the next group of segments and swaps it in.
     CleanGroup,
-    /// The checkpoint is written.
+    /// The cleaner writes its checkpoint, which ends the round.
     FinishRound,
-    /// The round is aborted.
+    /// The round is aborted without writing the checkpoint.
     AbortRound,
-    /// The broker crashes, and starts again.
+    /// The broker crashes and recovers.
     Crash {
-        /// How far a swap had come.
+        /// The last file operation of the swap that completed before the crash.
         moment: Moment,
-        /// Whether the snapshots of producers are lost.
+        /// True if the producer snapshots are lost, so that recovery replays the log.
         replays: bool,
     },
-    /// The log is truncated to this offset, as a follower's is.
+    /// The log is truncated, as when a follower diverges from its leader.
     Truncate {
-        /// The new end.
+        /// The new log end offset.
         to: u8,
     },
-    /// The broker crashes and loses the log from this offset on.
+    /// The broker crashes and loses the end of its log.
     Lose {
-        /// The new end.
+        /// The first offset that is lost.
         to: u8,
     },
-    /// The topic's policy changes, from compact to delete or back.
+    /// `cleanup.policy` changes from `compact` to `delete`, or back.
     SwitchPolicy,
-    /// `delete.retention.ms` changes.
+    /// `delete.retention.ms` changes to the value of the `altered` bound.
     Alter,
-    /// The cleaner's checkpoint is lost.
+    /// The cleaner's checkpoint file is lost.
     Forget,
-    /// A producer is forgotten.
+    /// An idle producer expires, and the log drops its state.
     Expire {
-        /// The producer.
+        /// The producer id.
         producer: u8,
     },
-    /// The oldest segment is deleted, by retention.
+    /// Retention deletes the oldest segment.
     DeleteOldest,
-    /// The leader, whose follower has everything, goes: the follower becomes leader.
+    /// The leader hands over to its follower, which has caught up.
     Resign,
-    /// `DeleteRecords`: the log starts at this offset, wherever in a segment that lies.
+    /// A `DeleteRecords` request advances the log start offset, possibly into the middle of a segment.
     DeleteRecords {
-        /// The new start.
+        /// The new log start offset.
         to: u8,
     },
-    /// A batch is appended to the other log, and its segment is closed.
+    /// A client appends a batch to the second log, which then rolls its segment.
     WriteOther,
-    /// The cleaner's thread takes the other log, and cleans all of it.
+    /// The cleaner cleans the whole second log.
     CleanOther,
 }

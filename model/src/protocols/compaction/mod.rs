@@ -1,4 +1,4 @@
-//! Delete horizons in log compaction (KIP-534): how long a tombstone, and a transaction's marker, stay in a compacted log.
+//! A model of log compaction, and of the delete horizons that decide when tombstones and markers are removed (KIP-534).
 //!
 //! # The problem
 //!
@@ -67,7 +67,7 @@
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
 )]
-#![allow(clippy::doc_markdown, reason = "a label's text is its documentation, and says Kafka's names as people do")]
+#![allow(clippy::doc_markdown, reason = "comments double as user-facing text, which has no backticks")]
 
 pub mod actors;
 pub mod batch;
@@ -102,17 +102,17 @@ use self::labels::Trail;
 pub use self::setting::{bounds, mutant};
 use crate::engine::world::{Action, ActionOf, WorldState};
 
-/// The protocol under one configuration.
+/// The compaction model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Compaction {
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
 
 impl Compaction {
-    /// The protocol under `setting`.
+    /// Creates the model with one actor per replica, and one for the consumer if the bounds have one.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
         let mut parts: Vec<_> = (0..setting.bounds.replicas).map(Part::Broker).collect();
@@ -123,13 +123,13 @@ impl Compaction {
         Self { setting, actors, unconditional: false }
     }
 
-    /// Which actor has the index `id`.
+    /// Returns the replica or consumer that has the actor index `id`.
     #[must_use]
     pub fn part(&self, id: u8) -> Part {
         self.actors[usize::from(id)].part
     }
 
-    /// What a step made a replica do: the step is taken again. `None` where no replica takes part.
+    /// Runs `action` on a copy of its replica and returns the outputs. Returns `None` if no replica handles the action.
     #[must_use]
     pub fn effect(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Option<Effect> {
         let broker = |id: u8| match (id, &before.actors.other) {
@@ -144,7 +144,7 @@ impl Compaction {
         }
     }
 
-    /// The rows that a step went through.
+    /// Returns the coverage labels that `action` reaches from the state `before`.
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
         self.effect(before, action).map_or_else(Trail::default, |effect| effect.trail)

@@ -17,35 +17,35 @@ use super::round::Round;
 
 /// The properties about steps, by their place in `properties::CLAIMS`.
 pub mod bit {
-    /// S1.
+    /// `latest-value-kept`: a key's latest committed value was removed.
     pub const S1: u32 = 1;
-    /// S3.
+    /// `consumer-sees-deletion`: a consumer missed a tombstone within the retention minus the round's duration.
     pub const S3: u32 = 1 << 2;
-    /// S3'.
+    /// `deletion-visible-full-time`: a consumer missed a tombstone within the full retention.
     pub const S3_FULL: u32 = 1 << 3;
-    /// S4.
+    /// `records-unaltered`: the cleaner added, changed or reordered records.
     pub const S4: u32 = 1 << 4;
-    /// S5.
+    /// `horizon-never-changes`: a batch with records got a different delete horizon.
     pub const S5: u32 = 1 << 5;
-    /// S6.
+    /// `no-early-horizon`: a tombstone got its delete horizon before it was mapped.
     pub const S6: u32 = 1 << 6;
-    /// S7.
+    /// `delete-retention-honoured`: a tombstone or a marker was removed too early.
     pub const S7: u32 = 1 << 7;
-    /// S12.
+    /// `cleaner-below-lso`: a round's range went past the last stable offset.
     pub const S12: u32 = 1 << 12;
-    /// S14.
+    /// `superseded-before-horizon`: a new delete horizon became visible while a superseded record remained below it.
     pub const S14: u32 = 1 << 14;
-    /// S15.
+    /// `swap-survives-crash`: the old segments that survived a crash were not a suffix of their group.
     pub const S15: u32 = 1 << 15;
-    /// L1.
+    /// `superseded-records-removed`: a round kept a superseded record or an unneeded empty batch.
     pub const L1: u32 = 1 << 20;
-    /// L2.
+    /// `tombstone-removed`: a round kept a tombstone after its deadline.
     pub const L2: u32 = 1 << 21;
-    /// L3.
+    /// `aborted-records-removed`: a round kept aborted records.
     pub const L3: u32 = 1 << 22;
-    /// L4.
+    /// `marker-removed`: a round kept a marker after its deadline.
     pub const L4: u32 = 1 << 23;
-    /// L5.
+    /// `cleaner-advances`: a round failed or made no progress.
     pub const L5: u32 = 1 << 24;
 }
 
@@ -169,7 +169,8 @@ impl Pass<'_> {
     }
 }
 
-/// S4, S14 and the headers of L1, when a group has been swapped in.
+/// Returns the violations in a group that was just swapped in: altered records (S4), superseded records below a new
+/// delete horizon (S14), and unneeded empty batches (L1).
 #[must_use]
 pub fn swapped(truth: &Truth, before: &Log, after: &Log, output: &Output, round: &Round) -> u32 {
     let mut wrong = 0;
@@ -219,7 +220,7 @@ fn is_superseded(round: &Round, offset: u8, key: u8) -> bool {
     newer != NONE && offset < newer
 }
 
-/// L1 and L5, when a round ends.
+/// Returns the violations at the end of a round: superseded records that remain (L1), and a lack of progress (L5).
 #[must_use]
 pub fn finished(log: &Log, round: &Round) -> u32 {
     let mut wrong = 0;

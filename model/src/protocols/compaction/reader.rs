@@ -1,7 +1,7 @@
-//! A consumer that reads the log once, batch by batch, as slowly as it likes (3.5, 6.4).
+//! A consumer that reads the log once, one batch at a time and at any speed (`docs/compaction.md` 6.4).
 //!
-//! Its fetch is on the way all the time; when it is answered decides how fast it reads. An answer on the way is a read of a
-//! file that may be replaced meanwhile.
+//! The consumer always has a fetch or its response in flight, so the delivery order determines its speed. A response in
+//! flight models a read from a segment file that the cleaner may replace meanwhile.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,23 +9,23 @@ use super::batch::NONE;
 use super::bounds::MAX_KEYS;
 use super::message::Msg;
 
-/// What a consumer has last read of a key: the offset plus 1 (0 for nothing, or for a tombstone), and when.
+/// The last value that the consumer has read for one key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct View {
-    /// The value's offset plus 1.
+    /// The value's offset plus 1. It is 0 if the consumer has read no value, or has read a tombstone since.
     pub offset: u8,
-    /// When it was read.
+    /// The time at which the broker served the value.
     pub time: u8,
 }
 
-/// A consumer.
+/// The consumer's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Reader {
-    /// Its position.
+    /// The next offset to fetch.
     pub at: u8,
-    /// Where it stops: the end of the log when it began; [`NONE`] before.
+    /// The offset at which the consumer stops: the end offset in its first response, or [`NONE`] before that.
     pub target: u8,
-    /// What it knows of each key.
+    /// The last value read for each key.
     pub view: [View; MAX_KEYS],
 }
 
@@ -36,7 +36,7 @@ impl Default for Reader {
 }
 
 impl Reader {
-    /// An answer arrives. Returns the next fetch, if there is one.
+    /// Handles a fetch response. Returns the next fetch, or `None` once the consumer has reached its target.
     pub fn receive(&mut self, msg: Msg) -> Option<Msg> {
         let Msg::Fetched { batch, next, end, time } = msg else { return None };
         if self.target == NONE {
@@ -49,7 +49,7 @@ impl Reader {
         self.at = next;
         let done = self.at >= self.target;
         if done {
-            // It asks for nothing any more, and nothing is asked of it.
+            // No property depends on a finished consumer, so clearing its values merges equivalent states.
             *self = Self { at: self.target, target: self.target, view: [View::default(); MAX_KEYS] };
         }
         (!done).then_some(Msg::Fetch { from: self.at })

@@ -1,6 +1,7 @@
-//! The recopy of a group of segments: tables A, B and C (2.5, 2.6), and the swap (2.7).
+//! Rewrites a group of segments and swaps it in (`docs/compaction.md` 2.6, tables A, B and C).
 //!
-//! `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and `MemoryRecords#filterTo` in Kafka.
+//! See Kafka's `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and
+//! `MemoryRecords#filterTo`. To *stamp* a batch is to set its delete horizon.
 
 use fencepost_fixtures::variants::{HorizonRule, LastOfRound, RemovalRule, StampRule};
 use smallvec::SmallVec;
@@ -14,69 +15,69 @@ use super::mutant::Mutant;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
 
-/// What decides about a batch, beside the batch.
+/// The inputs for rewriting one group of segments.
 #[derive(Clone, Copy, Debug)]
 pub struct Pass<'a> {
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: &'a Setting,
-    /// The log as it is.
+    /// The log before the group is swapped in.
     pub log: &'a Log,
-    /// The round.
+    /// The round in progress, with its start time and offset map.
     pub round: &'a Round,
-    /// What really happened.
+    /// Ghost state: the log's history, which only the monitor reads.
     pub truth: &'a Truth,
-    /// `delete.retention.ms` as it is now.
+    /// The current `delete.retention.ms`, in ticks.
     pub retention: u8,
-    /// The end of the other replica's log, as far as this one waits for it.
+    /// The follower's log end offset, or [`NONE`] if this replica has no follower to wait for.
     pub replicated: u8,
-    /// The pairs of first dirty offset and time that the rejected checkpoint designs keep.
+    /// The checkpoint file of the rejected checkpoint designs, as pairs of first dirty offset and cleaning time.
     pub pairs: &'a [(u8, u8)],
 }
 
-/// A group as it was rewritten.
+/// The cleaned segment that replaces a group of source segments.
 #[derive(Clone, Debug, Default)]
 pub struct Output {
-    /// The batches that are left.
+    /// The retained batches, in offset order.
     pub batches: SmallVec<[Batch; 8]>,
-    /// The entries of its transaction index.
+    /// The cleaned segment's transaction index.
     pub entries: SmallVec<[Entry; 3]>,
-    /// The base of its first source, and its own.
+    /// The cleaned segment's base offset, which is that of the first source segment.
     pub base: u8,
-    /// The base of the segment after its last source.
+    /// The base offset of the segment that follows the group.
     pub end: u8,
-    /// The modification time of its last source.
+    /// The modification time of the last source segment.
     pub mtime: u8,
-    /// The bases of its sources.
+    /// The base offsets of the source segments.
     pub sources: SmallVec<[u8; 6]>,
-    /// The properties about steps that the recopy violates.
+    /// Ghost state: the properties that the rewrite violated, one bit each.
     pub wrong: u32,
-    /// Markers that were removed or emptied, by producer: offset plus 1.
+    /// Ghost state: for each producer, the offset plus 1 of the last marker that was removed or emptied, or 0.
     pub ended: [u8; MAX_PRODUCERS],
-    /// Whether a slip makes the cleaner give up.
+    /// True if a mutant made the cleaner fail.
     pub failed: bool,
 }
 
-/// Whether something has stayed long enough.
+/// The retention status of a tombstone or a marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Age {
-    /// Nobody knows yet: it has no horizon.
+    /// The batch has no delete horizon, so the retention has not started.
     Unstamped,
-    /// Not yet.
+    /// The record must be kept for now.
     Before,
-    /// Yes.
+    /// The retention is over, so the record can be removed.
     Over,
 }
 
-/// What the segment gives to the decisions about its batches.
+/// The facts about a source segment that the decisions on its batches need.
 #[derive(Clone, Copy, Debug)]
 struct Source<'a> {
     mtime: u8,
-    /// The producers when the group began.
+    /// The producer state when the cleaner started on the group.
     producers: &'a [Producer; MAX_PRODUCERS],
 }
 
 impl Pass<'_> {
-    /// Rewrites the group that is next. `tracker` goes through the whole round.
+    /// Rewrites the round's next group of segments. The same `tracker` must be passed for all groups of a round.
     #[must_use]
     pub fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let Self { setting, log, round, .. } = *self;
@@ -85,6 +86,7 @@ impl Pass<'_> {
         let producers = log.producers;
         let mut output = Output { base: log.segments[first].base, ..Output::default() };
         if mutant == Mutant::TrackerPerGroup {
+            // Mutant: the tracker forgets earlier groups' data, so a marker can expire before its data (KAFKA-8351).
             *tracker = Tracker::default();
         }
         let mut taken = 0;
@@ -103,6 +105,7 @@ impl Pass<'_> {
             let mut queue = self.aborted_in(segment.base, output.end);
             self.filter(at, &source, tracker, &mut queue, &mut output, trail);
             if mutant == Mutant::FilteredTwice {
+                // Mutant: the segment is filtered again without rewinding the tracker (KAFKA-20036).
                 output.batches.truncate(kept);
                 self.filter(at, &source, tracker, &mut queue, &mut output, trail);
                 // The second pass can pair a marker with a later segment's transaction, which is not indexed here.
@@ -113,6 +116,7 @@ impl Pass<'_> {
             tracker.meet(&mut queue, output.end, trail);
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
+            // Mutant: the cleaner cannot write a segment's output if it has only empty batches (KAFKA-7385).
             output.failed |= mutant == Mutant::EmptyOutputFails && headers_alone;
         }
         trail.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
@@ -124,12 +128,14 @@ impl Pass<'_> {
     /// The aborted transactions that overlap a segment.
     fn aborted_in(&self, base: u8, end: u8) -> Waiting {
         let mutant = self.setting.mutant;
+        // The whole segment is rewritten, so its unmapped part needs its aborted transactions too.
+        // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
         let upper = if mutant == Mutant::IndexOfMapped { end.min(self.round.cleaned_to) } else { end };
         let index = self.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
         waiting(index.filter(|entry| entry.last >= base.max(self.log.start) && entry.first < upper))
     }
 
-    /// Rewrites one segment.
+    /// Rewrites the source segment with the index `at`, and appends the retained batches to `output`.
     fn filter(
         &self,
         at: usize,
@@ -143,12 +149,14 @@ impl Pass<'_> {
         let mutant = setting.mutant;
         let mut entries = SmallVec::new();
         for batch in log.batches_of(at) {
+            // Mutant: the cleaner reads the record of an empty control batch, and fails (KAFKA-7467).
             output.failed |= mutant == Mutant::EmptiedMarkerFails && batch.is_control() && batch.is_empty();
             let discard = tracker.see(mutant, queue, batch, &mut entries, trail);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
                 self.marker(*batch, discard, source, output, trail)
             } else if aborted && mutant == Mutant::AbortedStamped {
+                // Mutant: aborted data gets a delete horizon instead of being removed.
                 let mut stamped = *batch;
                 if stamped.horizon == 0 {
                     stamped.horizon = round.now + self.retention;
@@ -164,19 +172,22 @@ impl Pass<'_> {
                 output.batches.push(left);
             }
         }
+        // Mutant: `IndexNotCopied` leaves the cleaned segment without a transaction index.
         if mutant != Mutant::IndexNotCopied && !entries.is_empty() {
             output.entries.extend_from_slice(&entries);
         }
     }
 
-    /// A1.
+    /// Removes the records of an aborted batch at once, because no `read_committed` consumer may see them. Keeps the
+    /// header if needed.
     fn aborted(&self, batch: Batch, source: &Source<'_>, trail: &mut Trail) -> Option<Batch> {
         let kept = self.keeps_header(&batch, source, trail);
         trail.mark(if kept { Label::A1Header } else { Label::A1Gone });
         kept.then(|| batch.emptied())
     }
 
-    /// A2, with Table B for each record and Table C for the batch.
+    /// Filters a data batch that is not aborted. Returns the remaining batch, or `None` if not even its header is
+    /// needed.
     fn data(&self, batch: Batch, source: &Source<'_>, output: &mut Output, trail: &mut Trail) -> Option<Batch> {
         let mut left = batch;
         for (at, record) in batch.records() {
@@ -193,8 +204,8 @@ impl Pass<'_> {
         Some(self.written(&batch, left, output, trail))
     }
 
-    /// Table B, in its order.
-    #[allow(clippy::too_many_arguments, reason = "the table's columns")]
+    /// Returns true if the cleaner must keep a data record (`Cleaner#shouldRetainRecord`, table B).
+    #[allow(clippy::too_many_arguments, reason = "they are the inputs of the decision table")]
     fn retains(
         &self,
         batch: &Batch,
@@ -208,27 +219,35 @@ impl Pass<'_> {
         let Self { setting, round, .. } = *self;
         let age = |trail: &mut Trail| self.age(setting.rules.tombstones, batch.horizon, offset, source, trail);
         if offset >= round.cleaned_to {
+            // The map does not cover this record. Older records of its key remain, so even an expired tombstone must
+            // stay.
             let over = tombstone && age(&mut Trail::default()) == Age::Over;
             trail.mark(if over { Label::B1Expired } else { Label::B1 });
             return true;
         }
         if key == UNKEYED {
+            // A record without a key is invalid in a compacted log.
             trail.mark(Label::B2);
             return false;
         }
         let newer = round.map[usize::from(key)];
         if newer != NONE && newer > offset {
+            // A newer record replaces this one. A consumer will read that record, so a tombstone need not wait either.
             trail.mark(if tombstone { Label::B3Tombstone } else { Label::B3 });
             return false;
         }
         if !tombstone {
+            // This is the key's latest value in the mapped range.
             trail.mark(Label::B4);
             return true;
         }
         if setting.mutant == Mutant::TombstonesAtOnce {
+            // Mutant: the tombstone gets no retention, so a consumer that read the old value can miss the deletion.
             self.note_removal(batch, output);
             return false;
         }
+        // A consumer may have read the deleted value, so the tombstone stays until its horizon to give it time to get
+        // here.
         match age(trail) {
             Age::Unstamped => trail.mark(Label::B5),
             Age::Before => trail.mark(Label::B6),
@@ -241,18 +260,37 @@ impl Pass<'_> {
         true
     }
 
-    /// Table C, for a batch of which something is left.
+    /// Sets the delete horizon of a data batch if it needs one (table C). `left` is `batch` with only its retained
+    /// records.
+    ///
+    /// ```text
+    /// offset         0    1       2       delete.retention.ms = 2
+    /// as written     k=v  k=null  l=v
+    /// round at t=1        k=null  l=v     the tombstone gets horizon 3
+    /// round at t=2        k=null  l=v
+    /// round at t=3                l=v     the horizon has been reached
+    /// ```
     fn written(&self, batch: &Batch, mut left: Batch, output: &mut Output, trail: &mut Trail) -> Batch {
         let Self { setting, round, .. } = *self;
         let rules = &setting.rules;
         let all = left.image()[4] == batch.image()[4];
+        // A batch is stamped only once. Otherwise frequent rounds would postpone its horizon forever.
+        // Mutant: `HorizonRenewed` stamps it in every round.
         let renewed = setting.mutant == Mutant::HorizonRenewed;
         if left.has_tombstone() && (batch.horizon == 0 || batch.horizon == CLIENT_BIT || renewed) {
             let stamps = match (rules.tombstones, rules.stamp) {
+                // Kafka stamps every retained tombstone. If it is not mapped yet, its retention starts while consumers
+                // can still read the old value (finding N1).
                 (HorizonRule::BatchHeader, StampRule::Retained) => true,
+                // A mapped tombstone is stamped by the same round that removes the old value.
                 (HorizonRule::BatchHeader, StampRule::Mapped) => batch.last() < round.cleaned_to,
+                // The old value was gone before this round started, so a slow round cannot shorten the retention
+                // (finding N3).
                 (HorizonRule::BatchHeader, StampRule::Clean) => batch.last() < round.from,
+                // This rejected design stamps tombstones up to the first dirty offset, and adds the retention when it
+                // checks them.
                 (HorizonRule::RecordHeader, _) => batch.last() <= round.from,
+                // The other designs store no time in the batch.
                 _ => false,
             };
             if stamps {
@@ -276,7 +314,15 @@ impl Pass<'_> {
         left
     }
 
-    /// A3 to A7.
+    /// Decides what remains of a marker (table A, rows A3 to A7). `discard` is true if none of its transaction's data
+    /// was seen.
+    ///
+    /// ```text
+    /// as written           data  ABORT
+    /// first round                ABORT     the data is removed
+    /// second round               ABORT     no data is seen, so the marker gets its horizon
+    /// round at the horizon                 the marker is removed, or emptied if its header is needed
+    /// ```
     fn marker(
         &self,
         batch: Batch,
@@ -289,8 +335,9 @@ impl Pass<'_> {
         let commit = batch.kind() == Kind::Commit;
         let slot = MAX_KEYS + usize::from(!commit);
         let by_key = match setting.mutant {
-            // The key of the first user key has the bytes of a COMMIT's.
+            // Mutant: markers are looked up in the offset map, and key 0 has the bytes of a COMMIT's key (KAFKA-14055).
             Mutant::MarkersByKey if commit => round.map[0],
+            // Mutant: markers are mapped by type, so a later marker supersedes an earlier one.
             Mutant::MarkersMapped => round.map[slot],
             _ => NONE,
         };
@@ -299,12 +346,14 @@ impl Pass<'_> {
             return None;
         }
         if batch.is_empty() {
+            // An earlier round already emptied this marker, so it stays only as long as its header is needed.
             let kept = self.keeps_header(&batch, source, trail);
             trail.mark(if kept { Label::A7Header } else { Label::A7Gone });
             return kept.then_some(batch);
         }
         let at_once = setting.mutant == Mutant::MarkersAtOnce;
-        // A mapped marker is treated like a value, so only a newer marker removes it.
+        // While any of its data remains, the marker is the only record of the transaction's outcome, so it must stay.
+        // Mutant: `MarkersAtOnce` ignores the data. `MarkersMapped` keeps a marker until a newer one supersedes it.
         if (!discard && !at_once) || setting.mutant == Mutant::MarkersMapped {
             trail.mark(Label::A3);
             return Some(batch);
@@ -313,10 +362,13 @@ impl Pass<'_> {
         let age = self.age(setting.rules.markers, batch.horizon, batch.base, source, trail);
         match age {
             _ if at_once => {
+                // Mutant: the first round that reads the marker removes it.
                 self.note_removal(&batch, output);
                 return None;
             }
             Age::Unstamped => {
+                // The data is gone, but a consumer may have read it earlier and still needs the outcome. The retention
+                // starts now.
                 trail.mark(Label::A4);
                 let dataless = batch.due == 0 && self.is_first_of(&batch);
                 if dataless {
@@ -326,6 +378,7 @@ impl Pass<'_> {
             }
             Age::Before => trail.mark(Label::A5),
             Age::Over => {
+                // Consumers have had the whole retention to reach the marker.
                 let kept = self.keeps_header(&batch, source, trail);
                 trail.mark(if kept { Label::A6Header } else { Label::A6Gone });
                 trail.mark(if commit { Label::CommitExpired } else { Label::AbortExpired });
@@ -341,17 +394,19 @@ impl Pass<'_> {
         Some(left)
     }
 
-    /// Whether the producer has no data batch below the marker in the log as it is.
+    /// Returns true if the log has no transactional data from the marker's producer below the marker.
     fn is_first_of(&self, marker: &Batch) -> bool {
         !self.log.batches.iter().any(|batch| {
             batch.base < marker.base && batch.producer() == marker.producer() && batch.is_transactional_data()
         })
     }
 
-    /// Whether what carries this horizon may go.
+    /// Returns the retention status of the tombstone or marker at `offset`, under the design `rule`.
     fn age(&self, rule: HorizonRule, horizon: u8, offset: u8, source: &Source<'_>, trail: &mut Trail) -> Age {
         let Self { setting, round, retention, .. } = *self;
         let before = |end: u8| {
+            // Kafka removes a record in a round that starts exactly at its horizon.
+            // Mutant: `StaysAtHorizon` keeps it in that round.
             if setting.mutant == Mutant::StaysAtHorizon { round.now <= end } else { round.now < end }
         };
         let age = match rule {
@@ -361,31 +416,39 @@ impl Pass<'_> {
             HorizonRule::RecordHeader if before(horizon + retention) => Age::Before,
             HorizonRule::BatchHeader | HorizonRule::RecordHeader => Age::Over,
             HorizonRule::SegmentMtime => {
-                // Where no segment is clean, everything is younger than the horizon.
+                // Before KIP-534, a record expired once the last clean segment was a whole retention newer than the
+                // record's own segment. Nothing expires while no segment is clean.
                 let stays = round.clean_mtime == 0 || source.mtime + retention > round.clean_mtime;
                 trail.mark(if stays { Label::FileAge } else { Label::FileAgeOver });
                 if stays { Age::Before } else { Age::Over }
             }
             HorizonRule::CheckpointPair | HorizonRule::CheckpointList => {
+                // The retention counts from the first recorded round that cleaned past the record.
                 match self.pairs.iter().find(|(first_dirty, _)| *first_dirty > offset) {
                     Some((_, cleaned)) if !before(cleaned + retention) => Age::Over,
                     _ => Age::Before,
                 }
             }
         };
+        // A follower that never fetches the record would keep the deleted key or the open transaction. The fix waits
+        // for it.
         let waits = setting.rules.removal == RemovalRule::Replicated && self.replicated <= offset;
         if age == Age::Over && waits { Age::Before } else { age }
     }
 
-    /// Whether the batch stays as a header when nothing else is left of it.
+    /// Returns true if a batch without remaining records must stay in the log as an empty header.
     fn keeps_header(&self, batch: &Batch, source: &Source<'_>, trail: &mut Trail) -> bool {
         let Self { setting, log, round, .. } = *self;
         let producer = match batch.producer() {
             0 => None,
             producer => Some(&source.producers[usize::from(producer - 1)]).filter(|producer| producer.exists),
         };
+        // Brokers rebuild producer state from the log. They need the producer's last data batch for its sequence number
+        // or, if its epoch has no data, a marker for the epoch.
         let last_of_producer = producer.is_some_and(|producer| match setting.mutant {
+            // Mutant: the producer's last batch is removed like any other (KAFKA-5490).
             Mutant::ProducerNotKept => false,
+            // Mutant: every data batch counts as the producer's last, so its header stays (KAFKA-8335).
             Mutant::ProducerBySequence => !batch.is_control(),
             _ if producer.last_data != NONE => batch.last() == producer.last_data,
             _ => batch.is_control() && batch.epoch == producer.epoch,
@@ -394,6 +457,8 @@ impl Pass<'_> {
             let marker = batch.is_control();
             trail.mark(if marker { Label::LastOfProducerMarker } else { Label::LastOfProducerData });
         }
+        // A replica takes its log end offset from the last batch that it fetches, so the batch at the end must stay.
+        // Mutant: `LastNotKept` removes it (KAFKA-17076).
         let last_of_round = setting.mutant != Mutant::LastNotKept
             && match setting.rules.last_of_round {
                 LastOfRound::Off => false,
@@ -407,7 +472,7 @@ impl Pass<'_> {
     }
 }
 
-/// Puts a rewritten group in the place of its sources.
+/// Replaces a group's source segments and their index entries with the cleaned segment.
 pub fn swap(log: &mut Log, output: &Output) {
     let inside = |offset: u8| output.base <= offset && offset < output.end;
     let at = log.batches.partition_point(|batch| batch.base < output.base);

@@ -1,7 +1,7 @@
-//! A crash within a swap, and what the log is when it is loaded again (2.8): `LogLoader`.
+//! Recovery from a crash during a segment swap (`docs/compaction.md` 2.8, `LogLoader`).
 //!
-//! A crash ends what was in memory, so that nothing else can happen between the file operations of a swap that the crash
-//! does not end too: the crash and the recovery are one step, by the last file operation that was done.
+//! A swap's intermediate files only matter if the broker crashes. The model therefore treats the crash and the recovery
+//! as one step, which names the last file operation that completed.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -12,30 +12,32 @@ use super::log::Log;
 use super::mutant::Mutant;
 use super::recopy::{Output, swap};
 
-/// How far a swap had come when the broker crashed.
+/// The progress of a segment swap at the time of a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Moment {
-    /// No group was being written.
+    /// No swap was in progress.
     Between,
-    /// The `.cleaned` files are there, not all of them renamed.
+    /// The `.cleaned` files were written, and at least one still had that suffix.
     Cleaned,
-    /// They are renamed to `.swap`; no old file was touched.
+    /// All new files were renamed to `.swap`, and the old segments were untouched.
     SwapNamed,
-    /// The first old file is renamed to `.deleted`.
+    /// The first old segment was renamed to `.deleted`.
     FirstDeleted,
-    /// All old files are.
+    /// All old segments were renamed to `.deleted`.
     AllDeleted,
-    /// The `.swap` files have their final names.
+    /// The `.swap` files were renamed to their final names.
     Renamed,
 }
 
 impl Moment {
-    /// The moments within a swap.
+    /// All moments at which a swap is in progress.
     pub const WITHIN: [Self; 5] = [Self::Cleaned, Self::SwapNamed, Self::FirstDeleted, Self::AllDeleted, Self::Renamed];
 }
 
-/// What the log is after a crash at `moment` of the swap of `output`. Returns whether S15 holds: the group is the old one,
-/// or the new one, or the new one and a suffix of the old segments.
+/// Changes `log` to the result of recovering from a crash at `moment`, while `output` was being swapped in.
+///
+/// Returns true if `swap-survives-crash` (S15) holds: the group is now the old segments, the new segment, or the new
+/// segment followed by a suffix of the old ones.
 #[must_use]
 pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, trail: &mut Trail) -> bool {
     let old = log.clone();
@@ -50,7 +52,8 @@ pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, t
         Moment::Renamed => trail.mark(Label::CrashRenamed),
     }
     swap(log, output);
-    // The swap file's end is told by its content. What lies wholly above it and is still there is not deleted.
+    // Recovery infers the swap file's range from its batches. Old segments above that range survive unless already
+    // renamed.
     let content_end = output.batches.last().map_or(output.base, Batch::next);
     let deleted = match moment {
         Moment::FirstDeleted => 1,
@@ -59,6 +62,7 @@ pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, t
     };
     let above = |base: &&u8| **base >= content_end && **base != output.base;
     let back: SmallVec<[u8; 6]> = if mutant == Mutant::GroupsDescend {
+        // Mutant: old segments are renamed newest first, so a value can survive while its later tombstone does not.
         let there = output.sources.len() - deleted;
         output.sources.iter().take(there).filter(above).copied().collect()
     } else {

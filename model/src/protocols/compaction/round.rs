@@ -1,6 +1,7 @@
-//! A round up to the offset map: whether the log is worth one, between which offsets, and what is mapped (2.1 to 2.4).
+//! The first half of a cleaning round: choosing the range to clean and building the offset map
+//! (`docs/compaction.md` 2.2).
 //!
-//! `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` and `Cleaner#buildOffsetMap` in Kafka.
+//! See Kafka's `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` and `Cleaner#buildOffsetMap`.
 
 use fencepost_fixtures::variants::{AbortedRule, HorizonRule, Worth};
 use serde::{Deserialize, Serialize};
@@ -14,46 +15,47 @@ use super::log_selection;
 use super::mutant::Mutant;
 use super::transactions::{Tracker, waiting};
 
-/// Keys of records, and where a slip maps markers, a key for each kind.
+/// The size of [`Round::map`]: one slot per key, and one per marker type for the mutant that maps markers.
 pub const MAP_SLOTS: usize = MAX_KEYS + 2;
 
-/// A round that has begun.
+/// A cleaning round in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Round {
-    /// The one clock sample that decides all horizons.
+    /// The time at which the round started. The round uses it to set and to check all delete horizons.
     pub now: u8,
-    /// F, the first dirty offset.
+    /// The first dirty offset, at which mapping starts.
     pub from: u8,
-    /// U, the bound.
+    /// The upper bound: the segment boundary at which the round must stop.
     pub bound: u8,
-    /// E, the offset after the last that was mapped; [`NONE`] before the map is built.
+    /// The offset after the last mapped one, or [`NONE`] until the map is built. It becomes the next first dirty
+    /// offset.
     pub cleaned_to: u8,
-    /// The newest offset of each key, or [`NONE`].
+    /// The offset map: each key's latest offset in the mapped range, or [`NONE`].
     pub map: [u8; MAP_SLOTS],
-    /// The base of the segment with which the next group begins.
+    /// The base offset of the next group of segments to rewrite.
     pub next: u8,
-    /// The first segment's base when the map was built.
+    /// The base offset of the log's first segment when the map was built.
     pub first: u8,
-    /// The transactions that still have data.
+    /// Tracks which transactions have data in the groups rewritten so far.
     pub tracker: Tracker,
-    /// The modification time of the last segment that begins below F, 0 where there is none (4.1).
+    /// The modification time of the last segment that starts below `from`, or 0. Only the rule before KIP-534 uses it.
     pub clean_mtime: u8,
 }
 
 impl Round {
-    /// Whether the map was built.
+    /// Returns true once the offset map is built.
     #[must_use]
     pub fn is_mapped(&self) -> bool {
         self.cleaned_to != NONE
     }
 
-    /// Whether a group is left to clean.
+    /// Returns true if the map is built and a group of segments is still to be rewritten.
     #[must_use]
     pub fn has_group(&self) -> bool {
         self.is_mapped() && self.next < self.cleaned_to
     }
 
-    /// Bytes that identify it.
+    /// Appends bytes that identify the round.
     pub fn image(&self, out: &mut SmallVec<[u8; 320]>) {
         out.extend([self.now, self.from, self.bound, self.cleaned_to, self.next, self.first, self.clean_mtime]);
         out.extend(self.map);
@@ -61,11 +63,12 @@ impl Round {
     }
 }
 
-/// F and U (2.2).
+/// Returns the first dirty offset and the upper bound of the next round (`docs/compaction.md` 2.2).
 #[must_use]
 pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> (u8, u8) {
     let from = match log.checkpoint {
         NONE => log.start,
+        // Mutant: a checkpoint outside the log is used instead of being reset to the log start (KAFKA-8724).
         checkpoint if setting.mutant == Mutant::CheckpointNotReset => checkpoint,
         checkpoint if checkpoint < log.start => {
             trail.mark(Label::CheckpointBelowStart);
@@ -77,6 +80,8 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
         }
         checkpoint => checkpoint,
     };
+    // Records above the last stable offset can still be aborted or truncated, so they must not supersede others.
+    // Mutant: `HighWatermarkIgnored` stops only at the first unstable transaction (KAFKA-13194).
     let stable =
         if setting.mutant == Mutant::HighWatermarkIgnored { log.first_unstable().min(log.end) } else { log.stable() };
     let active = log.active();
@@ -92,11 +97,12 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
             bound = segment.base;
         }
     }
+    // The cleaner rewrites whole segments, so the bound is rounded down to a segment's base.
     let bound = bound.max(from);
     (from, log.segments[log.segment_of(bound)].base)
 }
 
-/// Whether the log is worth a round, and between which offsets (2.1).
+/// Returns the first dirty offset and the upper bound if the log is eligible for cleaning (`docs/compaction.md` 2.1).
 #[must_use]
 pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Option<(u8, u8)> {
     let (from, bound) = bounds_of(setting, log, clock, trail);
@@ -106,7 +112,8 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
         trail.mark(row);
         return Some((from, bound));
     }
-    // Its range is empty, and the segment that holds F looks dirty.
+    // Mutant: a first dirty offset inside the active segment leaves nothing to clean, but two mutants pick the log
+    // anyway.
     let inside = from > log.active() && from <= log.end && log.can_roll();
     if inside && matches!(setting.mutant, Mutant::EmptyRangeCleaned | Mutant::StartInsideActive) {
         return Some((from, log.active()));
@@ -127,7 +134,7 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
     None
 }
 
-/// Begins a round. A checkpoint that had to be set back is written at once.
+/// Starts a round, or returns `None` if the log is not eligible. An invalid checkpoint is corrected at once.
 #[must_use]
 pub fn start(setting: &Setting, log: &mut Log, clock: u8, trail: &mut Trail) -> Option<Round> {
     let (from, bound) = choose(setting, log, clock, trail)?;
@@ -150,10 +157,12 @@ pub fn start(setting: &Setting, log: &mut Log, clock: u8, trail: &mut Trail) -> 
     })
 }
 
-/// Builds the offset map, of at most `entries` entries (2.4). Returns false where a slip makes the cleaner give up.
+/// Builds an offset map with at most `entries` keys (`docs/compaction.md` 2.4). Returns false if a mutant makes it
+/// fail.
 #[must_use]
 pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, trail: &mut Trail) -> bool {
     let mutant = setting.mutant;
+    // Mutant: the invalid range that these two mutants allow makes the cleaner fail.
     let fails = match mutant {
         Mutant::CheckpointNotReset => round.from < log.start,
         Mutant::StartInsideActive => round.from >= round.bound,
@@ -174,15 +183,18 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         AbortedRule::WholeSegment => segment.max(log.start),
         AbortedRule::FromFirstDirty => round.from.max(segment),
     };
+    // Mutant: `AbortedUnknown` ignores the transaction index, so aborted records are mapped.
     let index = log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
     let mut queue = waiting(index.filter(|entry| entry.last >= least && entry.first < round.bound));
     if queue.iter().any(|entry| entry.last < reads_from) {
+        // The cleaner starts reading after this transaction's ABORT marker, so the transaction never appears to end.
+        // The producer's later data then counts as aborted and is not mapped (finding N2).
         trail.mark(Label::MapStaleEntry);
     }
     let mut tracker = Tracker::default();
     let mut unused = SmallVec::new();
     let mut mapped = 0;
-    // The offset after the last that counts as mapped: X + 1.
+    // `cleaned_to` always holds the offset after the last mapped one.
     round.cleaned_to = round.from;
     for at in first..log.segments.len() {
         if log.segments[at].base >= round.bound {
@@ -195,16 +207,23 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
                 trail.mark(Label::MapAborted);
             }
             if mutant == Mutant::MarkersMapped && batch.is_control() && batch.base >= round.from {
+                // Mutant: a marker enters the map, with its type as the key.
                 let slot = MAX_KEYS + usize::from(batch.kind() == Kind::Abort);
                 round.map[slot] = batch.base;
             }
+            // An aborted record must not supersede a committed one.
+            // Mutant: `AbortedMapped` maps it anyway.
             if !batch.is_control() && (!aborted || mutant == Mutant::AbortedMapped) {
                 for (offset, record) in batch.keyed().filter(|(offset, _)| *offset >= round.from) {
                     if record.tombstone && mutant == Mutant::TombstoneNotMapped {
+                        // Mutant: the tombstone does not supersede its key's older records.
                         continue;
                     }
                     let slot = &mut round.map[usize::from(record.key)];
                     if mapped == entries {
+                        // As in Kafka, a full map ends mapping even if it already has this key. The next round
+                        // continues here.
+                        // Mutant: `SegmentMustFit` fails instead (KAFKA-3587).
                         trail.mark(if *slot == NONE { Label::MapFull } else { Label::MapFullKnownKey });
                         return mutant != Mutant::SegmentMustFit;
                     }
@@ -220,6 +239,8 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         let end = log.segment_end(at).min(round.bound);
         if end > round.cleaned_to {
             if mutant == Mutant::GapNotSkipped {
+                // Mutant: the mapped range stops before a gap at the segment's end, so the checkpoint stalls
+                // (KAFKA-8764).
                 continue;
             }
             trail.mark(Label::MapGap);

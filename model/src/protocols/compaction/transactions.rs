@@ -1,6 +1,6 @@
-//! Which transactions still have data, as a round goes through the log (3.1): `CleanedTransactionMetadata`.
+//! Tracks which transactions still have data while the cleaner scans the log (`docs/compaction.md` 3.1).
 //!
-//! Every batch goes through [`Tracker::see`], which says whether its records may be dropped.
+//! This is Kafka's `CleanedTransactionMetadata`. The cleaner passes every batch to [`Tracker::see`], in offset order.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -11,24 +11,24 @@ use super::labels::{Label, Trail};
 use super::log::Entry;
 use super::mutant::Mutant;
 
-/// An aborted transaction that has begun.
+/// An aborted transaction whose first offset the scan has reached, but not yet its marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 struct Ongoing {
-    /// Its first offset, or [`NONE`] where there is none.
+    /// The transaction's first offset, or [`NONE`] if the producer has no such transaction.
     first: u8,
-    /// Its marker's.
+    /// The offset of the ABORT marker.
     last: u8,
-    /// Whether data of it were seen.
+    /// True if the scan has seen one of the transaction's data batches.
     saw: bool,
 }
 
 const NOT_ONGOING: Ongoing = Ongoing { first: NONE, last: NONE, saw: false };
 
-/// The tracker.
+/// The state of each producer's transaction at the current position of a scan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Tracker {
     aborted: [Ongoing; MAX_PRODUCERS],
-    /// Producers of whom data were seen that are not aborted, a bit each.
+    /// A bit mask of the producers that have transactional data, not aborted, since their last COMMIT marker.
     committed: u8,
 }
 
@@ -38,10 +38,10 @@ impl Default for Tracker {
     }
 }
 
-/// The entries that a pass was given and has not met yet, by first offset.
+/// The aborted transactions that the scan has not reached yet, ordered by first offset.
 pub type Waiting = SmallVec<[Entry; 3]>;
 
-/// Sorts entries into the order in which they are met.
+/// Sorts transaction index entries into the order in which a scan reaches them.
 #[must_use]
 pub fn waiting(entries: impl Iterator<Item = Entry>) -> Waiting {
     let mut waiting: Waiting = entries.collect();
@@ -50,7 +50,7 @@ pub fn waiting(entries: impl Iterator<Item = Entry>) -> Waiting {
 }
 
 impl Tracker {
-    /// What is hashed.
+    /// Returns the fields as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; 1 + 3 * MAX_PRODUCERS] {
         let mut image = [0; 1 + 3 * MAX_PRODUCERS];
@@ -61,13 +61,13 @@ impl Tracker {
         image
     }
 
-    /// Whether data of this producer count as aborted now.
+    /// Returns true if the scan is currently inside an aborted transaction of `producer`.
     #[must_use]
     pub fn is_aborted(&self, producer: u8) -> bool {
         producer != 0 && self.aborted[usize::from(producer - 1)].first != NONE
     }
 
-    /// Takes up the entries that begin at or before `offset`.
+    /// Moves the aborted transactions that start at or before `offset` from `waiting` into the tracker.
     pub(super) fn meet(&mut self, waiting: &mut Waiting, offset: u8, trail: &mut Trail) {
         while waiting.first().is_some_and(|entry| entry.first <= offset) {
             let entry = waiting.remove(0);
@@ -79,7 +79,10 @@ impl Tracker {
         }
     }
 
-    /// A batch goes by. Returns whether its records may be dropped; an entry that must be kept goes to `kept`.
+    /// Advances the scan over `batch`. Returns true for aborted data, and for a marker whose transaction has no data
+    /// left.
+    ///
+    /// Index entries that the cleaned segment still needs are pushed to `kept`.
     pub fn see(
         &mut self,
         mutant: Mutant,
@@ -94,6 +97,8 @@ impl Tracker {
             return false;
         }
         let slot = usize::from(producer - 1);
+        // An empty data batch counts as data: replaying it opens a transaction, which only the marker can close.
+        // Mutant: `EmptyDataUnseen` ignores it.
         let unseen = mutant == Mutant::EmptyDataUnseen && batch.is_empty();
         match batch.kind() {
             Kind::Plain => false,
@@ -109,10 +114,13 @@ impl Tracker {
                 }
                 false
             }
+            // An emptied marker no longer shows its type, so it ends no transaction.
             Kind::Commit | Kind::Abort if batch.is_empty() => true,
             Kind::Abort => {
                 let ongoing = std::mem::replace(&mut self.aborted[slot], NOT_ONGOING);
                 if ongoing.first != NONE && ongoing.saw {
+                    // Consumers need the marker and its index entry to skip the data. Both stay even if this round
+                    // removes that data, because a consumer may have just fetched it.
                     trail.mark(Label::AbortWithData);
                     kept.push(Entry { last: ongoing.last, first: ongoing.first, producer });
                     return false;
@@ -122,6 +130,7 @@ impl Tracker {
                 true
             }
             Kind::Commit => {
+                // A COMMIT marker can expire only after a scan finds none of its transaction's data.
                 let had = self.committed >> slot & 1 == 1;
                 self.committed &= !(1 << slot);
                 trail.mark(if had { Label::CommitWithData } else { Label::CommitWithoutData });

@@ -1,4 +1,4 @@
-//! The Stateright actors: the cluster, and the consumer with its application; and how the states are packed together.
+//! The two Stateright actors, the cluster and the consumer with its application, and their combined state.
 
 use std::borrow::Cow;
 
@@ -12,34 +12,34 @@ use super::enabled::at_consumer;
 use super::message::{CLUSTER, CONSUMER, Msg, Timer};
 use crate::engine::world::to;
 
-/// The state of one actor.
+/// The state of either actor, as Stateright stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ActorState {
-    /// The cluster's.
+    /// The state of the brokers and their elections.
     Cluster(Cluster),
-    /// The consumer's.
+    /// The state of the consumer and its application.
     Client(Client),
 }
 
-/// The states of both actors.
+/// The states of both actors, packed into one value for the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Actors {
-    /// The cluster.
+    /// The brokers and their elections.
     pub cluster: Cluster,
-    /// The consumer with its application.
+    /// The consumer and its application.
     pub client: Client,
 }
 
-/// An actor of the protocol.
+/// The Stateright actor type for both the cluster and the consumer. It holds only data that never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Actor {
-    /// Whether it is the consumer.
+    /// True for the consumer, false for the cluster.
     pub reads: bool,
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
 }
 
-/// Which timers are set is a function of the states, so no handler sets or cancels one.
+/// No handler sets or cancels a timer, because the enabled timers are a pure function of the state.
 impl StaterightActor for Actor {
     type Msg = Msg;
     type State = ActorState;
@@ -83,7 +83,8 @@ impl StaterightActor for Actor {
 }
 
 impl ActorState {
-    /// The timers that are set in this state, ascending, where metadata are messages.
+    /// Calls `each` for every enabled timer, in ascending order. It sees only this actor's state, so metadata must
+    /// arrive as messages (`told_by_message`).
     pub fn timers(&self, setting: &Setting, each: &mut dyn FnMut(Timer)) {
         match self {
             Self::Cluster(cluster) => cluster.timers(setting, each),

@@ -1,7 +1,8 @@
-//! A broker as a consumer sees it: a log with its epochs, a high watermark, and what it answers.
+//! The part of a broker that a consumer can observe: its log, epoch cache, high watermark and responses.
 //!
-//! Rules: `docs/replication.md` 1.3 (epoch cache), 3.1 (the check of the leader epoch), 3.4 and 3.5;
-//! `Partition#checkCurrentLeaderEpoch`, `ReplicaManager#lastOffsetForLeaderEpoch`, `Partition#fetchOffsetForTimestamp`.
+//! The rules are in `docs/replication.md` 1.3 (epoch cache), 3.1 (epoch check), 3.4 and 3.5. In Kafka, see
+//! `Partition#checkCurrentLeaderEpoch`, `ReplicaManager#lastOffsetForLeaderEpoch` and
+//! `Partition#fetchOffsetForTimestamp`.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,32 +13,32 @@ use super::message::{Fetch, Fetched, NOBODY, Refusal, Spec};
 use super::mutant::Mutant;
 use crate::protocols::replication::labels::Trail as CacheTrail;
 
-/// A broker.
+/// One broker's replica of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broker {
-    /// Its log.
+    /// The replica's records.
     pub log: Log,
-    /// Its epoch cache.
+    /// The leader epoch cache: the start offset of each epoch.
     pub epochs: Epochs,
-    /// Its high watermark.
+    /// The high watermark, which limits what consumers can read.
     pub high: Offset,
-    /// The leader epoch in which it leads or follows.
+    /// The leader epoch in which the broker leads or follows. It may be outdated.
     pub leader_epoch: Epoch,
-    /// Whether it leads.
+    /// True if the broker acts as the leader, even if another has been elected since.
     pub leads: bool,
-    /// Whether it is the only in-sync replica, as a leader.
+    /// True if the broker is a leader and the only ISR member.
     pub alone: bool,
-    /// The topic: 0, or 1 once it was created anew.
+    /// The topic id: 0, or 1 after the topic was recreated.
     pub topic: u8,
 }
 
-/// The time of a record: later in a later epoch, and at a later offset.
+/// Returns a record's timestamp, which rises with both the epoch and the offset.
 fn time(offset: Offset, record: Record) -> Offset {
     10 * record.epoch() + offset
 }
 
 impl Broker {
-    /// A replica that has `end` records of the first epoch, up to `high` of them committed.
+    /// Creates a replica with `end` records of the first epoch. Its high watermark is `high`, capped at `end`.
     #[must_use]
     pub fn new(setting: &Setting, end: u8, high: u8, leads: bool) -> Self {
         let mut broker = Self {
@@ -65,7 +66,7 @@ impl Broker {
         }
     }
 
-    /// It leads in `epoch`.
+    /// Makes the broker the leader in `epoch`. If it is `alone` in the ISR, its whole log is committed at once.
     pub fn lead(&mut self, setting: &Setting, epoch: Epoch, alone: bool) {
         self.leads = true;
         self.alone = alone;
@@ -76,7 +77,7 @@ impl Broker {
         }
     }
 
-    /// It appends a record as a leader.
+    /// Appends one record as the leader. If the broker is alone in the ISR, the high watermark advances too.
     pub fn append(&mut self, setting: &Setting, kind: Kind) {
         self.note_epoch(setting, self.leader_epoch, self.log.end());
         self.log.append(Record::new(self.leader_epoch, kind, self.topic));
@@ -85,17 +86,20 @@ impl Broker {
         }
     }
 
-    /// It takes over what `leader` has.
+    /// Makes the broker a follower with a copy of the leader's log, epochs and high watermark.
     pub fn follow(&mut self, leader: &Self) {
         *self = Self { leads: false, alone: false, ..*leader };
     }
 
-    /// The check of 3.1.
+    /// Checks a request's current leader epoch and the broker's role (`docs/replication.md` 3.1). A request with an
+    /// undefined epoch is not fenced.
     fn check(&self, current: Epoch, leader_required: bool, trail: &mut Trail) -> Option<Refusal> {
+        // The client missed an election, so it must refresh its metadata and validate its position.
         if current != UNDEFINED && self.leader_epoch > current {
             trail.mark(Label::Fenced);
             return Some(Refusal::FencedLeaderEpoch);
         }
+        // The broker has not yet learned of the election, so its log may still diverge from the new leader's.
         if current != UNDEFINED && self.leader_epoch < current {
             trail.mark(Label::Unknown);
             return Some(Refusal::UnknownLeaderEpoch);
@@ -107,7 +111,7 @@ impl Broker {
         None
     }
 
-    /// Answers a fetch (4).
+    /// Handles a consumer's `Fetch` request at broker `me` (`docs/consumers.md` 4).
     #[must_use]
     pub fn fetch(&self, setting: &Setting, me: u8, fetch: &Fetch, trail: &mut Trail) -> Fetched {
         if fetch.topic != NOBODY && fetch.topic != self.topic {
@@ -119,10 +123,13 @@ impl Broker {
         if let Some(refusal) = self.check(fetch.leader_epoch, !from_replica, trail) {
             return Fetched::Error(refusal);
         }
+        // In the drafts of KIP-320, the leader detects truncation from the epoch of the consumer's last record.
         if setting.rules.leader_detects() && fetch.last_epoch != UNDEFINED {
+            // The consumer has read from a newer leader, so this broker cannot judge its position.
             if self.leader_epoch < fetch.last_epoch {
                 return Fetched::Error(Refusal::UnknownLeaderEpoch);
             }
+            // If a later epoch starts below the fetch offset, it has replaced the consumer's last record.
             let larger = self.epochs.iter().find(|(epoch, _)| *epoch > fetch.last_epoch);
             if larger.is_some_and(|(_, start)| start < fetch.offset) {
                 trail.mark(Label::LeaderDetects);
@@ -143,7 +150,8 @@ impl Broker {
         Fetched::Records { log: self.log, high: self.high, to: stable, ghost: (self.topic, self.leader_epoch) }
     }
 
-    /// Answers where an epoch ends (3.4 of replication).
+    /// Handles `OffsetsForLeaderEpoch`: returns the largest known epoch up to `epoch`, and its end offset
+    /// (`docs/replication.md` 3.4).
     pub fn epoch_end(
         &self,
         setting: &Setting,
@@ -151,6 +159,7 @@ impl Broker {
         current: Epoch,
         trail: &mut Trail,
     ) -> Result<EpochEnd, Refusal> {
+        // Mutant: `FollowerAnswers` responds even as a follower, whose log may differ from the leader's.
         if let Some(refusal) = self.check(current, !setting.has(Mutant::FollowerAnswers), trail) {
             return Err(refusal);
         }
@@ -158,11 +167,13 @@ impl Broker {
         let mut at = self.epochs.end_of(epoch, end, &mut CacheTrail::default());
         if at == EpochEnd::UNDEFINED {
             trail.mark(Label::EndUndefined);
+            // Mutant: `FutureEpochEndsAtLogEnd` claims to have an epoch that it has never seen.
             if setting.has(Mutant::FutureEpochEndsAtLogEnd) && epoch > self.epochs.latest() {
                 at = EpochEnd { epoch, end };
             }
         } else {
             trail.mark(if at.epoch == epoch { Label::EndExact } else { Label::EndFloor });
+            // Mutant: `CurrentEpochAnswered` returns its current epoch instead of the one that ends at this offset.
             if setting.has(Mutant::CurrentEpochAnswered) {
                 at.epoch = self.leader_epoch;
             }
@@ -170,7 +181,7 @@ impl Broker {
         Ok(at)
     }
 
-    /// Answers for an offset (3.5 of replication).
+    /// Handles `ListOffsets`: returns an offset and its leader epoch (`docs/replication.md` 3.5).
     pub fn list(
         &self,
         setting: &Setting,
@@ -184,7 +195,8 @@ impl Broker {
         let epoch_of =
             |offset| self.epochs.iter().rev().find(|(_, start)| *start <= offset).map_or(UNDEFINED, |at| at.0);
         let latest = if setting.bounds.read_committed { self.log.last_stable(self.high) } else { self.high };
-        // KIP-207: not before the high watermark has reached the start of the leader's epoch.
+        // Until the high watermark reaches the start of the leader's epoch, the latest offset could be lower than one
+        // that the previous leader returned. The lookup fails until then (KIP-207).
         let begun = self.log.iter().all(|(offset, record)| offset < self.high || record.epoch() == self.leader_epoch);
         // The partition's leader epoch does not depend on the message format.
         let end = if begun { Ok((latest, self.leader_epoch)) } else { Err(Refusal::OffsetNotAvailable) };

@@ -1,8 +1,9 @@
-//! The brokers together with who is elected: one actor, since replication is a step of two brokers here.
+//! The cluster actor: all brokers and the controller's elections. They form one actor because a follower copies its
+//! leader's log in one step.
 //!
-//! An election is clean if the broker follows the leader, which is not alone in sync, and has all that is committed; any
-//! other is unclean, and leaves the new leader alone in sync. No other broker hears of it: who led before goes on as a
-//! zombie until it follows.
+//! An election is clean if the new leader is an in-sync follower: see [`Cluster::is_clean`]. Any other election is
+//! unclean, and leaves the new leader as the only ISR member. Other brokers are not notified, so the former leader
+//! keeps acting as a leader (a *zombie*) until it becomes a follower.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -13,40 +14,41 @@ use super::labels::{Label, Trail};
 use super::log::{Epoch, Kind, MAX_EPOCHS, Offset, UNDEFINED};
 use super::message::{CONSUMER, Heard, Logs, MAX_BROKERS, Msg, NOBODY, Timer};
 
-/// The state of the cluster.
+/// The state of the brokers and the history of elections.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cluster {
-    /// The brokers; those that a configuration does not have are empty.
+    /// The brokers by index. Entries beyond the configured number are empty.
     pub all: [Broker; MAX_BROKERS],
-    /// Who was elected in each epoch, of each topic; [`NOBODY`] for one that there was not.
+    /// The elected broker, indexed by topic id and leader epoch. It is [`NOBODY`] for an epoch without an election.
     pub leaders: [[u8; MAX_EPOCHS]; 2],
-    /// Which epochs of the topic that is now were begun alone in sync, a bit each.
+    /// One bit per epoch of the current topic, set if that epoch's leader started as the only ISR member.
     pub alone: u8,
-    /// The topic that is now.
+    /// The current topic id: 0, or 1 after the topic was recreated.
     pub topic: u8,
-    /// Ghost: whether an election was unclean, or the topic deleted.
+    /// Ghost state for `consumed-record-kept`: true after an unclean election or the topic's deletion.
     pub unclean: bool,
-    /// Ghost: the transaction's marker was acknowledged: 1 a commit, 2 an abort.
+    /// Ghost state for the transaction properties: 0 until the marker is acknowledged, then 1 for COMMIT or 2 for
+    /// ABORT.
     pub ended: u8,
-    /// What was spent: clean and unclean elections, metadata told.
+    /// The numbers of clean elections, unclean elections and metadata messages so far.
     pub spent: [u8; 3],
-    /// What each broker spent on following.
+    /// The number of times that each broker has copied the leader's log.
     pub followed: [u8; MAX_BROKERS],
-    /// What each broker spent on appending.
+    /// The number of batches that each broker has appended.
     pub appended: [u8; MAX_BROKERS],
 }
 
-/// What a step of the cluster came to.
+/// The result of one step of the cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Answered {
-    /// What is sent, always to the consumer.
+    /// The messages to send to the consumer.
     pub sends: SmallVec<[Msg; 1]>,
-    /// The rows that were taken.
+    /// The coverage labels of the branches taken.
     pub trail: Trail,
 }
 
 impl Cluster {
-    /// As a behaviour begins.
+    /// Returns the initial cluster, in which broker A leads.
     #[must_use]
     pub fn new(setting: &Setting) -> Self {
         let start = setting.bounds.start;
@@ -74,7 +76,7 @@ impl Cluster {
         }
     }
 
-    /// The broker with this number.
+    /// Returns the broker with index `id`.
     #[must_use]
     pub fn broker(&self, id: u8) -> &Broker {
         &self.all[usize::from(id)]
@@ -84,7 +86,7 @@ impl Cluster {
         &mut self.all[usize::from(id)]
     }
 
-    /// The last election: who, in which epoch.
+    /// Returns the topic id, leader epoch and winner of the latest election.
     #[must_use]
     pub fn elected(&self) -> Heard {
         let leaders = &self.leaders[usize::from(self.topic & 1)];
@@ -93,7 +95,7 @@ impl Cluster {
         Heard { topic: self.topic, epoch, leader }
     }
 
-    /// The leader of the last election, if it has heard of it.
+    /// Returns the most recently elected leader, or `None` until it learns of its election.
     #[must_use]
     pub fn leader(&self) -> Option<&Broker> {
         let elected = self.elected();
@@ -101,12 +103,15 @@ impl Cluster {
         (leader.leads && leader.leader_epoch == elected.epoch && leader.topic == self.topic).then_some(leader)
     }
 
-    /// Whether the election of `id` would be clean.
+    /// True if broker `id` counts as in sync, so that electing it would lose no committed record.
     #[must_use]
     pub fn is_clean(&self, id: u8) -> bool {
         let elected = self.elected();
         let follower = self.broker(id);
         self.leader().is_some_and(|leader| {
+            // The ISR must have members other than the leader. The candidate must follow in the current epoch and
+            // topic, because it has not truncated otherwise. Its log must match the leader's up to the high watermark,
+            // because consumers may have read that far.
             !leader.alone
                 && follower.leader_epoch == elected.epoch
                 && follower.topic == leader.topic
@@ -114,7 +119,8 @@ impl Cluster {
         })
     }
 
-    /// Everything that a client can hear.
+    /// Returns the metadata of every election so far. The client can receive any of them, because metadata can be
+    /// stale.
     pub fn answers(&self) -> impl Iterator<Item = Heard> + '_ {
         (0..=self.topic).flat_map(|topic| {
             (0..)
@@ -124,7 +130,7 @@ impl Cluster {
         })
     }
 
-    /// How many followers of the last leader have all of its log.
+    /// True if some follower in the same epoch has the whole log of leader `id`.
     fn has_full_follower(&self, setting: &Setting, id: u8) -> bool {
         let leader = self.broker(id);
         (0..setting.bounds.brokers).any(|other| {
@@ -137,13 +143,13 @@ impl Cluster {
         })
     }
 
-    /// Whether `id` has the open transaction below the end of its log.
+    /// True if the log of broker `id` has a transactional record without a marker.
     fn has_open_transaction(&self, id: u8) -> bool {
         let log = self.broker(id).log;
         log.last_stable(log.end()) < log.end()
     }
 
-    /// Calls `each` for everything that may happen at the cluster now, in the order of [`Timer`].
+    /// Calls `each` for every action that the cluster can take now, in the order of [`Timer`].
     pub fn timers(&self, setting: &Setting, each: &mut dyn FnMut(Timer)) {
         let bounds = &setting.bounds;
         let elected = self.elected();
@@ -186,7 +192,7 @@ impl Cluster {
             for id in brokers.clone() {
                 let log = self.broker(id).log;
                 let none = log.iter().all(|(_, record)| record.kind() == Kind::Plain);
-                // Only one transaction, of one record, by a producer that knows who leads.
+                // There is one transaction with one record, and its producer writes only to the latest leader.
                 if room(id, 1) && id == elected.leader && none {
                     each(Timer::AppendTransactional(id));
                 }
@@ -215,7 +221,7 @@ impl Cluster {
         }
     }
 
-    /// Something happens of its own accord.
+    /// Performs one of the cluster's actions.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Answered {
         let mut answered = Answered::default();
         let trail = &mut answered.trail;
@@ -299,7 +305,7 @@ impl Cluster {
         answered
     }
 
-    /// A marker below the high watermark of the leader is acknowledged.
+    /// Records the transaction as ended once its marker is below the leader's high watermark.
     fn note_marker(&mut self) {
         if self.ended != 0 {
             return;
@@ -311,7 +317,7 @@ impl Cluster {
         }
     }
 
-    /// A request arrives.
+    /// Passes a request to the broker that it addresses, and returns the response.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Answered {
         let mut answered = Answered::default();
         let trail = &mut answered.trail;
@@ -339,11 +345,12 @@ impl Cluster {
     }
 }
 
-/// The leader epoch that a question carries.
+/// Returns the current leader epoch that an `OffsetsForLeaderEpoch` request for `sent` carries. It is undefined if
+/// requests are not fenced.
 #[must_use]
 pub fn current(setting: &Setting, sent: &super::message::Position) -> Epoch {
     if setting.fenced() { sent.leader_epoch } else { UNDEFINED }
 }
 
-/// The receiver of all that the cluster sends.
+/// The actor index that receives all of the cluster's messages.
 pub const RECEIVER: u8 = CONSUMER;

@@ -1,5 +1,6 @@
-//! The consumer's decisions as pure functions (`docs/consumers.md` 2, 3, 4, 7): `Metadata#updateLatestMetadata`,
-//! `SubscriptionState#maybeCompleteValidation`, `FetchCollector#handleInitializeErrors`, and what the alternatives do.
+//! The consumer's decisions as pure functions, including those of the alternative designs (`docs/consumers.md` 2, 3, 4
+//! and 7). In Kafka, see `Metadata#updateLatestMetadata`, `SubscriptionState#maybeCompleteValidation` and
+//! `FetchCollector#handleInitializeErrors`.
 
 use super::bounds::Setting;
 use super::labels::{Label, Trail};
@@ -9,29 +10,40 @@ use super::mutant::Mutant;
 use super::rules::{Check, History, Identity, OnePair};
 use crate::protocols::replication::labels::Trail as CacheTrail;
 
-/// What a client does about an answer to its validation.
+/// The client's reaction to an `OffsetsForLeaderEpoch` response during position validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reaction {
-    /// It fetches: the position holds.
+    /// The position is accepted, and fetching resumes.
     Fetches,
-    /// It goes on there. `again`: and validates that place in turn.
+    /// The client moves its position back to where the logs may diverge.
     MovesTo {
-        /// The offset.
+        /// The new fetch offset.
         offset: Offset,
-        /// The epoch of the record before it.
+        /// The leader epoch of the record before `offset`.
         epoch: Epoch,
-        /// Whether it is validated.
+        /// True if the new position must be validated too.
         again: bool,
     },
-    /// It looks for an offset.
+    /// The client resets its position with this strategy.
     Resets(Spec),
-    /// The application is told, with the place where the logs part, if that is known.
+    /// The client throws `LogTruncationException` with this divergent offset, which is undefined if it is unknown.
     Throws(EpochEnd),
-    /// It asks again, after a while.
+    /// The client repeats the request after a back-off.
     Retries,
 }
 
-/// What a client does about an answer where an epoch ends (3). `closest`: the application asked for the nearest place.
+/// Decides how the client reacts to the leader's end offset for the position's epoch (`docs/consumers.md` 3). `closest`
+/// is true after `seekToNearest`, which suppresses the exception for a known divergence.
+///
+/// In this example, the consumer has read three records. Its position is offset 3 with epoch 1.
+///
+/// ```text
+/// offset    0  1  2  3    response           outcome
+/// consumer  e0 e1 e1
+/// leader X  e0 e1 e1 e2   epoch 1 ends at 3  valid
+/// leader Y  e0 e1 e2 e2   epoch 1 ends at 2  truncated at offset 2
+/// leader Z  e0 e0 e0 e2   epoch 0 ends at 3  offsets 1 and 2 differ, but only the epoch shows it
+/// ```
 pub fn on_validation_reply(
     setting: &Setting,
     position: &Position,
@@ -42,18 +54,25 @@ pub fn on_validation_reply(
 ) -> Reaction {
     let rules = &setting.rules;
     let policy = setting.bounds.reset;
+    // An error says nothing about the log, so the position stays unvalidated.
     let Ok(at) = reply else {
         trail.mark(Label::ValidationRefused);
         return Reaction::Retries;
     };
+    // The leader cannot place the epoch, so nothing confirms the position and the divergent offset is unknown.
     if at.epoch == UNDEFINED || at.end == UNDEFINED {
         trail.mark(Label::ValidationUndefined);
+        // franz-go keeps its position in this case.
+        // Mutant: `UndefinedIgnored` keeps it in any variant, and so misses the truncation.
         if rules.undefined_is_fine || setting.has(Mutant::UndefinedIgnored) {
             return Reaction::Fetches;
         }
         return policy.map_or(Reaction::Throws(EpochEnd::UNDEFINED), Reaction::Resets);
     }
+    // The epoch ends before the position, so the leader lacks records that the consumer has read (leader Y).
     let below = at.end < position.offset;
+    // A lower epoch means that the leader has no record of the consumer's epoch, whatever the end offset (leader Z).
+    // The Java client does not check this.
     let other = rules.check == Check::EpochAndEnd && at.epoch != position.epoch;
     if !below && !other {
         trail.mark(Label::ValidationHolds);
@@ -64,6 +83,7 @@ pub fn on_validation_reply(
         return Reaction::MovesTo { offset: at.end.min(position.offset), epoch: at.epoch, again: false };
     }
     let throws = policy.is_none();
+    // A client with an epoch history can find the exact divergence. It throws only when that search is complete.
     if rules.history != History::OnePair && !history.is_empty() {
         let (offset, epoch, finished) = divergence(history, position.offset, at, trail);
         return if throws && finished {
@@ -73,9 +93,11 @@ pub fn on_validation_reply(
         };
     }
     if throws {
-        // Only an end below the position says where the logs part.
+        // The response gives a divergent offset only if its end offset is below the position.
         return Reaction::Throws(if below { at } else { EpochEnd::UNDEFINED });
     }
+    // The logs may diverge anywhere in an earlier epoch, and one offset and epoch cannot show where. The variants guess
+    // differently (`docs/consumers.md` 7j).
     if at.epoch != position.epoch && rules.check == Check::EpochAndEnd {
         trail.mark(Label::OnePairDoesNotTell);
         match rules.one_pair {
@@ -90,17 +112,31 @@ pub fn on_validation_reply(
             OnePair::Latest => return Reaction::Resets(Spec::Latest),
         }
     }
+    // Resume where the returned epoch ends, but never move forward, because that would skip records.
     Reaction::MovesTo { offset: at.end.min(position.offset), epoch: at.epoch, again: false }
 }
 
-/// Where the logs part, by all that the client remembers of its epochs, and whether that is certain (7c; as a follower
-/// does, KIP-279). The offset, its epoch, and whether the walk is over.
+/// Takes one step of the search for the divergence, using the client's epoch history as a follower does under KIP-279
+/// (`docs/consumers.md` 7c). `end` is the client's offset, and `at` is the leader's response.
+///
+/// Returns the new offset, its epoch, and true if the search is complete.
+///
+/// ```text
+/// offset    0  1  2  3
+/// consumer  e0 e0 e2 e2
+/// leader    e0 e1 e1 e3
+///
+/// request epoch 2 -> "epoch 1 ends at 3". The consumer has no epoch 1, so it moves to offset 2 with epoch 0.
+/// request epoch 0 -> "epoch 0 ends at 1". Both have epoch 0, so the logs diverge at offset 1.
+/// ```
 pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, trail: &mut Trail) -> (Offset, Epoch, bool) {
     let own = history.end_of(at.epoch, end, &mut CacheTrail::default());
     if own.end == UNDEFINED {
-        // Only where nothing is remembered of so early an epoch.
+        // The history has no end offset for this epoch, so the leader's response is the best estimate.
         return (at.end.min(end), at.epoch, true);
     }
+    // Both logs have this epoch, so they agree up to the lower of its two end offsets. Otherwise the client never read
+    // the leader's epoch, and must validate its own next lower epoch.
     if own.epoch == at.epoch {
         trail.mark(Label::WalkFound);
         (own.end.min(at.end).min(end), at.epoch, true)
@@ -116,26 +152,27 @@ pub(super) fn epoch_at(history: &Epochs, offset: Offset) -> Option<Epoch> {
     history.iter().rev().find(|(_, start)| *start <= offset).map(|(epoch, _)| epoch)
 }
 
-/// What a client does about a refused fetch (3.7 of replication; 4).
+/// The client's reaction to an error in a fetch response (`docs/consumers.md` 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FetchError {
-    /// It asks for metadata, forgets the preferred replica, and fetches on.
+    /// The client refreshes its metadata, forgets the preferred replica, and keeps fetching.
     AsksForMetadata,
-    /// It fetches again.
+    /// The client repeats the fetch.
     FetchesAgain,
-    /// It goes from the preferred replica to the leader.
+    /// The client forgets the preferred replica and fetches from the leader.
     LeavesReplica,
-    /// It looks for an offset.
+    /// The client resets its position with this strategy.
     Resets(Spec),
-    /// The application is told that the offset is out of range.
+    /// The client throws `OffsetOutOfRangeException`.
     Throws,
-    /// It asks where the epoch of its position ends.
+    /// The client validates its position with `OffsetsForLeaderEpoch`.
     Asks,
-    /// The answer is not for the position of now.
+    /// The client ignores the response, because its position has changed since the request.
     Drops,
 }
 
-/// What a client does about a refused fetch. `current`: the position is still that of the request.
+/// Decides how the client reacts to a fetch error. `current` is true if the position is unchanged since the request.
+/// `from_replica` is true if the preferred replica responded.
 pub fn on_fetch_error(
     setting: &Setting,
     current: bool,
@@ -144,6 +181,7 @@ pub fn on_fetch_error(
     trail: &mut Trail,
 ) -> FetchError {
     match error {
+        // The client's metadata may be outdated.
         Refusal::NotLeaderOrFollower
         | Refusal::FencedLeaderEpoch
         | Refusal::OffsetNotAvailable
@@ -151,14 +189,17 @@ pub fn on_fetch_error(
             trail.mark(Label::FetchAsksMetadata);
             FetchError::AsksForMetadata
         }
+        // The broker is behind the client's metadata, and will catch up.
         Refusal::UnknownLeaderEpoch => {
             trail.mark(Label::FetchAgain);
             FetchError::FetchesAgain
         }
+        // The follower may only be lagging, so the leader must decide.
         Refusal::OffsetOutOfRange if from_replica => {
             trail.mark(Label::FetchLeavesReplica);
             FetchError::LeavesReplica
         }
+        // The remaining errors concern the requested offset, which the client no longer uses.
         _ if !current => {
             trail.mark(Label::FetchDropped);
             FetchError::Drops
@@ -167,6 +208,7 @@ pub fn on_fetch_error(
             trail.mark(Label::FetchRange);
             setting.bounds.reset.map_or(FetchError::Throws, FetchError::Resets)
         }
+        // The error has no divergent offset, so the client must request it.
         Refusal::LogTruncation => {
             trail.mark(Label::FetchTruncated);
             FetchError::Asks
@@ -174,13 +216,17 @@ pub fn on_fetch_error(
     }
 }
 
-/// Whether metadata is accepted after what was seen (2, 8): an epoch that is not below, or another topic.
+/// True if the client accepts the metadata `heard`, given its topic id and last seen epoch (`docs/consumers.md` 2 and
+/// 8).
 pub fn accepts_metadata(setting: &Setting, (topic, last_seen): (u8, Epoch), heard: &Heard, trail: &mut Trail) -> bool {
     let rules = &setting.rules;
     let accepted = match rules.identity {
         _ if !rules.fenced => true,
+        // A lower epoch would lead back to a stale leader. This also rejects a recreated topic, whose epochs restart.
         Identity::LeaderEpoch => heard.epoch >= last_seen,
+        // Epochs of different topic ids cannot be compared, so a new id is always accepted (KIP-516).
         Identity::IdOfMetadata | Identity::Id => heard.topic != topic || heard.epoch >= last_seen,
+        // The partition epoch rises when the topic is recreated, so it orders all metadata (KIP-232).
         Identity::PartitionEpoch => (heard.topic, heard.epoch) >= (topic, last_seen),
     };
     trail.mark(match (accepted, heard.topic == topic) {

@@ -1,4 +1,4 @@
-//! What may happen at the consumer of its own accord, in the order of [`Timer`].
+//! The actions that the consumer and its application can take without receiving a message.
 
 use super::bounds::Setting;
 use super::client::{Client, State, Thrown};
@@ -30,8 +30,8 @@ impl Client {
     }
 }
 
-/// Calls `each` for everything that may happen at the consumer now. What it can hear is the cluster's; none where
-/// metadata are messages.
+/// Calls `each` for every action that the consumer can take now, in the order of [`Timer`]. `cluster` supplies the
+/// metadata that the consumer can receive. It is `None` if metadata arrives as messages.
 pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let [metadata, stale, elapses, fails, seeks, commits, restarts] = client.spent;
@@ -69,7 +69,7 @@ pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>
     let loading = bounds.starts_unread() && bounds.start.committed.is_some() && client.idle && client.spent == [0; 7];
     if seeks < bounds.seeks && !(loading && client.thrown.is_none()) {
         for target in bounds.targets {
-            // The seek to the nearest place is there only in the variant that has it, and then instead.
+            // Only one variant has `seekToNearest`. There it replaces the ordinary seek to the stored position.
             let wanted = match target {
                 Target::Nearest => setting.rules.seeks_nearest,
                 Target::Stored => !setting.rules.seeks_nearest,
@@ -94,7 +94,7 @@ pub fn at_consumer(setting: &Setting, client: &Client, cluster: Option<&Cluster>
             each(Timer::Seek(Target::Found));
         }
     }
-    // What was read is committed, or stored; an offset that was never read from is not.
+    // The application commits or stores only a position that is ready for fetching, above 0 and not yet committed.
     if commits < bounds.commits
         && client.state == State::Fetching
         && client.position.offset > 0
@@ -114,7 +114,7 @@ fn can_seek(client: &Client, target: Target) -> bool {
     };
     match target {
         Target::Divergence | Target::DivergenceOffset => parts.is_some_and(|parts| parts.end != UNDEFINED),
-        // Where nothing is known the application begins anew.
+        // The application seeks to the beginning only after an exception that has no divergent offset.
         Target::Beginning => client.thrown.is_some() && parts.is_none_or(|parts| parts.end == UNDEFINED),
         Target::Stored | Target::StoredOffset | Target::Nearest => client.committed.0 != UNDEFINED,
         Target::Found => false,

@@ -1,8 +1,8 @@
-//! A log that a consumer reads, packed into eight bytes, and what a reader remembers of it.
+//! A partition log packed into eight bytes, and the set of records that the consumer has read.
 //!
-//! One leader appends in one epoch, at offsets that only rise. So the epoch and the offset name a record, and a log is the
-//! epochs of its records. A topic that is created anew begins with epoch 0 again: a bit says to which topic a record
-//! belongs. Records of a transaction, and markers, have their kind beside it.
+//! Each epoch has one leader, which appends at increasing offsets. An epoch and an offset therefore identify a record,
+//! and a log needs to store only the epoch at each offset. A recreated topic starts at epoch 0 again, so each record
+//! also has a bit for its topic id. Two more bits hold its [`Kind`].
 
 use std::fmt;
 
@@ -11,43 +11,43 @@ use serde::{Deserialize, Serialize};
 pub use crate::protocols::replication::epochs::{EpochEnd, Epochs};
 pub use crate::protocols::replication::log::{Epoch, MAX_EPOCHS, MAX_OFFSETS, Offset, UNDEFINED};
 
-/// What a record is.
+/// The role of a record in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Kind {
-    /// Of no transaction.
+    /// A non-transactional record.
     Plain,
-    /// Of a transaction.
+    /// A data record that belongs to a transaction.
     Transactional,
-    /// The marker of a commit.
+    /// A COMMIT marker.
     Commit,
-    /// The marker of an abort.
+    /// An ABORT marker.
     Abort,
 }
 
-/// A record. Zero is none.
+/// A record's leader epoch, kind and topic id, packed into one byte. The value 0 means "no record".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Record(u8);
 
 impl Record {
-    /// A record that a leader of `epoch` appends to the topic.
+    /// Creates a record that the leader of `epoch` appends to `topic`.
     #[must_use]
     pub fn new(epoch: Epoch, kind: Kind, topic: u8) -> Self {
         Self(u8::try_from(epoch + 1).unwrap_or(1) & 7 | (kind as u8) << 3 | (topic & 1) << 5)
     }
 
-    /// The leader epoch in which it was appended.
+    /// Returns the leader epoch in which the record was appended.
     #[must_use]
     pub fn epoch(self) -> Epoch {
         (self.0 & 7).cast_signed() - 1
     }
 
-    /// The topic, 0 or 1.
+    /// Returns the topic id: 0 for the original topic, 1 for the recreated one.
     #[must_use]
     pub fn topic(self) -> u8 {
         self.0 >> 5 & 1
     }
 
-    /// What it is.
+    /// Returns the record's role in a transaction.
     #[must_use]
     pub fn kind(self) -> Kind {
         match self.0 >> 3 & 3 {
@@ -58,19 +58,20 @@ impl Record {
         }
     }
 
-    /// Whether it is a marker.
+    /// True for a COMMIT or ABORT marker.
     #[must_use]
     pub fn is_marker(self) -> bool {
         matches!(self.kind(), Kind::Commit | Kind::Abort)
     }
 
-    /// Its bit among those that were appended at one offset.
+    /// Returns the bit for this record's epoch and topic within one byte of [`Seen`].
     fn bit(self) -> u8 {
         1 << (self.epoch().unsigned_abs() + 4 * self.topic())
     }
 }
 
-/// The records from offset 0 up, a byte each, without holes but for what a reader has not read.
+/// Up to eight records, one byte per offset. A broker's log has no gaps, but the consumer's view has gaps where it read
+/// nothing.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Log(u64);
 
@@ -80,26 +81,26 @@ fn shift(offset: Offset) -> Option<u32> {
 }
 
 impl Log {
-    /// The word that is hashed.
+    /// Returns the packed representation, for hashing.
     #[must_use]
     pub fn word(self) -> u64 {
         self.0
     }
 
-    /// The offset of the next record.
+    /// Returns the log end offset.
     #[must_use]
     pub fn end(self) -> Offset {
         i8::try_from(8 - self.0.leading_zeros() / 8).unwrap_or(0)
     }
 
-    /// The record at an offset.
+    /// Returns the record at `offset`, if there is one.
     #[must_use]
     pub fn get(self, offset: Offset) -> Option<Record> {
         let byte = u8::try_from(self.0 >> shift(offset)? & 0xff).unwrap_or(0);
         (byte != 0).then_some(Record(byte))
     }
 
-    /// Puts a record at an offset.
+    /// Stores a record at `offset`, replacing any other. Offsets outside `0..8` are ignored.
     pub fn set(&mut self, offset: Offset, record: Record) {
         if let Some(shift) = shift(offset) {
             self.0 = self.0 & !(0xff << shift) | u64::from(record.0) << shift;
@@ -115,7 +116,7 @@ impl Log {
         self.set(self.end(), record);
     }
 
-    /// Drops all that is not below `offset`.
+    /// Truncates the log, so that only records below `offset` remain.
     pub fn cut(&mut self, offset: Offset) {
         match shift(offset) {
             Some(shift) => self.0 &= (1 << shift) - 1,
@@ -124,12 +125,12 @@ impl Log {
         }
     }
 
-    /// The records with their offsets.
+    /// Returns the records with their offsets, in ascending order.
     pub fn iter(self) -> impl Iterator<Item = (Offset, Record)> {
         (0..self.end()).filter_map(move |offset| Some((offset, self.get(offset)?)))
     }
 
-    /// How far two logs agree.
+    /// Returns the end of the common prefix: the first offset at which the logs differ or one of them ends.
     #[must_use]
     pub fn common_end(self, other: Self) -> Offset {
         let end = self.end().min(other.end());
@@ -137,7 +138,8 @@ impl Log {
         end.min(differing)
     }
 
-    /// Where the last stable offset is, below `high`: the first record of a transaction that has no marker there.
+    /// Returns the last stable offset for the high watermark `high`. This is the first offset of a transaction with no
+    /// marker below `high`, or else `high`.
     #[must_use]
     pub fn last_stable(self, high: Offset) -> Offset {
         let mut open = None;
@@ -151,7 +153,7 @@ impl Log {
         open.unwrap_or(high)
     }
 
-    /// How the transaction ends that the record at `offset` belongs to.
+    /// Returns the kind of the first marker after `offset`, or `None` if the transaction is still open.
     #[must_use]
     pub fn outcome(self, offset: Offset) -> Option<Kind> {
         self.iter().find(|(at, record)| *at > offset && record.is_marker()).map(|(_, record)| record.kind())
@@ -168,18 +170,18 @@ impl fmt::Debug for Log {
     }
 }
 
-/// Which records were ever handed out: at each offset a bit an epoch.
+/// The set of all records that the consumer has read, as one bit per offset, epoch and topic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Seen(u64);
 
 impl Seen {
-    /// The word that is hashed.
+    /// Returns the packed representation, for hashing.
     #[must_use]
     pub fn word(self) -> u64 {
         self.0
     }
 
-    /// Notes a record. Whether it was noted before.
+    /// Adds a record. Returns true if it was already in the set.
     pub fn note(&mut self, offset: Offset, record: Record) -> bool {
         let known = self.has(offset, record);
         if let Some(shift) = shift(offset) {
@@ -193,7 +195,7 @@ impl Seen {
         shift(offset).is_some_and(|shift| self.0 >> shift & 0xff != 0)
     }
 
-    /// Whether it was handed out.
+    /// True if the consumer has read this record at `offset`.
     #[must_use]
     pub fn has(self, offset: Offset, record: Record) -> bool {
         shift(offset).is_some_and(|shift| self.0 >> shift & u64::from(record.bit()) != 0)
@@ -234,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_of_the_topic_that_was_created_anew_is_another() {
+    fn a_record_of_a_recreated_topic_differs_from_the_original() {
         let (old, new) = (Record::new(0, Kind::Plain, 0), Record::new(0, Kind::Plain, 1));
         let mut seen = Seen::default();
         assert!(!seen.note(2, old));

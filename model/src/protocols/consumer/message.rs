@@ -1,38 +1,39 @@
-//! Messages between the consumer and the brokers, and what may happen of its own accord.
+//! The messages between the consumer and the brokers, and the timers that model spontaneous actions.
 //!
-//! A reply carries what was asked, as the client remembers it, and the log that the broker had: a ghost, but for the
-//! records themselves.
+//! A response repeats its request, which a real client would remember instead. Some responses also carry the broker's
+//! whole log. Apart from the fetched records, that log is ghost state: only the properties read it.
 
 use fencepost_fixtures::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::log::{Epoch, EpochEnd, Log, Offset};
 
-/// The most brokers that a configuration can have.
+/// The maximum number of brokers in a configuration.
 pub const MAX_BROKERS: usize = 3;
-/// No broker.
+/// The placeholder for "no broker".
 pub const NOBODY: u8 = 7;
-/// The index of the cluster among the actors.
+/// The actor index of the cluster.
 pub const CLUSTER: u8 = 0;
-/// The index of the consumer among the actors.
+/// The actor index of the consumer.
 pub const CONSUMER: u8 = 1;
 
-/// A request that is refused.
+/// An error that a broker returns to the consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Refusal {
-    /// The request's leader epoch is older than the broker's.
+    /// The request's current leader epoch is older than the broker's.
     FencedLeaderEpoch,
-    /// It is newer.
+    /// The request's current leader epoch is newer than the broker's.
     UnknownLeaderEpoch,
-    /// The broker does not lead.
+    /// The request needs the leader, and this broker is not the leader.
     NotLeaderOrFollower,
-    /// The offset is beyond the log.
+    /// The fetch offset is above the log end offset.
     OffsetOutOfRange,
-    /// The topic has another id.
+    /// The request's topic id differs from the broker's.
     UnknownTopicId,
-    /// A larger epoch starts below the offset (a draft of KIP-320; never shipped).
+    /// An epoch after the request's last fetched epoch starts below the fetch offset. Only a draft of KIP-320 had this
+    /// error.
     LogTruncation,
-    /// The new leader's high watermark has not reached the start of its epoch.
+    /// The new leader's high watermark has not yet reached the start of its epoch (KIP-207).
     OffsetNotAvailable,
 }
 
@@ -50,180 +51,184 @@ impl From<Refusal> for KafkaError {
     }
 }
 
-/// A position of the consumer.
+/// The consumer's fetch position (`SubscriptionState.FetchPosition`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Position {
-    /// The offset of the next record; undefined for no position.
+    /// The offset of the next record to read. It is undefined if there is no position.
     pub offset: Offset,
-    /// The epoch of the record before it; undefined where it is not known.
+    /// The leader epoch of the record before `offset`. It is undefined if the consumer does not know it.
     pub epoch: Epoch,
-    /// The leader; [`NOBODY`] for none.
+    /// The current leader according to the consumer's metadata, or [`NOBODY`].
     pub leader: u8,
-    /// Its leader epoch.
+    /// The current leader epoch, which requests carry.
     pub leader_epoch: Epoch,
 }
 
-/// Which offset is asked for.
+/// The offset that a `ListOffsets` request looks up. It also serves as a reset strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Spec {
-    /// The first.
+    /// The log start offset.
     Earliest,
-    /// The one after the last that may be read.
+    /// The high watermark, or the last stable offset for a `read_committed` consumer.
     Latest,
-    /// That of the first record which is not older than this.
+    /// The offset of the first record with at least this timestamp.
     At(Offset),
 }
 
-/// Whom a request goes to, and over which connection.
+/// The broker and connection that a request and its response use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Way {
-    /// The broker.
+    /// The index of the broker.
     pub broker: u8,
-    /// The client's connection to it: it has a new one after a failure and after a restart.
+    /// The number of the client's connection to that broker. It rises after a disconnect or a restart.
     pub connection: u8,
 }
 
-/// What a fetch says.
+/// The fields of a `Fetch` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Fetch {
-    /// The offset.
+    /// The fetch offset.
     pub offset: Offset,
-    /// The leader epoch that the client knows.
+    /// The current leader epoch according to the client.
     pub leader_epoch: Epoch,
-    /// The epoch of the record before the offset, in the drafts.
+    /// The epoch of the record before `offset`. Only the drafts of KIP-320 in which the leader detects truncation send
+    /// it.
     pub last_epoch: Epoch,
-    /// The topic: 0, or 1 for the one that was created anew; [`NOBODY`] where the request does not say.
+    /// The topic id: 0 for the original topic, 1 for the recreated one, or [`NOBODY`] if the request has no topic id.
     pub topic: u8,
 }
 
-/// What a reply to a fetch says.
+/// The content of a `Fetch` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Fetched {
-    /// The records from the offset up to `to`.
+    /// The records from the fetch offset up to `to`. There may be none.
     Records {
-        /// The whole log: what is not sent is a ghost.
+        /// The broker's whole log. Records outside the fetched range are ghost state.
         log: Log,
-        /// The high watermark.
+        /// The broker's high watermark.
         high: Offset,
-        /// Where the records end: the high watermark, or the last stable offset.
+        /// The exclusive end of the returned records: the high watermark, or the last stable offset for
+        /// `read_committed`.
         to: Offset,
-        /// Ghost: the epoch in which the broker led or followed, and the topic.
+        /// Ghost state for `no-zombie-read`: the broker's topic id and leader epoch when it responded.
         ghost: (u8, Epoch),
     },
-    /// The leader sends the consumer to a follower.
+    /// The leader redirects the consumer to this preferred read replica (KIP-392).
     Preferred(u8),
-    /// It is refused.
+    /// The fetch failed with this error.
     Error(Refusal),
 }
 
-/// Ghosts of an answer.
+/// Ghost state in an `OffsetsForLeaderEpoch` response, from which the properties judge the consumer's reaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Logs {
-    /// What the broker has that answers.
+    /// The log of the broker that responded.
     pub own: Log,
-    /// What the leader of the last election has.
+    /// The log of the most recently elected leader. It equals `own` if that leader has not yet learned of its election.
     pub last: Log,
 }
 
-/// Why it is asked where an epoch ends.
+/// The reason for an `OffsetsForLeaderEpoch` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Purpose {
-    /// To validate the position.
+    /// The client validates its position.
     Validate,
-    /// The application looks it up.
+    /// The application looks up where to resume, with the proposed `findOffsets` call.
     Find,
 }
 
-/// A message. Append, never insert.
+/// A message between the consumer and a broker. Stored paths depend on the order, so only append variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Msg {
-    /// A fetch request.
+    /// A `Fetch` request.
     Fetch(Way, Fetch),
-    /// Its answer.
+    /// A `Fetch` response, together with its request.
     FetchReply(Way, Fetch, Fetched),
-    /// `OffsetsForLeaderEpoch`: where does the epoch of this position end?
+    /// An `OffsetsForLeaderEpoch` request for the end offset of this position's epoch.
     EpochEnd(Way, Purpose, Position),
-    /// Its answer; and ghosts.
+    /// An `OffsetsForLeaderEpoch` response, together with its request and the ghost logs.
     EpochEndReply(Way, Purpose, Position, Result<(EpochEnd, Logs), Refusal>),
-    /// `ListOffsets`, with the leader epoch that the client knows.
+    /// A `ListOffsets` request, with the client's current leader epoch.
     ListOffsets(Way, Spec, Epoch),
-    /// Its answer: an offset, and the epoch that the broker has for it.
+    /// A `ListOffsets` response, together with its request. It holds an offset and the leader epoch for that offset.
     ListOffsetsReply(Way, Spec, Epoch, Result<(Offset, Epoch), Refusal>),
-    /// Who leads, or once led.
+    /// A `Metadata` response, which may be stale.
     Metadata(Heard),
 }
 
-/// Who leads, as a client hears.
+/// The partition's metadata from one election, current or past.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Heard {
-    /// The topic, 0 or 1.
+    /// The topic id: 0 for the original topic, 1 for the recreated one.
     pub topic: u8,
-    /// The leader epoch.
+    /// The leader epoch that the election started.
     pub epoch: Epoch,
-    /// The leader.
+    /// The index of the elected broker.
     pub leader: u8,
 }
 
-/// Where an application seeks to.
+/// The destination of a seek by the application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Target {
-    /// An offset, without an epoch.
+    /// An offset without a leader epoch.
     Offset(Offset),
-    /// An offset, with the epoch of the record before it as it was read.
+    /// An offset, with the leader epoch of the record before it.
     Pair(Offset, Epoch),
-    /// The beginning.
+    /// The log start offset (`seekToBeginning`).
     Beginning,
-    /// The end.
+    /// The latest offset (`seekToEnd`).
     End,
-    /// Where the exception says that the logs part, with its epoch.
+    /// The divergent offset and epoch from the last `LogTruncationException`.
     Divergence,
-    /// The same, without the epoch.
+    /// The divergent offset from the last `LogTruncationException`, without its epoch.
     DivergenceOffset,
-    /// What it stored outside of Kafka, offset and epoch.
+    /// The offset and epoch that the application stored outside Kafka.
     Stored,
-    /// The same, the offset alone.
+    /// The offset that the application stored outside Kafka, without its epoch.
     StoredOffset,
-    /// The offset that it looked up.
+    /// The offset that the proposed `findOffsets` call returned.
     Found,
-    /// What it stored, or the place nearest to it.
+    /// The stored offset and epoch, with the proposed `seekToNearest`. After a truncation, it moves to the divergence
+    /// without an exception.
     Nearest,
 }
 
-/// What may happen at an actor of its own accord. Append, never insert.
+/// An action that an actor takes without receiving a message. Stored paths depend on the order, so only append
+/// variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
-    /// The controller elects a broker.
+    /// The controller elects this broker as leader.
     Elect(u8),
-    /// The broker hears that it leads.
+    /// This broker learns of its election and becomes the leader.
     Lead(u8),
-    /// A broker takes over what the leader has.
+    /// This broker becomes or remains a follower, and copies the leader's log.
     Follow(u8),
-    /// A leader appends a batch.
+    /// This broker appends a batch as leader. It may be a stale leader.
     Append(u8),
-    /// A leader appends a record of the transaction.
+    /// This leader appends a transactional record.
     AppendTransactional(u8),
-    /// It appends the transaction's marker.
+    /// This leader appends the transaction marker: COMMIT if the flag is true, otherwise ABORT.
     EndTransaction(u8, bool),
-    /// A leader's followers have all that it has.
+    /// This leader advances its high watermark to its log end offset, because a follower has caught up.
     HighWatermark(u8),
-    /// The topic is deleted and created anew; this broker leads it.
+    /// The topic is deleted and recreated, with this broker as its leader.
     Recreate(u8),
-    /// The cluster tells the consumer who leads, or led: only where metadata are messages.
+    /// The cluster sends metadata to the consumer. This is used only with the bound `told_by_message`.
     Tell(Heard),
-    /// The consumer hears who leads, or led.
+    /// The consumer receives this metadata, which may be stale.
     Metadata(Heard),
-    /// The application polls.
+    /// The application calls `poll`.
     Poll,
-    /// The client's waits run out.
+    /// The client's retry back-off or request timeout elapses.
     Elapse,
-    /// The connection to a broker is lost.
+    /// The client loses its connection to this broker.
     Fail(u8),
-    /// The application seeks, and polls.
+    /// The application seeks, and then polls.
     Seek(Target),
-    /// It looks up where the record that it read last has its place.
+    /// The application calls the proposed `findOffsets`, to look up where to resume after a truncation.
     Find,
-    /// It commits.
+    /// The application commits its position, or stores it outside Kafka.
     Commit,
-    /// Its process starts anew, and the partition is assigned.
+    /// The application restarts and is assigned the partition again.
     Restart,
 }

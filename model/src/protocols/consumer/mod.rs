@@ -1,5 +1,5 @@
-//! The half of KIP-320 that a reader sees: a consumer and its application, over leaders with logs, epochs and high
-//! watermarks, some of them stale (KIP-320, KIP-232, KIP-392; `docs/consumers.md`).
+//! Truncation detection in the consumer (KIP-320, KIP-232, KIP-392; `docs/consumers.md`). The model has one consumer
+//! and its application. They read one partition from brokers that may still act as leaders after losing an election.
 //!
 //! # The problem
 //!
@@ -74,32 +74,33 @@ use self::message::CONSUMER;
 pub use self::setting::{bounds, mutant, rules};
 use crate::engine::world::{Action, ActionOf, WorldState};
 
-/// The protocol under one configuration.
+/// The consumer model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Consumer {
-    /// The configuration.
+    /// The rules, mutant and bounds of this model.
     pub setting: Setting,
     actors: Arc<[Actor; 2]>,
     unconditional: bool,
 }
 
-/// What a step made an actor do.
+/// The result of one step, by the actor that took it.
 #[derive(Clone, Debug)]
 pub enum Done {
-    /// A step of the cluster.
+    /// The cluster took the step.
     Cluster(Answered),
-    /// A step of the consumer.
+    /// The consumer took the step.
     Consumer(Effect),
 }
 
 impl Consumer {
-    /// The protocol under `setting`.
+    /// Creates the cluster and consumer actors for `setting`.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
         Self { setting, actors: Arc::new([false, true].map(|reads| Actor { reads, setting })), unconditional: false }
     }
 
-    /// What a step made an actor do: the step is taken again. `None` where none takes part.
+    /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no
+    /// actor handles.
     #[must_use]
     pub fn done(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Option<Done> {
         let setting = &self.setting;
@@ -114,7 +115,7 @@ impl Consumer {
         })
     }
 
-    /// The rows that a step went through.
+    /// Returns the coverage labels of a step.
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
         match self.done(before, action) {

@@ -1,8 +1,8 @@
-//! Ghost code that records what the application has read and been told.
+//! Ghost code that tracks the records and truncations that the application has observed.
 //!
-//! The *view* is the last record returned at each offset, until the application is told of a loss. *Seen* is every record
-//! that was ever returned. The client reports each event to a `note_` method here. These methods return nothing and change
-//! only ghost state, so no decision of the client depends on them.
+//! The *view* holds the last record returned at each offset, and is cleared after a reported truncation. *Seen* holds
+//! every record that was ever returned. The client reports each event to a `note_` method here. These methods return
+//! nothing and change only ghost state, so no decision of the client depends on them.
 
 use super::bounds::Setting;
 use super::client::{Client, Thrown};
@@ -11,23 +11,25 @@ use super::message::{Heard, Spec, Target};
 
 /// The violations in `Client::faults`.
 pub mod fault {
-    /// P5-told: a record follows on one that the leader does not have, and nothing was said.
+    /// `truncation-reported` (P5-told): the consumer read past a replaced record without reporting it.
     pub const TOLD: u16 = 1;
-    /// P5-java: a position holds although the leader has fewer records of epochs up to its own.
+    /// `validated-position-exists` (P5-java): a position passed validation, but the leader has too few records up to
+    /// its epoch.
     pub const JAVA: u16 = 1 << 1;
-    /// P5-calm: the application is told of a loss, and nothing that it read is lost.
+    /// `no-false-truncation` (P5-calm): a truncation was reported, but no consumed record was lost.
     pub const CALM: u16 = 1 << 2;
-    /// P5-range: an offset is out of range, and nothing that was read is lost.
+    /// `no-false-out-of-range` (P5-range): the offset was out of range, but no consumed record was lost.
     pub const RANGE: u16 = 1 << 3;
-    /// P5-ALO: a record of the log is passed by.
+    /// `no-record-skipped` (P5-ALO): the consumer skipped a record of the log.
     pub const SKIPPED: u16 = 1 << 4;
-    /// P5-exception: an application that wants to be told is moved, or told wrongly.
+    /// `truncation-throws` (P5-exception): without a reset policy, the position moved silently or the exception was
+    /// wrong.
     pub const UNTOLD: u16 = 1 << 5;
-    /// P5-errors: the application sees an error about a leader epoch.
+    /// `epoch-errors-hidden` (P5-errors): a leader epoch error reached the application.
     pub const ERROR: u16 = 1 << 6;
-    /// P5-zombie: records come from an epoch that is older than what was heard.
+    /// `no-zombie-read` (P5-zombie): records came from a broker in an older epoch than the consumer had seen.
     pub const ZOMBIE: u16 = 1 << 7;
-    /// P7d: a validation can't end.
+    /// `validation-ends` (P7d): a validation can never complete.
     pub const STUCK: u16 = 1 << 8;
 }
 
@@ -71,7 +73,7 @@ impl Client {
         }
     }
 
-    /// A record is handed out, from a broker that has `log`.
+    /// Checks and records a record that `poll` returns. `log` and `ghost` describe the broker that sent it.
     pub(super) fn note_returned(
         &mut self,
         setting: &Setting,
@@ -81,10 +83,10 @@ impl Client {
         record: Record,
     ) {
         if std::mem::take(&mut self.warned) {
-            // What it was told of, it does not count on.
+            // After a reported truncation, the application no longer relies on its earlier reads.
             self.view = Log::default();
         }
-        // What is below, and was read, has to be what the leader has.
+        // Every earlier record that the application relies on must still be in this broker's log.
         if (0..offset).any(|at| self.differs(log, at)) {
             self.faults |= fault::TOLD;
         }
@@ -104,18 +106,18 @@ impl Client {
         }
     }
 
-    /// Whether the application takes the log for something else at this offset than a broker has.
+    /// True if the application read a record at offset `at` that `log` does not have there.
     fn differs(&self, log: Log, at: Offset) -> bool {
         self.view.get(at).is_some_and(|read| log.get(at) != Some(read))
     }
 
-    /// A marker, or a record of an aborted transaction, is passed over.
+    /// Records a marker or an aborted record as read, although `poll` does not return it.
     pub(super) fn note_skipped(&mut self, offset: Offset, record: Record) {
         self.view.set(offset, record);
         self.seen.note(offset, record);
     }
 
-    /// A validation says that the position holds; the leader has `log`.
+    /// Checks a position that passed validation against the leader's `log` (P5-java).
     pub(super) fn note_validated(&mut self, log: Option<Log>) {
         let Some(log) = log else { return };
         let known = log.iter().filter(|(_, record)| record.epoch() <= self.position.epoch).count();
@@ -124,13 +126,14 @@ impl Client {
         }
     }
 
-    /// The application is told that something is lost: by an exception, a reset, or a position that moves. `log`: what
-    /// the leader has, where that is known.
+    /// Records that a truncation was reported by an exception, a reset or a move backwards. If the leader's `log` is
+    /// given, checks that a consumed record was really lost (P5-calm).
     pub(super) fn note_loss(&mut self, log: Option<Log>) {
         if let Some(log) = log {
             let before = self.position.offset - 1;
             let own = Record::new(self.position.epoch, Kind::Plain, self.topic);
-            // The position may be one of long ago: what was read there is lost then, too.
+            // After a seek to an old position, its last record may be missing from the view. Losing that record counts
+            // too.
             let gone = self.seen.has(before, own) && log.get(before).is_none_or(|record| record.epoch() != own.epoch());
             let lost = (0..8).any(|at| self.differs(log, at)) || gone;
             if !lost && !self.warned {
@@ -140,51 +143,53 @@ impl Client {
         self.warned = true;
     }
 
-    /// The application is told where the record has its place that it read before its position: what is below is there.
+    /// Records the result of `findOffsets`. The application now relies on its reads below `offset`, and on no others.
     pub(super) fn note_found(&mut self, offset: Offset) {
         self.view.cut(offset);
         self.warned = false;
     }
 
-    /// The position is out of range.
+    /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has read nothing and no truncation
+    /// was reported (P5-range).
     pub(super) fn note_out_of_range(&mut self) {
         if !self.warned && self.view == Log::default() {
             self.faults |= fault::RANGE;
         }
     }
 
-    /// P5-errors: a poll throws.
+    /// Checks that an exception from `poll` is not a leader epoch error (P5-errors).
     pub(super) fn note_exception(&mut self, thrown: Thrown) {
         if matches!(thrown, Thrown::EpochError(_)) {
             self.faults |= fault::ERROR;
         }
     }
 
-    /// P5-exception: the client moves the position by itself, which needs a reset policy.
+    /// Checks that the client moves its position without an exception only if it has a reset policy (P5-exception).
     pub(super) fn note_silent_move(&mut self, setting: &Setting) {
         if setting.bounds.reset.is_none() {
             self.faults |= fault::UNTOLD;
         }
     }
 
-    /// P5-exception: a `LogTruncationException` gives `offset` as the position.
+    /// Checks that the `offset` in a `LogTruncationException` is the real position (P5-exception).
     pub(super) fn note_reported_position(&mut self, offset: Offset) {
         if offset != self.position.offset {
             self.faults |= fault::UNTOLD;
         }
     }
 
-    /// P7d: the broker lacks the version of the request, so every retry fails too.
+    /// Records a validation that cannot complete, because the broker lacks the request's version (P7d).
     pub(super) fn note_unanswerable_validation(&mut self) {
         self.faults |= fault::STUCK;
     }
 
-    /// P5-zombie: metadata arrives, even if the client then rejects it.
+    /// Records the epoch of received metadata, even if the client then rejects it (for P5-zombie).
     pub(super) fn note_metadata(&mut self, heard: Heard) {
         self.heard = self.heard.max((heard.topic, heard.epoch));
     }
 
-    /// The application commits. After a restart it relies on what it has read so far, unless it was told of a loss.
+    /// Saves the view at a commit. After a restart, the application relies on those reads, unless a truncation was
+    /// reported.
     pub(super) fn note_commit(&mut self) {
         self.kept = if self.warned { Log::default() } else { self.view };
     }

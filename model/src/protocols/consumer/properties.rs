@@ -1,4 +1,4 @@
-//! What a consumer is promised (`docs/consumers.md` 6): what must hold in every state and at every step.
+//! The consumer's guarantees to its application (`docs/consumers.md` 6).
 //!
 //! The monitor records violations inside a step in [`Client::faults`](super::client::Client::faults).
 
@@ -89,7 +89,7 @@ fn validates(_: &World<Consumer>, state: &State) -> bool {
     state.actors.client.state == PositionState::AwaitValidation
 }
 
-/// Whether what was handed out is what the last leader has.
+/// True if the current leader still has every record in the application's view.
 fn nothing_replaced(state: &State) -> bool {
     let client = &state.actors.client;
     state
@@ -99,8 +99,7 @@ fn nothing_replaced(state: &State) -> bool {
         .is_none_or(|leader| (0..8).all(|at| client.view.get(at).is_none_or(|read| leader.log.get(at) == Some(read))))
 }
 
-/// Whether each record of a transaction that was handed out as committed is still there, and committed, as far as the
-/// leader's log goes.
+/// True if every consumed transactional record that the leader still has is followed by a COMMIT marker in its log.
 fn committed_once(state: &State) -> bool {
     let client = &state.actors.client;
     state.actors.cluster.leader().is_none_or(|leader| {
@@ -112,14 +111,14 @@ fn committed_once(state: &State) -> bool {
     })
 }
 
-/// Whether a transaction of which the producer knows that it has ended is open at the leader.
+/// True if the transaction's marker was acknowledged, but the transaction is open in the leader's log.
 fn dangles(state: &State) -> bool {
     let cluster = &state.actors.cluster;
     cluster.ended != 0
         && cluster.leader().is_some_and(|leader| leader.log.last_stable(leader.log.end()) < leader.log.end())
 }
 
-/// Whether a validation has been left to itself: nothing is asked, and nothing waited for.
+/// True if a validation cannot progress: no request, back-off or `poll` is pending.
 fn is_stuck(state: &State) -> bool {
     let client = &state.actors.client;
     client.state == PositionState::AwaitValidation
@@ -146,7 +145,7 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("P7d", "validation-ends"),
 ];
 
-/// The promises.
+/// All consumer properties.
 pub static CLAIMS: &[Claim<Consumer>] = &[
     Claim {
         id: "P5-java",

@@ -1,6 +1,6 @@
-//! The Stateright actors: which state and which handler an index stands for, and how the states are packed together.
+//! The Stateright actors, which pass each message and timer to its handler, and the combined state of all actors.
 //!
-//! The coordinator is actor 0, the consumers follow, then the assignor, then the producer where there is one.
+//! The coordinator is actor 0. The consumers follow, then the assignor, then the producer if there is one.
 
 use std::borrow::Cow;
 
@@ -20,110 +20,110 @@ use super::partitions::{Partitions, Topics};
 use super::producer::Producer;
 use crate::engine::world::{index_of, to};
 
-/// The most consumers that a configuration can have.
+/// The maximum number of consumers in a configuration.
 pub const MAX_CONSUMERS: usize = 3;
-/// The coordinator's index.
+/// The actor index of the coordinator.
 pub const COORDINATOR: u8 = 0;
 
-/// The coordinator with what it holds back.
+/// The broker that hosts the coordinator: its latest state and its replicated state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Broker {
-    /// The coordinator.
+    /// The latest state, including writes above the high watermark.
     pub now: Coordinator,
-    /// What lies above the high watermark; `None` where writes are committed at once.
+    /// The replicated state and the waiting responses. `None` without fail-overs, because writes then commit at once.
     pub held: Option<Box<Held>>,
 }
 
-/// The state of one actor.
+/// The state of any one actor, as Stateright stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ActorState {
-    /// The coordinator's.
+    /// The state of the coordinator's broker.
     Broker(Broker),
-    /// A consumer's.
+    /// The state of one consumer.
     Consumer(Consumer),
-    /// The assignor's.
+    /// The state of the assignor.
     Assignor(Assignor),
-    /// The producer's.
+    /// The state of the transactional producer.
     Producer(Producer),
 }
 
-/// The states of all actors.
+/// The states of all actors, packed into one value for the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actors {
-    /// The coordinator.
+    /// The broker that hosts the coordinator.
     pub broker: Broker,
-    /// The consumers.
+    /// The consumers by index. Entries beyond the configured number are unused.
     pub consumers: [Consumer; MAX_CONSUMERS],
-    /// The assignor.
+    /// The source of new target assignments.
     pub assignor: Assignor,
-    /// The producer.
+    /// The first consumer's producer. It stays idle if the bounds allow no transactions.
     pub producer: Producer,
-    /// The configuration's topics, by which a state names its partitions.
+    /// The configuration's topics, so that a state can print its partition names.
     pub topics: Topics,
 }
 
-/// Which actor.
+/// Identifies an actor by its role in the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// The coordinator.
+    /// The group coordinator.
     Coordinator,
-    /// A consumer, from 0.
+    /// The consumer with this index, counted from 0.
     Consumer(u8),
-    /// The assignor.
+    /// The source of new target assignments.
     Assignor,
-    /// The producer.
+    /// The first consumer's transactional producer.
     Producer,
 }
 
-/// An actor of the protocol.
+/// The Stateright actor type for all roles. It holds only data that never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Actor {
-    /// Which one.
+    /// The role that this actor plays.
     pub role: Role,
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
-    /// The coordinator's and the consumers' states at the start.
+    /// The initial states of all roles.
     pub start: Start,
 }
 
-/// Where a behaviour begins: after the setup that its trace has.
+/// The initial states. They match the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Start {
-    /// The coordinator.
+    /// The coordinator after the initial members have joined.
     pub coordinator: Coordinator,
-    /// The consumers.
+    /// The consumers by index, with their initial epochs and partitions.
     pub consumers: [Consumer; MAX_CONSUMERS],
-    /// The assignor.
+    /// The assignor, whose first target gives every partition to the first consumer.
     pub assignor: Assignor,
 }
 
 impl Setting {
-    /// The index of the assignor.
+    /// Returns the actor index of the assignor.
     #[must_use]
     pub fn assignor(&self) -> u8 {
         1 + self.bounds.members
     }
 
-    /// The index of the producer.
+    /// Returns the actor index of the producer.
     #[must_use]
     pub fn producer(&self) -> u8 {
         2 + self.bounds.members
     }
 }
 
-/// What the coordinator makes of an input.
+/// The result of handling one message or timer at the coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Effect {
-    /// The answers that go out now, each with its receiver.
+    /// The responses to send now, each with the index of its recipient.
     pub sends: smallvec::SmallVec<[(u8, Msg); 4]>,
-    /// The rows that it went through.
+    /// The coverage labels of the branches taken.
     pub trail: Trail,
-    /// Whether the request was refused.
+    /// True if the request was rejected.
     pub refused: bool,
 }
 
 impl Broker {
-    /// The coordinator handles a message.
+    /// Handles a message from actor `src`. A successful response may have to wait for the high watermark.
     pub fn receive(&mut self, setting: &Setting, src: u8, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -144,7 +144,7 @@ impl Broker {
             Msg::Leave { slot, epoch } => {
                 let instance = instance_of(setting, slot);
                 let refused = now.leave(setting, &rules, slot, epoch, instance, trail).is_err();
-                // A client does not wait for the answer to its leave; the effect is the step.
+                // Clients do not wait for the response to a leave request, so the model sends none.
                 (None, refused)
             }
             Msg::Commit(commit) => {
@@ -197,9 +197,11 @@ impl Broker {
             held.note_write(&self.now);
         }
         if let Some(answer) = answer {
+            // Mutant: `AnswersEarly` acknowledges a commit before it is replicated, so a fail-over can lose it.
             let early = setting.mutant == Mutant::AnswersEarly && matches!(msg, Msg::Commit(_));
             match &mut self.held {
-                // An error is answered at once; anything else waits for all earlier writes.
+                // A success waits until all writes so far are replicated, so that it survives a fail-over. An error is
+                // sent at once.
                 Some(held) if !refused && !early && held.lags(&self.now) => {
                     held.answers.push((src, answer));
                 }
@@ -209,7 +211,7 @@ impl Broker {
         effect
     }
 
-    /// A timer runs out.
+    /// Handles one of the coordinator's timers.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -242,8 +244,8 @@ impl Broker {
         effect
     }
 
-    /// The coordinator's timers, in the order of [`Timer`]. A member's timers can't run out while the assignment interval
-    /// does, which is shorter.
+    /// Calls `each` for every coordinator timer that can fire now, in the order of [`Timer`]. Session and rebalance
+    /// timeouts cannot expire during the assignment interval, because it is much shorter.
     pub fn timers(&self, setting: &Setting, each: &mut dyn FnMut(Timer)) {
         let bounds = &setting.bounds;
         let now = &self.now;
@@ -273,7 +275,7 @@ impl Broker {
     }
 }
 
-/// A fetch: the check of the member, then the offset.
+/// Handles an `OffsetFetch`: checks the member, then returns the id of the stored commit, or 0 for none.
 pub fn read(
     setting: &Setting,
     coordinator: &mut Coordinator,
@@ -286,29 +288,30 @@ pub fn read(
     Ok(id)
 }
 
-/// The instance of a member, from 1; 0 for a dynamic one.
+/// Returns the instance id of the member in `slot`, numbered from 1, or 0 for a dynamic member.
 #[must_use]
 pub fn instance_of(setting: &Setting, slot: u8) -> u8 {
     let consumer = setting.bounds.consumer(slot);
     if setting.bounds.is_static(consumer) { consumer + 1 } else { 0 }
 }
 
-/// A heartbeat as it reaches the coordinator.
+/// Converts a heartbeat message to the coordinator's request type, and adds the sender's instance id.
 #[must_use]
 pub fn heartbeat_request(setting: &Setting, heartbeat: &Heartbeat) -> HeartbeatRequest {
     let &Heartbeat { slot, epoch, owned, topics, full, .. } = heartbeat;
     HeartbeatRequest { slot, epoch, owned, topics, full, instance: instance_of(setting, slot) }
 }
 
-/// A commit as it reaches the coordinator.
+/// Converts a commit message to the coordinator's request type, with the latest request version.
 #[must_use]
 pub fn commit_request(commit: &Commit, transactional: bool) -> CommitRequest {
     let &Commit { slot, epoch, partitions, .. } = commit;
     CommitRequest { slot, epoch, partitions, transactional, version: None, instance: false }
 }
 
-/// Which timers are set is a pure function of the state, so no handler sets or cancels one: the shared world asks
-/// [`ActorState::timers`]. (`tests/protocols/parity.rs` wraps this actor in one that does, for Stateright's own model.)
+/// No handler sets or cancels a timer, because the enabled timers are a pure function of the state: see
+/// [`ActorState::timers`]. For Stateright's own `ActorModel`, `tests/protocols/parity.rs` wraps this actor in one that
+/// sets them.
 impl StaterightActor for Actor {
     type Msg = Msg;
     type State = ActorState;
@@ -376,7 +379,7 @@ impl StaterightActor for Actor {
 }
 
 impl ActorState {
-    /// The timers that are set in this state, ascending: a pure function of it.
+    /// Calls `each` for every timer that is enabled in this state, in ascending order.
     pub fn timers(&self, setting: &Setting, role: Role, each: &mut dyn FnMut(Timer)) {
         match (self, role) {
             (Self::Broker(broker), _) => broker.timers(setting, each),

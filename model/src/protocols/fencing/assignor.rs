@@ -1,22 +1,23 @@
-//! The assignor, as the world outside sees it: something that changes its mind. Safety has to hold for any target, so it
-//! may choose any, as often as its budget says; its message takes its time like any other.
+//! The assignor, modelled as a source of arbitrary target assignments. Safety must hold for every target, so it may
+//! choose any, up to the bound on target changes. Its messages can be delayed like all others.
 
 use serde::{Deserialize, Serialize};
 
 use super::bounds::Setting;
 use super::message::{Msg, Timer};
 
-/// The assignor's state.
+/// The state of the assignor actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignor {
-    /// What it says: a nibble of partitions for each consumer.
+    /// The latest target assignment, as a 4-bit partition set per consumer.
     pub target: u16,
-    /// How often it changed its mind.
+    /// The number of target changes so far.
     pub moves: u8,
 }
 
 impl Assignor {
-    /// Every other target that gives each partition to one consumer.
+    /// Calls `each` for every possible new target: any other assignment that gives each partition to exactly one
+    /// consumer.
     pub fn timers(self, setting: &Setting, each: &mut dyn FnMut(Timer)) {
         if self.moves >= setting.bounds.targets {
             return;
@@ -36,7 +37,7 @@ impl Assignor {
         }
     }
 
-    /// It changes its mind.
+    /// Switches to a new target, and returns the message that delivers it to the coordinator.
     pub fn act(&mut self, timer: Timer) -> Option<Msg> {
         let Timer::Move(target) = timer else { return None };
         self.target = target;

@@ -1,5 +1,5 @@
-//! Offset commits, transactional ones, markers and fetches (section 3), as Kafka's `ConsumerGroup#validateOffsetCommit`
-//! and `OffsetMetadataManager`.
+//! Offset commits, transactional commits, transaction markers and offset fetches (`docs/fencing.md` 3;
+//! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
@@ -10,29 +10,39 @@ use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
 
-/// A commit as it reaches the coordinator.
+/// The fields of a commit request that the commit check reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommitRequest {
-    /// The member, or [`NO_MEMBER`].
+    /// The sender's member id, or [`NO_MEMBER`].
     pub slot: u8,
-    /// The epoch.
+    /// The member epoch in the request. It is negative for a client that does not use group management.
     pub epoch: i8,
-    /// The partitions.
+    /// The partitions whose offsets are committed.
     pub partitions: Partitions,
-    /// Whether it is a `TxnOffsetCommit`.
+    /// True for `TxnOffsetCommit`, false for `OffsetCommit`.
     pub transactional: bool,
-    /// The version of the request; `None` for the newest.
+    /// The request version, or `None` for the latest.
     pub version: Option<i16>,
-    /// Whether it names an instance.
+    /// True if the request carries an instance id.
     pub instance: bool,
 }
 
-/// The slot of a request that names no member.
+/// The slot that stands for an empty member id.
 pub const NO_MEMBER: u8 = u8::MAX;
-/// The slot of a member that has never been in the group.
+/// The slot that stands for a member id that has never been in the group.
 pub const STRANGER: u8 = u8::MAX - 1;
 
-/// What a commit of one partition is held against (3.3 rows 5 to 7). `Err` is the stale error.
+/// Checks a commit's epoch for one partition (`docs/fencing.md` 3.3). `Err` means that the epoch is stale. `others`
+/// holds the partitions of other members, and affects only the coverage labels.
+///
+/// This is the check of KIP-1251, for a member at epoch 5 that received the partition at epoch 3:
+///
+/// ```text
+/// commit's epoch          2      3       4       5       6
+/// partition still owned   stale  accept  accept  accept  stale
+/// partition released      stale  stale   stale   accept  stale
+///                                                ^ the fixed variant rejects this
+/// ```
 fn check_partition(
     setting: &Setting,
     rules: &FencingRules,
@@ -43,6 +53,7 @@ fn check_partition(
     trail: &mut Trail,
 ) -> Result<(), ()> {
     let owned = member.owned().contains(partition);
+    // The `no-fencing` variant accepts every epoch.
     if rules.commit_check == CommitCheck::None {
         return Ok(());
     }
@@ -55,6 +66,7 @@ fn check_partition(
             Label::CommitEqualNotOwner
         });
         let accepted = match rules.commit_check {
+            // The fixed variant checks ownership here too, because a member can release a partition and keep its epoch.
             CommitCheck::AssignmentEpochOwned => owned && member.since[usize::from(partition)] <= epoch,
             CommitCheck::None | CommitCheck::Strict | CommitCheck::AssignmentEpoch | CommitCheck::RevocationEpoch => {
                 true
@@ -62,16 +74,21 @@ fn check_partition(
         };
         return if accepted { Ok(()) } else { Err(()) };
     }
+    // The coordinator has no record of this epoch, so it cannot tell what the client owned.
     if epoch > member.epoch {
         trail.mark(Label::CommitAbove);
+        // Mutant: `NewerAccepted` accepts it.
         return if setting.mutant == Mutant::NewerAccepted { Ok(()) } else { Err(()) };
     }
+    // The epoch is older. Either a heartbeat overtook a valid commit, or the commit comes from a former owner.
     match rules.commit_check {
         CommitCheck::None => Ok(()),
+        // Before KIP-1251, the coordinator cannot tell these cases apart, so it rejects both.
         CommitCheck::Strict => {
             trail.mark(Label::CommitOlderStale);
             Err(())
         }
+        // If the member has revoked nothing since the commit's epoch, it still owns every partition that it owned then.
         CommitCheck::RevocationEpoch => {
             if member.mark < epoch {
                 trail.mark(Label::CommitOlderAccepted);
@@ -83,12 +100,20 @@ fn check_partition(
         CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned => {
             let since = member.since[usize::from(partition)];
             let pending = member.pending.contains(partition);
+            // A released partition may have a new owner. A pending one still belongs to the member, which must be able
+            // to commit its final offset.
+            // Mutant: `PendingRefused` rejects pending partitions too.
             if !owned || (pending && setting.mutant == Mutant::PendingRefused) {
                 trail.mark(Label::CommitOlderNotAssigned);
+                // Mutant: `OwnershipIgnored` accepts a partition that the member does not own.
                 return if setting.mutant == Mutant::OwnershipIgnored { Ok(()) } else { Err(()) };
             }
+            // An epoch below the assignment epoch dates from an earlier period of ownership. Another member may have
+            // committed in between.
             let fenced = match setting.mutant {
+                // Mutant: `EpochIgnored` accepts such a commit.
                 Mutant::EpochIgnored => false,
+                // Mutant: `OffByOne` also rejects the assignment epoch itself, which is valid.
                 Mutant::OffByOne => epoch <= since,
                 _ => epoch < since,
             };
@@ -103,8 +128,10 @@ fn check_partition(
 }
 
 impl Coordinator {
-    /// Whether a commit is accepted (3.2 rows 2 to 4, 3.3, 3.4). One refused partition refuses the request; with
-    /// [`Mutant::PartialCommit`] those before it are accepted, and come back.
+    /// Decides if a commit is accepted (`docs/fencing.md` 3.2 to 3.4). One rejected partition fails the whole request.
+    ///
+    /// The error comes with the partitions to store despite the rejection. They are empty except under
+    /// [`Mutant::PartialCommit`].
     pub fn check_commit(
         &self,
         setting: &Setting,
@@ -114,31 +141,38 @@ impl Coordinator {
     ) -> Result<(), (KafkaError, Partitions)> {
         let &CommitRequest { slot, epoch, partitions, transactional, version, instance } = request;
         let refuse = |error| Err((error, Partitions::NONE));
-        // KIP-1319: from version 6 on, a stale transactional commit has an error of its own.
+        // Since version 6 (KIP-1319), `TxnOffsetCommit` returns specific errors instead of ILLEGAL_GENERATION.
         let own_error = rules.release >= Release::V4_4 && version.is_none_or(|version| version >= 6);
         if !self.group_exists() {
+            // A client that assigns partitions manually has no epoch, and needs no existing group.
             if epoch < 0 {
                 return Ok(());
             }
             let newer = if transactional { own_error } else { version.is_none_or(|version| version >= 9) };
             return refuse(if newer { KafkaError::GroupIdNotFound } else { KafkaError::IllegalGeneration });
         }
+        // An empty group has no owner to protect, so an admin tool or a manual consumer may commit.
         if epoch < 0 && self.is_empty() {
             return Ok(());
         }
+        // Producers from before KIP-447 send no member id or epoch, so they cannot be fenced here.
+        // Mutant: `TxnNeedsMember` rejects their commits.
         let unnamed = slot == NO_MEMBER && epoch == -1 && !instance;
         if transactional && unnamed && setting.mutant != Mutant::TxnNeedsMember {
             return Ok(());
         }
+        // The partitions of a removed or replaced member may already have a new owner.
         let known = usize::from(slot) < MAX_SLOTS && self.member(slot).exists();
         if !known {
             let replaced = self.replaced(setting, slot);
+            // Mutant: `UnknownAccepted` accepts any unknown member, and `ReplacedAccepted` a static member's old id.
             if setting.mutant == Mutant::UnknownAccepted || (setting.mutant == Mutant::ReplacedAccepted && replaced) {
                 return Ok(());
             }
             trail.mark(Label::CommitUnknown);
             return refuse(KafkaError::UnknownMemberId);
         }
+        // Versions before 9 cannot return STALE_MEMBER_EPOCH, which members of the consumer protocol must handle.
         if !transactional && version.is_some_and(|version| version < 9) {
             return refuse(KafkaError::UnsupportedVersion);
         }
@@ -156,6 +190,8 @@ impl Coordinator {
                     }
                     KafkaError::StaleMemberEpoch
                 };
+                // Mutant: `PartialCommit` stores the partitions that passed before this one, although the request
+                // fails.
                 let stored = if setting.mutant == Mutant::PartialCommit { before } else { Partitions::NONE };
                 return Err((error, stored));
             }
@@ -164,14 +200,14 @@ impl Coordinator {
         Ok(())
     }
 
-    /// Whether the slot was a static member's that has another id now.
+    /// True if `slot` is the old id of a static member that has rejoined with a new id.
     fn replaced(&self, setting: &Setting, slot: u8) -> bool {
         let consumer = setting.bounds.consumer(slot);
         setting.bounds.is_static(consumer)
             && self.slots().any(|other| other > slot && setting.bounds.consumer(other) == consumer)
     }
 
-    /// `OffsetCommit` (3.2): on success the offsets are stored.
+    /// Handles an `OffsetCommit`, and stores commit `id` for its partitions if the check passes.
     pub fn commit(
         &mut self,
         setting: &Setting,
@@ -202,7 +238,7 @@ impl Coordinator {
         }
     }
 
-    /// `TxnOffsetCommit` (3.4): on success the offsets wait for the marker.
+    /// Handles a `TxnOffsetCommit`. If the check passes, the offsets are staged until the transaction marker arrives.
     pub fn stage(
         &mut self,
         setting: &Setting,
@@ -220,7 +256,8 @@ impl Coordinator {
         Ok(())
     }
 
-    /// A marker (3.4). It is not fenced.
+    /// Handles a transaction marker, which applies or discards the staged offsets. The member epoch is not checked
+    /// again.
     pub fn end_transaction(&mut self, setting: &Setting, commit: bool, trail: &mut Trail) {
         if self.staged.iter().all(|id| *id == 0) {
             trail.mark(Label::MarkerNothing);
@@ -230,6 +267,8 @@ impl Coordinator {
             if id == 0 {
                 continue;
             }
+            // The commit that is later in the log wins, so a staged offset must not replace a newer plain commit.
+            // Mutant: `MarkerWins` replaces it.
             let newer = u8::try_from(index).is_ok_and(|index| self.newer.contains(index));
             if !commit {
                 trail.mark(Label::MarkerAborts);
@@ -244,7 +283,7 @@ impl Coordinator {
         self.newer = Partitions::NONE;
     }
 
-    /// `OffsetFetch` of one member (3.6): whether the group answers at all.
+    /// Checks the member id and epoch of an `OffsetFetch` (`docs/fencing.md` 3.6).
     pub fn check_fetch(&self, setting: &Setting, slot: u8, epoch: i8, trail: &mut Trail) -> Result<(), KafkaError> {
         if !self.group_exists() {
             return Ok(());
@@ -256,6 +295,8 @@ impl Coordinator {
             trail.mark(Label::FetchUnknown);
             return Err(KafkaError::UnknownMemberId);
         }
+        // KIP-1251 relaxes only commits. A fetch still needs the exact member epoch.
+        // Mutant: `FetchRelaxed` accepts any epoch.
         if epoch != self.member(slot).epoch && setting.mutant != Mutant::FetchRelaxed {
             trail.mark(Label::FetchStale);
             return Err(KafkaError::StaleMemberEpoch);
@@ -263,9 +304,11 @@ impl Coordinator {
         Ok(())
     }
 
-    /// The committed offset of one partition, 0 for none.
+    /// Returns the id of a partition's stored commit, or 0 for none. With `stable`, it fails while an offset is staged.
     pub fn read(&self, setting: &Setting, partition: u8, stable: bool, trail: &mut Trail) -> Result<u8, KafkaError> {
         let index = usize::from(partition);
+        // The open transaction may still commit, and the new owner would then process its records again.
+        // Mutant: `FetchIgnoresStaged` returns the old offset.
         if stable && self.staged[index] != 0 && setting.mutant != Mutant::FetchIgnoresStaged {
             trail.mark(Label::FetchUnstable);
             return Err(KafkaError::UnstableOffsetCommit);

@@ -1,4 +1,5 @@
-//! A consumer, by the Java client's rules (section 8, "Model advice"), and the rules that KIP-1251 rejected.
+//! The consumer actor. It follows the Java client, or one of the client rules that KIP-1251 rejected (`docs/fencing.md`
+//! 5).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::ClientRule;
@@ -10,87 +11,88 @@ use super::message::{Commit, Fetch, Heartbeat, Msg, Timer};
 use super::mutant::Mutant;
 use super::partitions::{Partitions, TOPIC_T, TOPIC_U};
 
-/// Where a consumer is in its life.
+/// A consumer's lifecycle state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[repr(u8)]
 pub enum Life {
-    /// There is no such consumer in this configuration.
+    /// The configuration has fewer consumers, so this entry is not used.
     #[default]
     Unused,
-    /// It has not joined yet.
+    /// The consumer has not yet tried to join the group.
     Outside,
-    /// It heartbeats: with epoch 0 where it joins, or has to join again.
+    /// The consumer is sending heartbeats. Its epoch is 0 while it joins or rejoins.
     Active,
-    /// It left.
+    /// The consumer has sent a leave request.
     Left,
-    /// It stopped without a word.
+    /// The consumer stopped without sending a leave request.
     Crashed,
-    /// It met an error that it does not recover from.
+    /// The consumer received a fatal error and has stopped.
     Failed,
 }
 
-/// A consumer's state.
+/// The client-side state of a consumer. The counters at the end enforce the bounds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Consumer {
-    /// Its member id.
+    /// The current member id.
     pub slot: u8,
-    /// Where it is in its life.
+    /// The lifecycle state.
     pub life: Life,
-    /// The member epoch that it knows; 0 while it joins.
+    /// The latest member epoch received from the coordinator, or 0 while joining.
     pub epoch: i8,
-    /// Whether it waits for the answer to a heartbeat.
+    /// True while the client waits for a heartbeat response.
     pub waiting: bool,
-    /// How many answers it has given up; numbers its requests.
+    /// The sequence number of its heartbeats. It rises at each heartbeat timeout and restart.
     pub seq: u8,
-    /// What it holds.
+    /// The partitions that the client is consuming.
     pub owned: Partitions,
-    /// What it was last told to hold.
+    /// The latest assignment received from the coordinator. The client may not have applied it yet.
     pub wanted: Partitions,
-    /// Whether what it holds has changed since it was last reported.
+    /// True if `owned` has changed since the last heartbeat.
     pub unreported: bool,
-    /// Whether the next heartbeat says everything, because the last one failed.
+    /// True if the next heartbeat must be a full request, because the last one failed.
     pub full: bool,
-    /// The topics it subscribes to.
+    /// The subscribed topics, as a bit set.
     pub topics: u8,
-    /// Whether the subscription has changed since it was last sent.
+    /// True if the subscription has changed since the last heartbeat.
     pub resubscribed: bool,
-    /// The partitions whose committed offset it has read, or written.
+    /// The owned partitions that have a position, from an offset fetch or from the initial state.
     pub positions: Partitions,
-    /// The commit that is not answered, under a rule that asks for one at a time; 0 for none.
+    /// The id of the unfinished commit, or 0 for none. Only client rules that allow one commit at a time use it.
     pub open: u8,
-    /// The partitions of that commit.
+    /// The partitions of the commit in `open`.
     pub sent: Partitions,
-    /// Whether that commit was refused, or given up, and will be sent again.
+    /// True if the commit in `open` was rejected or timed out, and waits for a retry.
     pub refused: bool,
-    /// Whether its transaction is open.
+    /// True while the application has an open transaction.
     pub transaction: bool,
-    /// Ghost of S4': how often it gave each partition up, modulo 4.
+    /// Ghost state for `held-partition-commit-accepted` (S4'): the number of times that the client has released each
+    /// partition, modulo 4, in two bits per partition.
     pub grip: u8,
-    /// Commits and transactions so far.
+    /// The number of non-transactional commits sent so far, without retries.
     pub commits: u8,
-    /// Transactions so far.
+    /// The number of transactions started so far.
     pub transactions: u8,
-    /// Commits' answers given up so far.
+    /// The number of commit timeouts so far.
     pub commit_give_ups: u8,
-    /// Leaves so far.
+    /// The number of leave requests sent so far.
     pub leaves: u8,
-    /// Returns so far.
+    /// The number of rejoins after a leave so far.
     pub returns: u8,
-    /// Restarts so far.
+    /// The number of restarts so far.
     pub restarts: u8,
-    /// Changes of the subscription so far.
+    /// The number of subscription changes so far.
     pub subscriptions: u8,
-    /// Fetches so far.
+    /// The number of offset fetches sent so far.
     pub fetches: u8,
 }
 
 impl Consumer {
-    /// Whether it gives partitions up when it reconciles.
+    /// True if applying the latest assignment would revoke a partition.
     fn revokes(&self) -> bool {
         !self.owned.within(self.wanted)
     }
 
-    /// What it may do of its own accord, in the order of [`Timer`].
+    /// Calls `each` for every action that the consumer can take now, in the order of [`Timer`].
     pub fn timers(&self, setting: &Setting, consumer: u8, each: &mut dyn FnMut(Timer)) {
         let bounds = &setting.bounds;
         let first = consumer == 0;
@@ -103,7 +105,9 @@ impl Consumer {
         {
             each(Timer::Heartbeat);
         }
-        // The listener ends what is open before it gives partitions up.
+        // Under the listener rule, the rebalance listener finishes open commits and transactions before it revokes.
+        // Mutant: `RetryAnywhere` revokes without waiting, and later retries the commit for partitions that it has
+        // lost.
         let anywhere = setting.mutant == Mutant::RetryAnywhere;
         let may_revoke = rule != ClientRule::Listener || anywhere || (settled && !self.transaction);
         let stuck = bounds.stuck && first;
@@ -160,9 +164,11 @@ impl Consumer {
         }
     }
 
-    /// What it may commit: each partition whose position it knows, or all of them.
+    /// Calls `each` for every set of partitions that the consumer can commit: each owned partition alone, or all
+    /// together with `wide_commits`. If the bounds allow offset fetches, a partition also needs a position.
     fn committable(&self, setting: &Setting, mut each: impl FnMut(Partitions)) {
         let mut held = if setting.bounds.fetches > 0 { self.owned & self.positions } else { self.owned };
+        // Mutant: `CommitsUnowned` commits any partition, even one that the client does not own.
         if setting.mutant == Mutant::CommitsUnowned {
             held = Partitions::first(setting.bounds.topics.count());
         }
@@ -177,7 +183,8 @@ impl Consumer {
         }
     }
 
-    /// It does something of its own accord; what it sends goes to the coordinator, but for [`Msg::Hand`].
+    /// Performs an action and returns the message to send. [`Msg::Hand`] goes to the producer, and all others to the
+    /// coordinator.
     pub fn act(&mut self, setting: &Setting, consumer: u8, timer: Timer) -> Option<Msg> {
         match timer {
             Timer::Heartbeat => Some(self.heartbeat()),
@@ -291,7 +298,7 @@ impl Consumer {
         Commit { slot: self.slot, epoch: self.epoch, partitions, id, grip: self.grip }
     }
 
-    /// From now on it holds `partitions`.
+    /// Replaces the owned partitions. The next heartbeat reports the change.
     fn hold(&mut self, partitions: Partitions, setting: &Setting) {
         self.note_held(setting, partitions);
         self.owned = partitions;
@@ -299,7 +306,7 @@ impl Consumer {
         self.unreported = true;
     }
 
-    /// It holds nothing any more, and joins again if it goes on (`onPartitionsLost`).
+    /// Drops all partitions (`onPartitionsLost`) and resets the epoch to 0, so the next heartbeat is a join.
     fn drop_all(&mut self, setting: &Setting) {
         self.hold(Partitions::NONE, setting);
         self.wanted = Partitions::NONE;
@@ -307,20 +314,21 @@ impl Consumer {
         self.unreported = false;
         self.full = false;
         self.resubscribed = false;
+        // Mutant: `RetryAnywhere` keeps the unfinished commit, and retries it after the rejoin.
         if setting.mutant != Mutant::RetryAnywhere {
-            // Open transactions are aborted.
+            // The partitions are lost, so the client abandons its unfinished commit.
             self.settle();
         }
     }
 
-    /// No commit is open any more.
+    /// Clears the unfinished commit.
     fn settle(&mut self) {
         self.open = 0;
         self.sent = Partitions::NONE;
         self.refused = false;
     }
 
-    /// A message arrives.
+    /// Handles a response. A response to a heartbeat that has timed out is ignored.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) {
         match msg {
             Msg::HeartbeatAnswer { seq, epoch, assigned } => {

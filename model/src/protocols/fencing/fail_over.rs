@@ -1,9 +1,11 @@
-//! The high watermark and what a fail-over does (4.3, 3.7, 3.8).
+//! The high watermark of `__consumer_offsets`, and coordinator fail-overs (`docs/fencing.md` 4.3, 3.7 and 3.8).
 //!
-//! The coordinator answers a write when the high watermark has passed it, and an error at once. What it holds is kept
-//! twice: as it is (speculative), and as it is at the high watermark. The high watermark rises to the end of the log in
-//! one step; that it stopped halfway is the same as that it rose before the later writes. A fail-over loads what is at
-//! the high watermark; requests that still wait fail with `NOT_COORDINATOR`.
+//! The coordinator responds to a write once the high watermark has passed it, but returns errors immediately. The model
+//! therefore keeps two copies of its state: the latest one, and the one at the high watermark.
+//!
+//! The high watermark advances to the log end offset in one step. This loses no behaviour, because a partial advance is
+//! equivalent to an advance before the later writes. A fail-over loads the state at the high watermark, and waiting
+//! requests fail with `NOT_COORDINATOR`.
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
@@ -17,20 +19,20 @@ use super::message::Msg;
 use super::mutant::Mutant;
 use super::partitions::{MAX_PARTITIONS, Partitions};
 
-/// An assignment epoch that its record does not carry, because a broker before 4.3 wrote it.
+/// The placeholder for an assignment epoch that is missing from the record, because a broker older than 4.3 wrote it.
 pub const MISSING: i8 = 15;
 
-/// What lies between the high watermark and the end of the log.
+/// The replicated state, and the responses that wait for the high watermark.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Held {
-    /// The state at the high watermark.
+    /// The coordinator's state as of the high watermark.
     pub replicated: Coordinator,
-    /// The answers that wait, in order, each with its receiver.
+    /// The waiting responses in order, each with the index of its recipient.
     pub answers: SmallVec<[(u8, Msg); 4]>,
 }
 
 impl Held {
-    /// Nothing is held.
+    /// Starts with all of `coordinator` replicated and no waiting responses.
     #[must_use]
     pub fn new(coordinator: &Coordinator) -> Self {
         Self { replicated: coordinator.persisted(), answers: SmallVec::new() }
@@ -56,7 +58,7 @@ impl Held {
     }
 }
 
-/// The rules of the broker that coordinates at the moment.
+/// Returns the rules of the current coordinator. They change after a fail-over to another release.
 #[must_use]
 pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
     match setting.bounds.other {
@@ -76,7 +78,7 @@ pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
 }
 
 impl Coordinator {
-    /// What the log says: without timers, without what stands for the world outside, without ghosts.
+    /// Returns the state that the log's records hold. It excludes timers, the environment and ghost state.
     #[must_use]
     pub fn persisted(&self) -> Self {
         let mut log = *self;
@@ -98,14 +100,15 @@ impl Coordinator {
         }
     }
 
-    /// The high watermark rises to the end of the log.
+    /// Advances the high watermark to the log end offset.
     pub fn replicate(&mut self, held: &mut Held, trail: &mut Trail) {
         trail.mark(Label::Replicated);
         held.replicated = self.persisted();
         self.note_replicated();
     }
 
-    /// Another broker takes over. Ghosts and the world outside go on.
+    /// Fails over to another broker, which runs the second release if `other` is true. Ghost state and the environment
+    /// carry over.
     pub fn fail_over(&mut self, setting: &Setting, held: &mut Held, other: bool, trail: &mut Trail) {
         let before = rules_of(setting, self);
         let mut next = *self;
@@ -119,7 +122,8 @@ impl Coordinator {
         self.fail_overs += 1;
     }
 
-    /// A broker with these rules loads what is at the high watermark.
+    /// Replaces the state with the one at the high watermark, as loaded by a broker with `rules`. Waiting responses are
+    /// discarded.
     pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
         let lost = held.lags(self);
         trail.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
@@ -135,6 +139,7 @@ impl Coordinator {
         };
         self.load(setting, rules, trail);
         self.note_fail_over(&before);
+        // Mutant: `LoadForgets` loses committed offsets that were below the high watermark.
         if setting.mutant == Mutant::LoadForgets {
             self.committed = [0; MAX_PARTITIONS];
         }
@@ -142,19 +147,25 @@ impl Coordinator {
         held.answers.clear();
     }
 
-    /// Loading: assignment epochs that a record lacks, and the timers.
+    /// Finishes a load: fills in missing assignment epochs and restarts the timers.
     fn load(&mut self, setting: &Setting, rules: &FencingRules, trail: &mut Trail) {
         for member in self.members.iter_mut().filter(|member| member.exists()) {
             if rules.release >= Release::V4_3 {
                 for since in member.since.iter_mut().filter(|since| **since == MISSING) {
                     trail.mark(Label::LoadedWithoutEpochs);
+                    // The member epoch is never below the true assignment epoch, so this default can only reject more
+                    // commits.
+                    // Mutant: `LoadsZero` uses 0, which accepts commits from before the assignment.
                     *since = if setting.mutant == Mutant::LoadsZero { 0 } else { member.epoch.max(0) };
                 }
             }
             if rules.commit_check == CommitCheck::RevocationEpoch {
-                // A revocation epoch is in no record here: unknown after a load, and then nothing older is accepted.
+                // The model does not persist the revocation epoch. After a load it is unknown, so no older epoch is
+                // accepted.
                 member.mark = MISSING;
             }
+            // Timers are not in the log, so the new coordinator must start them again.
+            // Mutant: `TimersNotArmed` does not, so a crashed member is never removed.
             let arms = setting.mutant != Mutant::TimersNotArmed;
             member.timed = arms;
             member.armed =
@@ -163,7 +174,7 @@ impl Coordinator {
     }
 }
 
-/// What a request that waits is told when its coordinator goes.
+/// Turns a waiting response into the `NOT_COORDINATOR` error that its request gets after a fail-over.
 #[must_use]
 pub fn failed(answer: Msg) -> Msg {
     let error = Some(KafkaError::NotCoordinator);

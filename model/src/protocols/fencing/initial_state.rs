@@ -1,7 +1,7 @@
-//! Where every behaviour of a configuration begins: a group that was brought there by ordinary requests.
+//! The initial state of a configuration: a stable group, built by ordinary requests.
 //!
-//! The consumers join from the last to the first; the target gives everything to the first; then the others heartbeat
-//! until all have the same epoch. The first member of the new group got epoch 1.
+//! The consumers join in reverse order, and the target gives every partition to the first consumer. The others then
+//! send heartbeats until all members have the same epoch. The member that creates the group gets epoch 1.
 
 use super::actors::{MAX_CONSUMERS, Start, instance_of};
 use super::assignor::Assignor;
@@ -11,18 +11,18 @@ use super::coordinator::{Coordinator, HeartbeatRequest};
 use super::labels::Trail;
 use super::partitions::Partitions;
 
-/// One request of the setup.
+/// One of the steps that build the initial state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SetupStep {
-    /// A member joins.
+    /// The member in this slot joins the group.
     Join(u8),
-    /// A member heartbeats with this epoch, and says nothing else.
+    /// The member in this slot sends a heartbeat with this epoch and no optional fields.
     Beat(u8, i8),
-    /// The assignment interval is over.
+    /// The assignment interval elapses.
     Interval,
 }
 
-/// The setup's requests, and where they lead.
+/// Returns the setup steps and the coordinator state that they produce.
 #[must_use]
 pub fn setup(setting: &Setting) -> (Vec<SetupStep>, Coordinator) {
     let mut coordinator = Coordinator::empty();
@@ -69,11 +69,11 @@ fn apply(setting: &Setting, coordinator: &mut Coordinator, step: SetupStep) {
             instance: instance_of(setting, slot),
         },
     };
-    // The setup is made of requests that every rule set accepts; a test replays it under each.
+    // Every variant accepts the setup requests. A test replays them under each one.
     let _ = coordinator.heartbeat(setting, &setting.rules, &request, &mut trail);
 }
 
-/// The state in which the actors start.
+/// Returns the initial states of the coordinator, the consumers and the assignor.
 #[must_use]
 pub fn start(setting: &Setting) -> Start {
     let (_, coordinator) = setup(setting);

@@ -1,184 +1,187 @@
-//! What the actors say to each other, and what each may do of its own accord.
+//! The messages between actors, and the timers that model their spontaneous actions.
 //!
-//! Both enums name paths by their order: append variants, never insert them.
+//! Stored paths identify actions by the order of both enums. Append new variants, and never insert them.
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::partitions::Partitions;
 
-/// A message. Members are numbered by slot, see [`super::bounds::Bounds::slot`].
+/// A message between two actors. A *slot* is the number that stands for a member id: see
+/// [`super::bounds::Bounds::slot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Msg {
-    /// `ConsumerGroupHeartbeat`.
+    /// A `ConsumerGroupHeartbeat` request with an epoch of 0 or more.
     Heartbeat(Heartbeat),
-    /// Its answer. `seq` is the request's.
+    /// A successful heartbeat response.
     HeartbeatAnswer {
-        /// The request's number.
+        /// The request's [`Heartbeat::seq`].
         seq: u8,
-        /// The member epoch.
+        /// The member epoch that the client must use from now on.
         epoch: i8,
-        /// The partitions it may use, where the answer carries them.
+        /// The member's assigned partitions, or `None` if the response omits the assignment.
         assigned: Option<Partitions>,
     },
-    /// Its refusal.
+    /// A heartbeat response with an error.
     HeartbeatRefusal {
-        /// The request's number.
+        /// The request's [`Heartbeat::seq`].
         seq: u8,
-        /// Why.
+        /// The reason for the rejection.
         error: KafkaError,
     },
-    /// `OffsetCommit`, of a consumer.
+    /// A consumer's `OffsetCommit` request.
     Commit(Commit),
-    /// Its answer: nothing, or the error.
+    /// An `OffsetCommit` response.
     CommitAnswer {
-        /// The commit's number.
+        /// The request's [`Commit::id`].
         id: u8,
-        /// Why it was refused.
+        /// The error, or `None` if the commit was accepted.
         error: Option<KafkaError>,
     },
-    /// The assignor's next answer: a nibble of partitions for each consumer.
+    /// The target assignment that the assignor returns from now on, as a 4-bit partition set per consumer.
     Target(u16),
-    /// A leave, with epoch -1 or -2.
+    /// A `ConsumerGroupHeartbeat` request that leaves the group.
     Leave {
-        /// The member.
+        /// The id of the member that leaves.
         slot: u8,
-        /// -1, or -2.
+        /// -1 to leave permanently, or -2 for a static member that leaves temporarily.
         epoch: i8,
     },
-    /// `OffsetFetch`.
+    /// An `OffsetFetch` request.
     Fetch(Fetch),
-    /// Its answer: the committed offset (the number of the commit), or the error.
+    /// An `OffsetFetch` response.
     FetchAnswer {
-        /// The partition.
+        /// The index of the requested partition.
         partition: u8,
-        /// The number of the commit that was read, 0 for none.
+        /// The id of the stored commit, which stands for its offset. 0 means that no offset was returned.
         id: u8,
-        /// Why it was refused.
+        /// The error, or `None` if the fetch succeeded.
         error: Option<KafkaError>,
     },
-    /// A consumer hands its group metadata and offsets to the producer, within the application.
+    /// The application passes the consumer's offsets and group metadata to its producer (`sendOffsetsToTransaction`).
     Hand(Commit),
-    /// `TxnOffsetCommit`, of the producer.
+    /// The producer's `TxnOffsetCommit` request.
     TxnCommit(Commit),
-    /// Its answer.
+    /// A `TxnOffsetCommit` response.
     TxnAnswer {
-        /// The commit's number.
+        /// The request's [`Commit::id`].
         id: u8,
-        /// Why it was refused.
+        /// The error, or `None` if the offsets were staged.
         error: Option<KafkaError>,
     },
-    /// The transaction's marker, and its answer.
+    /// A request to write the transaction marker to `__consumer_offsets`.
     EndTransaction {
-        /// Whether it committed.
+        /// True for a COMMIT marker, false for an ABORT marker.
         commit: bool,
     },
-    /// The marker was written.
+    /// The coordinator's confirmation that it wrote the marker.
     TransactionEnded {
-        /// Whether it committed.
+        /// True for a COMMIT marker, false for an ABORT marker.
         commit: bool,
     },
-    /// The producer tells the consumer how its transaction ended.
+    /// The producer reports the transaction's outcome to the consumer of the same application.
     Handed {
-        /// The commit's number.
+        /// The [`Commit::id`] of the transaction's offsets.
         id: u8,
-        /// Whether it committed.
+        /// True if the transaction committed, false if it aborted.
         committed: bool,
     },
 }
 
-/// A heartbeat.
+/// The fields of a `ConsumerGroupHeartbeat` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Heartbeat {
-    /// The member.
+    /// The sender's member id.
     pub slot: u8,
-    /// Counts the client's give-ups, so that a late answer is not taken for the one awaited.
+    /// A sequence number that rises at each heartbeat timeout and restart. The client uses it to discard late
+    /// responses.
     pub seq: u8,
-    /// The epoch that the client believes it has.
+    /// The latest member epoch that the client has received, or 0 to join.
     pub epoch: i8,
-    /// The partitions that it reports to hold.
+    /// The partitions that the client reports as owned, or `None` if the request omits the field.
     pub owned: Option<Partitions>,
-    /// The topics subscribed to, where the request says.
+    /// The subscribed topics as a bit set, or `None` if the request omits the field.
     pub topics: Option<u8>,
-    /// Whether all fields are there.
+    /// True for a full request, which sets every optional field. False for a join, although it also sets them.
     pub full: bool,
 }
 
-/// A commit.
+/// The fields of an `OffsetCommit` or `TxnOffsetCommit` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Commit {
-    /// The member.
+    /// The sender's member id.
     pub slot: u8,
-    /// The member epoch that the client had when it sent this.
+    /// The client's member epoch when it created the request.
     pub epoch: i8,
-    /// The partitions.
+    /// The partitions whose offsets are committed.
     pub partitions: Partitions,
-    /// Its number, unique in a behaviour; stands for the offset. From 1.
+    /// A number that is unique within a path and stands for the committed offset. Ids start at 1.
     pub id: u8,
-    /// Ghost of S4': how often the client had given up each partition when it stamped this; two bits each.
+    /// Ghost state for `held-partition-commit-accepted` (S4'): the client's [`grip`](super::consumer::Consumer::grip)
+    /// when it created the request.
     pub grip: u8,
 }
 
-/// An offset fetch.
+/// The fields of an `OffsetFetch` request for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Fetch {
-    /// The member.
+    /// The sender's member id.
     pub slot: u8,
-    /// The epoch that the client believes it has.
+    /// The latest member epoch that the client has received.
     pub epoch: i8,
-    /// The partition.
+    /// The index of the requested partition.
     pub partition: u8,
-    /// `require_stable`.
+    /// The request's `RequireStable` flag: the fetch fails while a transaction has staged an offset for the partition.
     pub stable: bool,
 }
 
-/// A timer that may run out, or something that an actor may do of its own accord.
+/// A timeout, or another action that an actor takes without receiving a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
-    /// A consumer heartbeats.
+    /// A consumer sends a heartbeat.
     Heartbeat,
-    /// A consumer carries out what it was last told: gives up partitions (its callback), takes new ones.
+    /// A consumer applies its latest assignment: it revokes partitions (`onPartitionsRevoked`) and takes the new ones.
     Reconcile,
-    /// A consumer commits these partitions.
+    /// A consumer sends an offset commit for these partitions.
     Commit(Partitions),
-    /// The assignor changes its mind: a nibble of partitions for each consumer.
+    /// The assignor switches to this target assignment, given as a 4-bit partition set per consumer.
     Move(u16),
-    /// A consumer stops waiting for the answer to its heartbeat.
+    /// A consumer's heartbeat request times out.
     GiveUp,
-    /// A consumer leaves: -1, or -2.
+    /// A consumer leaves the group with this epoch: -1 (permanently) or -2 (temporarily).
     Leave(i8),
-    /// A consumer that left subscribes again, as the member that it was.
+    /// A consumer that left subscribes again, with the same member id.
     Return,
-    /// A consumer stops for ever.
+    /// A consumer stops without leaving the group.
     Crash,
-    /// A consumer that stopped starts again, as another member.
+    /// A static consumer that left or crashed restarts with a new member id.
     Restart,
-    /// A consumer subscribes to these topics from now on.
+    /// A consumer changes its subscription to this bit set of topics.
     Subscribe(u8),
-    /// A consumer reads the committed offset of a partition.
+    /// A consumer fetches the committed offset of this partition.
     Fetch(u8),
-    /// A consumer hands a partition's offset to the producer.
+    /// A consumer passes the offsets of these partitions to the producer, which commits them in a transaction.
     Transaction(Partitions),
-    /// The producer ends its transaction.
+    /// The producer commits or aborts its transaction.
     End {
-        /// Whether it commits.
+        /// True to commit, false to abort.
         commit: bool,
     },
-    /// The coordinator's session timer of a member.
+    /// The session timeout of this member expires at the coordinator.
     Session(u8),
-    /// The coordinator's rebalance timer of a member.
+    /// The rebalance timeout of this member expires at the coordinator.
     Rebalance(u8),
-    /// The assignment interval is over.
+    /// The assignment interval elapses, so the coordinator may compute a new target (KIP-1263).
     Interval,
-    /// The high watermark rises to the end of the log.
+    /// The high watermark of `__consumer_offsets` advances to the log end offset.
     Replicate,
-    /// Another broker takes over and loads what is below the high watermark.
+    /// Another broker becomes the coordinator and loads the records below the high watermark.
     FailOver {
-        /// Whether it is of the other release.
+        /// True if the new coordinator runs the release in [`super::bounds::Bounds::other`].
         other: bool,
     },
-    /// A consumer stops waiting for the answer to its commit.
+    /// A consumer's commit request times out.
     GiveUpCommit,
-    /// A consumer sends a refused commit again.
+    /// A consumer retries a rejected or timed-out commit with its latest member epoch.
     Retry,
 }

@@ -1,4 +1,5 @@
-//! Assignment-epoch fencing: whose offset commits a group coordinator accepts while partitions move (KIP-848, KIP-1251).
+//! Assignment-epoch fencing: the rules by which a group coordinator accepts or rejects offset commits while partitions
+//! move between members (KIP-848, KIP-1251).
 //!
 //! # The problem
 //!
@@ -20,8 +21,9 @@
 //!    rejects a newer one. An older one may only mean that a heartbeat overtook the commit, so KIP-1251 accepts it if the
 //!    member still has the partition and the epoch is not below the assignment epoch.
 //!
-//! Step 5 does not check ownership at the current epoch. It is safe only if a member's epoch changes whenever it releases a
-//! partition. Since Kafka 4.2, a member that goes from one revocation straight into another keeps its epoch, and S3 fails.
+//! Step 5 does not check ownership at the current epoch. It is safe only if a member's epoch changes whenever it
+//! releases a partition. Since Kafka 4.2, a member that goes from one revocation straight into another keeps its epoch,
+//! so the coordinator can accept its late commit. This violates `no-zombie-commit` (S3).
 //!
 //! # The model
 //!
@@ -39,8 +41,8 @@
 //! Read [`message`], [`coordinator`], [`reconciliation`], [`commit`] and [`consumer`] first, then [`properties`].
 //! [`configurations::scenarios`] lists the bounds, each with its reason.
 //!
-//! Sending a request, handling it and receiving the response are separate steps, so the late commit takes 13. A message is never
-//! lost, but it may stay in flight forever, and a client that times out sends it again.
+//! Sending a request, handling it and receiving the response are separate steps, so the shortest late commit takes 13
+//! steps. A message is never lost, but it may stay in flight forever, and a client that times out sends it again.
 //!
 //! The model has at most two topics, four partitions and three members. Only the first consumer's application has a producer.
 //! A commit's number stands for its offset. Topic ids, regex subscriptions, racks and classic members are left out.
@@ -85,17 +87,17 @@ use self::labels::Trail;
 pub use self::setting::{bounds, mutant};
 use crate::engine::world::{Action, ActionOf, WorldState};
 
-/// The protocol under one configuration.
+/// The fencing model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Fencing {
-    /// The configuration.
+    /// The rules, mutant and bounds of this model.
     pub setting: Setting,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
 
 impl Fencing {
-    /// The protocol under `setting`.
+    /// Creates the actors that `setting` needs. There is a producer only if the bounds allow transactions.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
         let start = initial_state::start(&setting);
@@ -109,13 +111,13 @@ impl Fencing {
         Self { setting, actors, unconditional: false }
     }
 
-    /// Which actor has the index `id`.
+    /// Returns the role of the actor with index `id`.
     #[must_use]
     pub fn role(&self, id: u8) -> Role {
         self.actors[usize::from(id)].role
     }
 
-    /// The rows that a step went through at the coordinator.
+    /// Returns the coverage labels of a step. They are empty unless the coordinator takes the step.
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
         let mut broker = before.actors.broker.clone();

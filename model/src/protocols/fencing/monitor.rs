@@ -1,4 +1,5 @@
-//! Ghost code that records the history that S4', S9 and S10 need.
+//! Ghost code that records history for three properties: `held-partition-commit-accepted` (S4'),
+//! `new-owner-sees-commits` (S9) and `commits-survive-fail-over` (S10).
 //!
 //! An actor reports each event to a `note_` method here. These methods return nothing and change only ghost state, so no
 //! decision of an actor depends on them.
@@ -10,14 +11,15 @@ use super::message::{Commit, Fetch};
 use super::partitions::Partitions;
 
 impl Coordinator {
-    /// S9: a member has read a committed offset.
+    /// Records that a partition's owner has fetched its committed offset (for S9).
     pub(super) fn note_fetch(&mut self, fetch: &Fetch) {
         if self.member(fetch.slot).owned().contains(fetch.partition) {
             self.fetched = self.fetched | Partitions::one(fetch.partition);
         }
     }
 
-    /// S9: a partition that was just released or assigned has not been read by its owner.
+    /// Forgets the offset fetches for partitions that the member just released or received, because the next owner must
+    /// fetch again (for S9).
     pub(super) fn note_ownership(&mut self, before: &Member, slot: u8) {
         let after = &self.members[usize::from(slot)];
         let mut kept = before.owned() & after.owned();
@@ -31,7 +33,7 @@ impl Coordinator {
         self.fetched = self.fetched.minus(changed);
     }
 
-    /// S9: a read still counts after a fail-over if the partition has the same owner and assignment epoch.
+    /// Keeps an offset fetch across a fail-over if the partition has the same owner and assignment epoch (for S9).
     /// If the fail-over loses the marker that preceded the read, the response was never sent.
     pub(super) fn note_fail_over(&mut self, before: &Self) {
         for partition in before.fetched.iter() {
@@ -47,21 +49,21 @@ impl Coordinator {
         }
     }
 
-    /// S10: a commit is acknowledged before it is replicated.
+    /// Records a commit that was acknowledged before it was replicated (for S10).
     pub(super) fn note_acknowledged(&mut self, commit: &Commit) {
         for partition in commit.partitions.iter() {
             self.acknowledged[usize::from(partition)] = commit.id;
         }
     }
 
-    /// S10: the high watermark reached the log end, so every commit is acknowledged.
+    /// Records all stored commits as acknowledged, because the high watermark reached the log end offset (for S10).
     pub(super) fn note_replicated(&mut self) {
         self.acknowledged = self.committed;
     }
 }
 
 impl Consumer {
-    /// S4': counts the partitions that the client gives up when it keeps only `partitions`.
+    /// Counts a release for each owned partition that is not in `partitions` (for S4').
     pub(super) fn note_held(&mut self, setting: &Setting, partitions: Partitions) {
         if setting.bounds.grip {
             for partition in self.owned.minus(partitions).iter() {

@@ -1,4 +1,4 @@
-//! Sets of partitions as bits, and the partitions' names in traces.
+//! Bit sets of partitions, and the names that traces give to partitions.
 
 use std::fmt;
 use std::ops::{BitAnd, BitOr, Not};
@@ -6,60 +6,60 @@ use std::ops::{BitAnd, BitOr, Not};
 use fencepost_fixtures::names::TopicPartition;
 use serde::{Deserialize, Serialize};
 
-/// The most partitions that a configuration can have.
+/// The maximum number of partitions in a configuration, over both topics.
 pub const MAX_PARTITIONS: usize = 4;
 
-/// A set of partitions, one bit each.
+/// A set of partitions. Bit `i` stands for the partition with index `i`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Partitions(pub u8);
 
 impl Partitions {
-    /// No partition.
+    /// The empty set.
     pub const NONE: Self = Self(0);
 
-    /// The first `count` partitions.
+    /// Returns the set of partitions with indices `0..count`.
     #[must_use]
     pub fn first(count: u8) -> Self {
         Self((1 << count) - 1)
     }
 
-    /// The one partition `index`.
+    /// Returns the set that contains only partition `index`.
     #[must_use]
     pub fn one(index: u8) -> Self {
         Self(1 << index)
     }
 
-    /// Whether there are none.
+    /// True if the set has no partitions.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Whether `index` is one of them.
+    /// True if the set contains partition `index`.
     #[must_use]
     pub fn contains(self, index: u8) -> bool {
         self.0 >> index & 1 == 1
     }
 
-    /// Whether all of them are among `others`.
+    /// True if this set is a subset of `others`.
     #[must_use]
     pub fn within(self, others: Self) -> bool {
         self.0 & !others.0 == 0
     }
 
-    /// Whether some of them are among `others`.
+    /// True if this set and `others` have a partition in common.
     #[must_use]
     pub fn meets(self, others: Self) -> bool {
         self.0 & others.0 != 0
     }
 
-    /// Without `others`.
+    /// Returns the partitions of this set that are not in `others`.
     #[must_use]
     pub fn minus(self, others: Self) -> Self {
         Self(self.0 & !others.0)
     }
 
-    /// Their indices, ascending.
+    /// Returns the partition indices in ascending order.
     pub fn iter(self) -> impl Iterator<Item = u8> {
         let mut bits = self.0;
         std::iter::from_fn(move || {
@@ -94,34 +94,34 @@ impl Not for Partitions {
     }
 }
 
-/// Which partitions there are, and of which topics: those of `t` first, then those of `u`.
+/// The partition counts of the two topics. Partition indices cover topic `t` first, then topic `u`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Topics {
-    /// The partitions of topic `t`.
+    /// The number of partitions in topic `t`.
     pub t: u8,
-    /// The partitions of topic `u`.
+    /// The number of partitions in topic `u`. 0 means that the topic does not exist.
     pub u: u8,
 }
 
-/// Bit of topic `t` in a subscription.
+/// The bit for topic `t` in a subscription bit set.
 pub const TOPIC_T: u8 = 1;
-/// Bit of topic `u` in a subscription.
+/// The bit for topic `u` in a subscription bit set.
 pub const TOPIC_U: u8 = 2;
 
 impl Topics {
-    /// How many partitions there are.
+    /// Returns the total number of partitions.
     #[must_use]
     pub fn count(self) -> u8 {
         self.t + self.u
     }
 
-    /// A subscription to every topic there is.
+    /// Returns the subscription bit set that contains every existing topic.
     #[must_use]
     pub fn all(self) -> u8 {
         if self.u > 0 { TOPIC_T | TOPIC_U } else { TOPIC_T }
     }
 
-    /// The partitions of the topics in `subscription`.
+    /// Returns all partitions of the topics in the bit set `subscription`.
     #[must_use]
     pub fn of(self, subscription: u8) -> Partitions {
         let mut partitions = Partitions::NONE;
@@ -134,7 +134,7 @@ impl Topics {
         partitions
     }
 
-    /// A partition's name in a trace.
+    /// Returns the topic and partition number that traces use for partition `index`.
     #[must_use]
     pub fn name(self, index: u8) -> TopicPartition {
         if index < self.t {
@@ -144,13 +144,13 @@ impl Topics {
         }
     }
 
-    /// The partition that a trace calls `name`.
+    /// Returns the index of the partition `name`, or `None` if it does not exist.
     #[must_use]
     pub fn index(self, name: &TopicPartition) -> Option<u8> {
         (0..self.count()).find(|index| self.name(*index) == *name)
     }
 
-    /// A set of partitions for a reader: `t-0, t-1`, or `nothing`.
+    /// Formats a set of partitions as `t-0, t-1`, or as `nothing` if it is empty.
     #[must_use]
     pub fn words(self, partitions: Partitions) -> String {
         if partitions.is_empty() {

@@ -1,58 +1,59 @@
-//! The transactional producer of the first consumer's application. It has its own connection, so that its requests and
-//! the consumer's heartbeats are in no fixed order.
+//! The transactional producer of the first consumer's application. It has its own connection, so its requests are not
+//! ordered with the consumer's heartbeats.
 
 use serde::{Deserialize, Serialize};
 
 use super::message::{Msg, Timer};
 
-/// Where a transaction stands.
+/// The progress of the producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[repr(u8)]
 pub enum Stage {
-    /// None is open.
+    /// No transaction is open.
     #[default]
     Idle,
-    /// The offsets are on their way.
+    /// The producer waits for the `TxnOffsetCommit` response.
     Adding,
-    /// The offsets are staged.
+    /// The coordinator has staged the offsets.
     Added,
-    /// The offsets were refused.
+    /// The coordinator rejected the offsets.
     Refused,
-    /// The marker is on its way.
+    /// The producer waits for the transaction marker to be written.
     Ending,
 }
 
-/// The producer's state.
+/// The state of the transactional producer, which runs one transaction at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Producer {
-    /// Where its transaction stands.
+    /// The progress of the current transaction.
     pub stage: Stage,
-    /// The commit's number.
+    /// The id of the commit in the current transaction, or 0 for none.
     pub id: u8,
 }
 
 impl Producer {
-    /// What it may do of its own accord.
+    /// Calls `each` for every way in which the producer can end its transaction now.
     pub fn timers(self, each: &mut dyn FnMut(Timer)) {
         match self.stage {
             Stage::Added => {
                 each(Timer::End { commit: false });
                 each(Timer::End { commit: true });
             }
-            // A refused commit makes the transaction abortable.
+            // After a rejected commit, the transaction can only abort.
             Stage::Refused => each(Timer::End { commit: false }),
             Stage::Idle | Stage::Adding | Stage::Ending => {}
         }
     }
 
-    /// The transaction ends.
+    /// Starts to end the transaction, and returns the marker request for the coordinator.
     pub fn act(&mut self, timer: Timer) -> Option<Msg> {
         let Timer::End { commit } = timer else { return None };
         self.stage = Stage::Ending;
         Some(Msg::EndTransaction { commit })
     }
 
-    /// A message arrives. What it sends goes to the coordinator, but for [`Msg::Handed`], which goes to the consumer.
+    /// Handles a message and returns the next one to send. [`Msg::Handed`] goes to the consumer, and all others to the
+    /// coordinator.
     pub fn receive(&mut self, msg: Msg) -> Option<Msg> {
         match msg {
             Msg::Hand(commit) => {

@@ -1,4 +1,17 @@
-//! How a member is brought from what it has to what the target gives it (2.5), as Kafka's `CurrentAssignmentBuilder`.
+//! Reconciliation: each heartbeat moves its member one step towards the target assignment (`CurrentAssignmentBuilder`;
+//! `docs/fencing.md` 2.5).
+//!
+//! A member revokes before it advances its epoch, and receives a partition only after the previous owner has released
+//! it. In this example, target epoch 3 moves t-1 from a to b. `t-1@2` means assignment epoch 2.
+//!
+//! ```text
+//! heartbeat         member a                                 member b
+//! (start)           STABLE    epoch 2  t-0@2 t-1@2           STABLE     epoch 2
+//! a                 UNREVOKED epoch 2  t-0@2, pending t-1@2
+//! b                                                          UNRELEASED epoch 3
+//! a, owns t-0 only  STABLE    epoch 3  t-0@2
+//! b                                                          STABLE     epoch 3  t-1@3
+//! ```
 
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
 
@@ -8,34 +21,36 @@ use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
 
-/// What a reconciliation looks at, beside the member.
+/// The inputs of a reconciliation, other than the member's own state.
 #[derive(Clone, Copy, Debug)]
 struct Inputs {
-    /// The target epoch, `T`.
+    /// The target epoch.
     epoch: i8,
-    /// The member's target without unsubscribed topics, `G`.
+    /// The member's target partitions. Since 4.2, they exclude topics that it does not subscribe to.
     target: Partitions,
-    /// What the member reports to hold.
+    /// The partitions that the heartbeat reports as owned, or `None` if it omits the field.
     owned: Option<Partitions>,
-    /// What nobody else owns.
+    /// The partitions that no other member owns.
     free: Partitions,
-    /// Whether this request changed the subscription.
+    /// True if this heartbeat changed the subscription. Always false before 4.2.
     subscription_changed: bool,
-    /// The partitions of the topics subscribed to.
+    /// All partitions of the subscribed topics.
     subscribed: Partitions,
 }
 
 impl Inputs {
-    /// `reports(X)`: an absent owned set counts as everything.
+    /// True if the client may still own any of `partitions`.
     fn reports(&self, setting: &Setting, partitions: Partitions) -> bool {
         match self.owned {
             Some(owned) => owned.meets(partitions),
+            // Clients omit the field when it is unchanged, so its absence does not confirm a release.
+            // Mutant: `AbsentIsEmpty` reads an absent field as "owns nothing".
             None => setting.mutant != Mutant::AbsentIsEmpty,
         }
     }
 }
 
-/// Reconciles the member `slot`, and says whether it changed.
+/// Moves the member in `slot` one step towards its target. Returns true if the member changed.
 pub fn reconcile(
     coordinator: &mut Coordinator,
     setting: &Setting,
@@ -47,12 +62,14 @@ pub fn reconcile(
 ) -> bool {
     let index = usize::from(slot);
     let before = coordinator.members[index];
-    // KAFKA-19431: partitions of unsubscribed topics are taken out from 4.2 on.
+    // The target can be older than the subscription, so since 4.2 unsubscribed topics are filtered out (KAFKA-19431).
     let strips = rules.release >= Release::V4_2;
     let subscribed = setting.bounds.topics.of(before.topics);
+    // Mutant: `KeepUnsubscribed` skips the filter, so the member keeps partitions of unsubscribed topics.
     let filter = strips && setting.mutant != Mutant::KeepUnsubscribed;
     let target = if filter { coordinator.target[index] & subscribed } else { coordinator.target[index] };
     let mut free = !coordinator.owned_by_others(setting, slot) | coordinator.forgotten;
+    // Mutant: `OwnPendingTaken` treats the member's own pending partitions as taken, which delays their return.
     if setting.mutant == Mutant::OwnPendingTaken {
         free = free.minus(before.pending);
     }
@@ -70,6 +87,7 @@ pub fn reconcile(
     }
     mark_change(&before, &after, trail);
     coordinator.members[index] = after;
+    // Mutant: `RegrantForgetsOwner` loses the owner of a pending partition that is assigned back, so it looks free.
     if setting.mutant == Mutant::RegrantForgetsOwner {
         let back = before.pending & after.assigned;
         coordinator.forgotten = coordinator.forgotten.minus(after.owned()) | back;
@@ -77,18 +95,23 @@ pub fn reconcile(
     true
 }
 
-/// The table of 2.5.
+/// Returns the member's next state, according to its current one (`CurrentAssignmentBuilder#build`).
 fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
     match member.phase {
+        // There is a newer target, so the member starts to move towards it.
         Phase::Stable if member.epoch != inputs.epoch => {
             trail.mark(Label::StableNext);
             next(setting, rules, member, member.epoch, inputs, trail)
         }
+        // The new target is delayed, but the member must already stop consuming the topics that it dropped.
         Phase::Stable if inputs.subscription_changed => {
             trail.mark(Label::StableStrip);
             strip(setting, rules, member, inputs, trail)
         }
+        // The member has reached the current target.
         Phase::Stable => *member,
+        // Mutant: `AckMissed` restarts the revocation for a newer target and ignores the reported partitions, so it
+        // misses the client's acknowledgement.
         Phase::Unrevoked if setting.mutant == Mutant::AckMissed && member.mark < inputs.epoch => {
             let mut silent = *inputs;
             silent.owned = None;
@@ -97,6 +120,8 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
             whole.pending = Partitions::NONE;
             next(setting, rules, &whole, member.epoch, &silent, trail)
         }
+        // The client may still consume the pending partitions, so the member keeps its epoch and waits, even if there
+        // is a newer target. Only a subscription change adds to the revocation.
         Phase::Unrevoked if inputs.reports(setting, member.pending) => {
             if inputs.subscription_changed {
                 trail.mark(Label::UnrevokedStrip);
@@ -107,14 +132,19 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
                 *member
             }
         }
+        // The client has released the pending partitions, so they are free and the member can move on.
         Phase::Unrevoked => {
             trail.mark(Label::UnrevokedNext);
+            // This epoch applies only if another revocation follows at once. Raising it fences commits for the
+            // partitions just released. Since 4.2 it is kept (KAFKA-19974), so those commits still pass the commit
+            // check.
             let epoch = match rules.unrevoked_exit {
                 UnrevokedExit::EpochBumped => member.epoch + 1,
                 UnrevokedExit::EpochKept => member.epoch,
             };
             next(setting, rules, member, epoch, inputs, trail)
         }
+        // Other members may have released the missing partitions since the last heartbeat.
         Phase::Unreleased => {
             trail.mark(Label::UnreleasedNext);
             next(setting, rules, member, member.epoch, inputs, trail)
@@ -122,7 +152,8 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     }
 }
 
-/// NEXT(`epoch`) of 2.5.
+/// Computes the member's next assignment (NEXT in `docs/fencing.md` 2.5). If the member must revoke first, it gets
+/// member epoch `epoch`. Otherwise it advances to the target epoch.
 fn next(
     setting: &Setting,
     rules: &FencingRules,
@@ -134,17 +165,26 @@ fn next(
     let keep = member.assigned & inputs.target;
     let revoke = member.assigned.minus(inputs.target);
     let want = inputs.target.minus(keep);
+    // A partition can have only one owner, so the member receives only free partitions.
+    // Mutant: `GrantsAtOnce` also assigns partitions that another member still owns.
     let available = if setting.mutant == Mutant::GrantsAtOnce { want } else { want & inputs.free };
     let blocked = want.minus(available);
     let mut after = *member;
+    // A revocation is needed only if the client may still own the partitions. Otherwise they are dropped at once.
+    // Mutant: `RevokesAtOnce` frees them without waiting for the client.
     let asked_back = inputs.reports(setting, revoke) && setting.mutant != Mutant::RevokesAtOnce;
     if !revoke.is_empty() && asked_back {
         trail.mark(Label::NextRevokes);
         after.phase = Phase::Unrevoked;
         after.assigned = keep;
         after.pending = revoke;
+        // The member receives nothing new and does not advance to the target epoch yet. That later change of epoch is
+        // what fences its commits for the revoked partitions.
+        // Mutant: `UnreleasedEarly` advances now, so those commits carry an epoch that stays valid after the handover.
         let early = setting.mutant == Mutant::UnreleasedEarly;
         after.set_epoch(if early { inputs.epoch } else { epoch });
+        // Pending partitions keep their assignment epochs, so that the member can commit its final offsets.
+        // Mutant: `PendingRenews` gives them the target epoch.
         if setting.mutant == Mutant::PendingRenews {
             after.grant(revoke, inputs.epoch);
         }
@@ -161,19 +201,26 @@ fn next(
         if !blocked.is_empty() {
             trail.mark(Label::NextBlocked);
         }
+        // Nothing is left to revoke, so the member advances. It is UNRELEASED while it waits for part of its target.
         after.assigned = keep | available;
         after.pending = Partitions::NONE;
         after.phase = if blocked.is_empty() { Phase::Stable } else { Phase::Unreleased };
         after.set_epoch(inputs.epoch);
+        // Only new partitions get the target epoch as their assignment epoch. This fences commits from an earlier
+        // period of ownership, while in-flight commits for the kept partitions stay valid.
         let renewed = match setting.mutant {
+            // Mutant: `GrantKeepsOld` keeps the old epoch of a partition that is released and assigned again in one
+            // step.
             Mutant::GrantKeepsOld => available.minus(member.pending),
+            // Mutant: `KeepRenews` also renews the kept partitions, which rejects their valid commits.
             Mutant::KeepRenews => available | keep,
             _ => available,
         };
         after.grant(renewed, inputs.epoch);
     }
     after.forget_released();
-    // 5, alternative 3: leaving UNREVOKED for another epoch is a revocation that is over.
+    // The revocation-epoch design (`docs/fencing.md` 5) records the epoch at which the member last finished a
+    // revocation, and rejects commits up to that epoch.
     let revoked = member.phase == Phase::Unrevoked && after.epoch != member.epoch;
     if rules.commit_check == CommitCheck::RevocationEpoch && revoked {
         after.mark = member.epoch;
@@ -182,13 +229,14 @@ fn next(
     if rules.commit_check == CommitCheck::RevocationEpoch && member.epoch == 0 {
         after.mark = after.epoch - 1;
     }
+    // Mutant: `AckMissed` records the target epoch, in order to recognise a newer target.
     if setting.mutant == Mutant::AckMissed {
         after.mark = inputs.epoch;
     }
     after
 }
 
-/// STRIP of 2.5.
+/// Revokes the partitions of unsubscribed topics, and keeps the member epoch (STRIP in `docs/fencing.md` 2.5).
 fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
     let moved = member.assigned.minus(inputs.subscribed);
     if moved.is_empty() {
@@ -198,6 +246,7 @@ fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     let mut after = *member;
     after.assigned = member.assigned.minus(moved);
     let pending = member.pending | moved;
+    // If the client may still own any of them, it must confirm their release. Otherwise they are free at once.
     if inputs.reports(setting, pending) {
         trail.mark(Label::StripRevokes);
         after.phase = Phase::Unrevoked;
@@ -205,7 +254,8 @@ fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     } else {
         trail.mark(Label::StripDrops);
     }
-    // In 4.2 STRIP leaves the previous epoch alone.
+    // Since 4.3, this step also sets the previous epoch (PR 21325). 4.2 leaves it unchanged.
+    // Mutant: `NotStrippedPrevious` behaves like 4.2.
     if rules.release >= Release::V4_3 && setting.mutant != Mutant::NotStrippedPrevious {
         after.previous = after.epoch;
     }

@@ -1,6 +1,6 @@
-//! The Stateright actors: which state and which handler an index stands for, and how the states are packed together.
+//! The Stateright actors, their states, and the dispatch of events to their handlers.
 //!
-//! The brokers come first, then the controller.
+//! The brokers have the lowest actor indices, and the controller has the last one.
 
 use std::borrow::Cow;
 
@@ -15,39 +15,39 @@ use super::log::MAX_BROKERS;
 use super::message::{Msg, Timer};
 use crate::engine::world::{index_of, to};
 
-/// The state of one actor.
+/// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ActorState {
-    /// A broker's.
+    /// The state of a broker.
     Broker(Broker),
-    /// The controller's.
+    /// The state of the controller.
     Controller(Controller),
 }
 
-/// The states of all actors.
+/// The states of all actors, packed into one value for the search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actors {
-    /// The brokers; those that a configuration does not have are as they begin.
+    /// The brokers. Entries from `count` onwards are unused and keep their initial state.
     pub all: [Broker; MAX_BROKERS],
-    /// How many there are.
+    /// The number of brokers in the configuration.
     pub count: u8,
-    /// The controller.
+    /// The controller's state.
     pub controller: Controller,
 }
 
 impl Actors {
-    /// The brokers.
+    /// Returns the brokers that exist in this configuration.
     #[must_use]
     pub fn brokers(&self) -> &[Broker] {
         &self.all[..usize::from(self.count)]
     }
 
-    /// The brokers with their numbers.
+    /// Returns each broker together with its id.
     pub fn numbered(&self) -> impl Iterator<Item = (u8, &Broker)> {
         (0..).zip(self.brokers())
     }
 
-    /// Drops the controller's records that no broker will apply any more, so that states differ only by what matters.
+    /// Drops the metadata records that no broker can still apply, so that they do not distinguish equivalent states.
     pub fn prune(&mut self) {
         let brokers = &self.all[..usize::from(self.count)];
         let wanted = |image: &super::controller::Image| (0..).zip(brokers).any(|(id, one)| can_apply(id, one, image));
@@ -55,25 +55,25 @@ impl Actors {
     }
 }
 
-/// Which actor.
+/// Identifies an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A broker, from 0.
+    /// The broker with this id. Ids start at 0.
     Broker(u8),
-    /// The controller.
+    /// The cluster's only controller.
     Controller,
 }
 
-/// An actor of the protocol.
+/// A broker or the controller, as a Stateright actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Actor {
-    /// Which one.
+    /// Selects the broker or controller that this actor runs.
     pub part: Part,
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
 }
 
-/// Which timers are set is a function of the states, so no handler sets or cancels one.
+/// Handlers never set or cancel timers, because the enabled timers are computed from the state.
 impl StaterightActor for Actor {
     type Msg = Msg;
     type State = ActorState;
@@ -119,7 +119,8 @@ impl StaterightActor for Actor {
 }
 
 impl ActorState {
-    /// The timers that are set in this state, ascending, but for the controller's records that a broker may apply.
+    /// Calls `each` for every enabled timer, in ascending order. Omits [`Timer::Apply`], which depends on the
+    /// controller's state.
     pub fn timers(&self, setting: &Setting, part: Part, each: &mut dyn FnMut(Timer)) {
         match (self, part) {
             (Self::Broker(broker), Part::Broker(me)) => at_broker(setting, me, broker, &[], each),

@@ -1,7 +1,7 @@
-//! A broker's state, what is on its disk and what is not, and its events.
+//! A broker's durable and volatile state, and the dispatch of its events.
 //!
-//! What a leader does stands in [`leader`](super::leader), what a follower does in [`follower`](super::follower), what
-//! metadata do in [`metadata`](super::metadata).
+//! [`leader`](super::leader) and [`follower`](super::follower) implement the two roles. [`metadata`](super::metadata)
+//! switches between them.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -17,123 +17,123 @@ use super::monitor::rounds;
 use super::mutant::Mutant;
 use super::replica_state::{Entry, Parked, Phase, Remote, Role};
 
-/// A broker.
+/// One broker's replica of the partition. Sets of brokers and sets of offsets are bit masks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(clippy::struct_excessive_bools, reason = "each says one thing of the broker")]
+#[allow(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Broker {
-    // On disk.
-    /// The log.
+    // Durable state, which survives a crash.
+    /// The replica's records.
     pub log: Log,
-    /// The leader-epoch cache; every change is on disk before it matters.
+    /// The leader epoch cache. The model writes every change to disk at once.
     pub epochs: Epochs,
-    /// `replication-offset-checkpoint`.
+    /// The high watermark stored in `replication-offset-checkpoint`.
     pub checkpoint: Offset,
-    /// Whether it stopped in an orderly way.
+    /// True if the broker is down after a clean shutdown.
     pub clean: bool,
-    /// The replica on another disk that is to take the log's place.
+    /// The future replica: a copy on another disk that will replace `log`.
     pub future: Future,
 
-    // In memory.
-    /// Whether the process lives.
+    // Volatile state.
+    /// True while the broker's process is running.
     pub up: bool,
-    /// The high watermark.
+    /// The replica's high watermark.
     pub high: Offset,
-    /// The broker epoch of this life.
+    /// The broker epoch, which increases with each restart.
     pub broker_epoch: u8,
-    /// Up to where the controller's records are applied; 0 for none.
+    /// The index of the last metadata record that the broker applied, or 0 if it has applied none.
     pub index: u8,
-    /// The partition epoch of the last record that was applied.
+    /// The partition epoch in the last metadata record that the broker applied.
     pub image_epoch: Epoch,
-    /// The brokers that are fenced or shut down, for all that this one knows.
+    /// The brokers that are fenced or shutting down, according to this broker's metadata.
     pub inactive: u8,
-    /// Those of them that are fenced.
+    /// The brokers that are fenced, according to this broker's metadata.
     pub fenced: u8,
-    /// The broker epochs that it knows.
+    /// Each broker's epoch, according to this broker's metadata.
     pub broker_epochs: [u8; MAX_BROKERS],
-    /// What it is.
+    /// The broker's role for the partition.
     pub role: Role,
-    /// Who leads.
+    /// The partition's leader according to this broker's metadata, or [`NOBODY`].
     pub leader: u8,
-    /// The leader epoch.
+    /// The latest leader epoch that the broker has applied.
     pub leader_epoch: Epoch,
-    /// The partition epoch: of metadata, or of an answer to a proposal.
+    /// The latest partition epoch, taken from metadata or from an `AlterPartition` response.
     pub partition_epoch: Epoch,
 
-    // As a leader.
-    /// Where its epoch starts.
+    // Leader state.
+    /// The log end offset at which the current leader epoch began.
     pub epoch_start: Offset,
-    /// The in-sync replicas that are committed.
+    /// The ISR that the controller has confirmed.
     pub isr: u8,
-    /// The proposed set; 0 for none.
+    /// The ISR that the leader has proposed to the controller, or 0 if no proposal is pending.
     pub pending: u8,
-    /// Whether a proposal is unanswered.
+    /// True while an `AlterPartition` request is waiting for its response.
     pub in_flight: bool,
-    /// The followers.
+    /// The leader's view of each follower, indexed by broker id.
     pub remotes: [Remote; MAX_BROKERS],
-    /// The fetches that wait, ascending.
+    /// The delayed fetches. They are kept sorted, so that their arrival order does not distinguish states.
     pub parked: [Parked; MAX_BROKERS],
-    /// Offsets whose producers wait, a bit each.
+    /// The last offset of each batch whose producer is waiting for an acknowledgement.
     pub waiting: u8,
 
-    // As a follower.
-    /// The fetcher's entry.
+    // Follower state.
+    /// The replica fetcher's state for the partition.
     pub entry: Entry,
-    /// For each broker, the round of the request that it has not answered, plus 1; 0 for none.
+    /// For each broker, 1 plus the value of `round` when the pending request to it was sent, or 0 if none is pending.
     pub outstanding: [u8; MAX_BROKERS],
-    /// Requests given up, and lives lost.
+    /// The number of request timeouts and crashes so far. It identifies the fetcher's current connection.
     pub round: u8,
 
-    // What was spent of the bounds.
-    /// Records that it appended first.
+    // Counters that the bounds limit.
+    /// The number of records that this broker has appended as a leader.
     pub written: u8,
-    /// Crashes.
+    /// The number of crashes and clean stops.
     pub crashes: u8,
-    /// How often the lag time passed.
+    /// The number of times that `replica.lag.time.max.ms` has elapsed on this broker.
     pub lags: u8,
 
-    // Ghosts.
-    /// P1: the record that this broker, as a leader, showed to be committed at each offset.
+    // Ghost state, which only the properties read.
+    /// The record that this broker committed at each offset while it was the leader (P1).
     pub committed: [Record; MAX_OFFSETS],
-    /// P1d: the offsets that were acknowledged, of those.
+    /// The offsets in `committed` that the broker also acknowledged to a producer (P1d).
     pub acked: u8,
-    /// What went wrong at steps.
+    /// The properties that this broker's steps have violated, one bit each.
     pub wrong: u8,
-    /// Whether records were lost by a crash.
+    /// True if a crash has made this broker lose records.
     pub lost: bool,
 }
 
-/// What an event makes of a broker, besides its new state.
+/// The outputs of one step of a broker.
 #[derive(Clone, Debug, Default)]
 pub struct Effect {
-    /// The messages that go out. An answer to a parked fetch is among them: it is one to another request than the one
-    /// that was delivered.
+    /// The messages to send, each with its destination. They can include responses to fetches that were delayed
+    /// earlier.
     pub sends: SmallVec<[(u8, Msg); 2]>,
-    /// The rows that it went through.
+    /// The coverage labels that the step reached.
     pub trail: Trail,
-    /// Truncations below the high watermark: to which offset, and what the high watermark was.
+    /// Each truncation below the high watermark, as the target offset and the previous high watermark.
     pub below_high: SmallVec<[(Offset, Offset); 2]>,
-    /// Offsets whose producers are told that all is well, a bit each.
+    /// The batches that were acknowledged to their producers, with one bit at each batch's last offset.
     pub acked: u8,
-    /// Offsets whose producers get `NOT_ENOUGH_REPLICAS_AFTER_APPEND`.
+    /// The batches that failed with `NOT_ENOUGH_REPLICAS_AFTER_APPEND`, encoded like `acked`.
     pub too_few: u8,
-    /// Offsets whose producers get `NOT_LEADER_OR_FOLLOWER`.
+    /// The batches that failed with `NOT_LEADER_OR_FOLLOWER`, encoded like `acked`.
     pub disowned: u8,
 }
 
-/// A broker while it handles an event.
+/// The context in which a broker handles one event.
 pub struct Turn<'a> {
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: &'a Setting,
-    /// Which broker it is.
+    /// The id of the broker that handles the event.
     pub me: u8,
-    /// Its state.
+    /// The state that the handler changes.
     pub broker: &'a mut Broker,
-    /// What comes of it.
+    /// The outputs collected so far.
     pub effect: Effect,
 }
 
 impl Broker {
-    /// Broker `me` after the setup.
+    /// Returns the initial state of broker `me`, as described by `setting.bounds.start`.
     #[must_use]
     pub fn new(setting: &Setting, me: u8) -> Self {
         let start = setting.bounds.start;
@@ -150,6 +150,7 @@ impl Broker {
                 *place = record;
             }
         }
+        // Mutant: `EpochNotMarked` leaves epoch 0 out of the first leader's cache until it has a record.
         let marks = setting.rules(me).marks && leads && !setting.has(Mutant::EpochNotMarked);
         let keeps = !setting.is_old_format(me);
         let dated = in_sync && start.records > 0 && !setting.is_old_format(start.leader);
@@ -210,7 +211,7 @@ impl Broker {
             lost: false,
         };
         if !in_sync {
-            // It has not heard of the partition yet.
+            // A broker outside the initial ISR starts without the partition's metadata.
             return fresh;
         }
         Self {
@@ -229,36 +230,36 @@ impl Broker {
         }
     }
 
-    /// Whether it leads, for all that it knows.
+    /// Returns true if the broker is running and acts as the leader. The controller may already have replaced it.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.up && self.role == Role::Leader
     }
 
-    /// The maximal in-sync set (4.3).
+    /// Returns the maximal ISR: the confirmed ISR plus any proposed additions (`docs/replication.md` 4.3).
     #[must_use]
     pub fn maximal_isr(&self) -> u8 {
         self.isr | self.pending
     }
 
-    /// How many records it committed as a leader.
+    /// Returns the offset after the last record that this broker committed as a leader, or 0 if there is none.
     #[must_use]
     pub fn committed_end(&self) -> Offset {
         let last = self.committed.iter().rposition(|record| *record != Record::NONE);
         last.and_then(|last| Offset::try_from(last + 1).ok()).unwrap_or(0)
     }
 
-    /// A message arrives.
+    /// Handles a message from the actor `from`.
     pub fn receive(&mut self, setting: &Setting, me: u8, from: u8, msg: Msg) -> Effect {
         let mut turn = Turn { setting, me, broker: self, effect: Effect::default() };
-        // A message to a broker that is down is lost.
+        // A message to a stopped broker is lost.
         if turn.broker.up {
             turn.message(from, msg);
         }
         turn.effect
     }
 
-    /// Something happens of its own accord.
+    /// Handles a local event, such as a produce request, a timeout or a crash.
     pub fn time_out(&mut self, setting: &Setting, me: u8, timer: Timer) -> Effect {
         let mut turn = Turn { setting, me, broker: self, effect: Effect::default() };
         match timer {
@@ -308,22 +309,22 @@ impl Turn<'_> {
         }
     }
 
-    /// Notes a row.
+    /// Records a coverage label for this step.
     pub(super) fn mark(&mut self, label: Label) {
         self.effect.trail.mark(label);
     }
 
-    /// Sends a message.
+    /// Queues a message for the actor `to`.
     pub(super) fn send(&mut self, to: u8, msg: Msg) {
         self.effect.sends.push((to, msg));
     }
 
-    /// The controller's index.
+    /// Returns the controller's actor index.
     pub(super) fn controller(&self) -> u8 {
         self.setting.bounds.brokers
     }
 
-    /// Where records are messages: one that was overtaken is passed over.
+    /// Applies metadata that arrived as a message, unless it is outdated or carries another epoch for this broker.
     fn metadata_message(&mut self, image: &Image) {
         let registered = image.broker_epochs[usize::from(self.me)] == self.broker.broker_epoch;
         if image.index > self.broker.index && registered {
@@ -331,7 +332,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Sets the high watermark of a leader, and answers who waited for it.
+    /// Sets the leader's high watermark and completes the produce requests that were waiting for it.
     pub(super) fn set_leader_high(&mut self, high: Offset) {
         self.broker.high = high;
         self.note_committed();
@@ -340,6 +341,7 @@ impl Turn<'_> {
             return;
         }
         self.broker.waiting &= !ready;
+        // If the ISR shrank after the append, fewer replicas have the records than `acks=all` promises.
         if self.broker.maximal_isr().count_ones() >= self.setting.bounds.effective_min_isr() {
             self.mark(Label::Acked);
             self.effect.acked |= ready;
@@ -350,10 +352,14 @@ impl Turn<'_> {
         }
     }
 
-    /// Whether this broker believes that another may be in the in-sync set (4.5 eligible).
+    /// Returns true if this broker's metadata allows `broker` to join the ISR (`Partition#isReplicaIsrEligible`).
     pub(super) fn is_eligible(&self, broker: u8) -> bool {
         let place = usize::from(broker);
+        // A fenced or stopping broker could not take over as leader, and would hold the high watermark back.
+        // Mutant: `FencedMayJoin` skips this check.
         let active = self.broker.inactive & bit(broker) == 0 || self.setting.has(Mutant::FencedMayJoin);
+        // A fetch from before the follower's last restart proves nothing, because the restart may have lost records.
+        // Mutant: `BrokerEpochUnchecked` accepts a fetch with any broker epoch.
         let fetched = self.broker.remotes[place].broker_epoch;
         let same = fetched == self.broker.broker_epochs[place]
             || fetched != 0 && self.setting.has(Mutant::BrokerEpochUnchecked);
@@ -361,7 +367,7 @@ impl Turn<'_> {
     }
 }
 
-/// The offsets below this one, a bit each.
+/// Returns a bit mask of the offsets below `offset`.
 #[must_use]
 pub fn below(offset: Offset) -> u8 {
     let shift = u32::try_from(offset).unwrap_or(0);

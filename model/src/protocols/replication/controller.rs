@@ -1,5 +1,6 @@
-//! The controller: the partition's record, the registrations, elections, and the check of `AlterPartition`
-//! (`docs/replication.md` 4.7; `ReplicationControlManager`, `PartitionChangeBuilder`).
+//! The controller: partition state, broker registration, elections and `AlterPartition` validation.
+//!
+//! See `docs/replication.md` 4.7, and Kafka's `ReplicationControlManager` and `PartitionChangeBuilder`.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -11,92 +12,93 @@ use super::log::{BROKERS, Epoch, MAX_BROKERS};
 use super::message::{Altered, Election, Msg, Refusal, Timer};
 use super::mutant::Mutant;
 
-/// No broker.
+/// The broker id that stands for "no broker", for example when the partition has no leader.
 pub const NOBODY: u8 = 0xf;
 
-/// The brokers of a set, ascending.
+/// Returns the ids in a bit mask of brokers, in ascending order.
 pub fn members(set: u8) -> impl Iterator<Item = u8> {
     BROKERS.into_iter().filter(move |broker| set >> broker & 1 == 1)
 }
 
-/// The set of one broker.
+/// Returns the bit mask that contains only `broker`. The mask is empty for [`NOBODY`].
 #[must_use]
 pub fn bit(broker: u8) -> u8 {
     if usize::from(broker) < MAX_BROKERS { 1 << broker } else { 0 }
 }
 
-/// What the controller's log says after one of its records.
+/// The cluster's metadata after one record of the controller's log. Sets of brokers are bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Image {
-    /// How many records there are up to here.
+    /// The position of that record in the log, starting at 1.
     pub index: u8,
-    /// The leader, or [`NOBODY`].
+    /// The partition's leader, or [`NOBODY`].
     pub leader: u8,
-    /// The leader epoch.
+    /// The leader epoch, which increases whenever `leader` changes.
     pub epoch: Epoch,
-    /// The partition epoch.
+    /// The partition epoch, which increases with every change to the partition.
     pub partition_epoch: Epoch,
-    /// The in-sync replicas, a bit each.
+    /// The in-sync replicas.
     pub isr: u8,
-    /// The eligible leader replicas.
+    /// The eligible leader replicas (KIP-966).
     pub elr: u8,
-    /// Who led last, where nobody does (KIP-966).
+    /// The last known leader while the partition has no leader (KIP-966), and [`NOBODY`] otherwise.
     pub last_leader: u8,
-    /// Whether the leader was elected uncleanly and has not said yet that it has recovered.
+    /// True from an unclean election until the controller accepts an `AlterPartition` request from the leader.
     pub recovering: bool,
-    /// The brokers that are fenced.
+    /// The fenced brokers.
     pub fenced: u8,
-    /// The brokers that are shutting down.
+    /// The brokers in controlled shutdown.
     pub shutting: u8,
-    /// The broker epochs.
+    /// The epoch with which each broker last registered.
     pub broker_epochs: [u8; MAX_BROKERS],
 }
 
 impl Image {
-    /// Whether a broker is alive, for all that the controller knows.
+    /// Returns true if `broker` is neither fenced nor shutting down.
     #[must_use]
     pub fn is_active(&self, broker: u8) -> bool {
         (self.fenced | self.shutting) & bit(broker) == 0
     }
 }
 
-/// The controller.
+/// The controller's state. The controller never crashes in this model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Controller {
-    /// The state now.
+    /// The current metadata.
     pub now: Image,
-    /// The states after earlier records that some broker has not applied yet, ascending; the last is [`Self::now`].
+    /// The metadata after each record that some broker can still apply, oldest first.
     pub log: SmallVec<[Image; 4]>,
-    /// How often each kind of thing was done: preferred, chosen, unclean, fences, unfences, shutdowns.
+    /// The number of preferred, chosen and unclean elections, fences, unfences and shutdowns so far, in that order.
     pub spent: [u8; 6],
-    /// Ghost: whether an election was unclean.
+    /// Ghost state: true if there has been an unclean election.
     pub unclean: bool,
-    /// Ghost: losses that are more than the assumption LOSSY allows.
+    /// Ghost state: true if replicas have lost more data than the assumption LOSSY allows (see
+    /// [`properties`](super::properties)).
     pub beyond: bool,
-    /// Ghost: how many last in-sync replicas lost records.
+    /// Ghost state: the number of times that an ISR or ELR member registered after losing records.
     pub last_lost: u8,
 }
 
-/// What a step of the controller gives.
+/// The outputs of one step of the controller.
 #[derive(Clone, Debug, Default)]
 pub struct Ruling {
-    /// The messages that go out.
+    /// The messages to send, each with its destination.
     pub sends: SmallVec<[(u8, Msg); 4]>,
-    /// The rows that it went through.
+    /// The coverage labels that the step reached.
     pub trail: Trail,
 }
 
-/// How a broker becomes leader.
+/// The result of an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Elected {
     leader: u8,
-    /// Not out of the in-sync replicas.
+    /// True if the leader comes from the eligible leader replicas instead of the ISR.
     from_elr: bool,
     unclean: bool,
 }
 
 impl Controller {
-    /// The controller after the setup.
+    /// Returns the controller's initial state, as described by `setting.bounds.start`.
     #[must_use]
     pub fn new(setting: &Setting) -> Self {
         let now = Image {
@@ -125,7 +127,7 @@ impl Controller {
         }
     }
 
-    /// An election is asked for.
+    /// Runs an election that an operator requested.
     pub fn elect(&mut self, setting: &Setting, election: Election) -> Ruling {
         let mut ruling = Ruling::default();
         let mut next = self.now;
@@ -139,7 +141,7 @@ impl Controller {
         ruling
     }
 
-    /// A broker is taken for dead.
+    /// Fences a broker whose session has expired. It leaves the ISR and loses any leadership.
     pub fn fence(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Fences);
@@ -149,7 +151,7 @@ impl Controller {
         ruling
     }
 
-    /// A broker is taken for alive.
+    /// Unfences a broker, and runs an election if the partition has no leader.
     pub fn unfence(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Unfences);
@@ -163,7 +165,7 @@ impl Controller {
         ruling
     }
 
-    /// A broker leaves in an orderly way.
+    /// Starts a broker's controlled shutdown. It leaves the ISR and loses any leadership.
     pub fn shut_down(&mut self, setting: &Setting, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Shutdowns);
@@ -173,6 +175,7 @@ impl Controller {
         ruling
     }
 
+    /// Returns the metadata after `broker` is fenced or, if `fenced` is false, starts a controlled shutdown.
     fn without(&self, setting: &Setting, broker: u8, fenced: bool, trail: &mut Trail) -> Image {
         let mut next = self.now;
         if fenced {
@@ -184,13 +187,16 @@ impl Controller {
         next
     }
 
-    /// A broker comes up again, with a new broker epoch. The old one's session ends first, where it has not yet.
+    /// Registers a restarted broker under its new broker epoch. The broker starts out fenced.
     pub fn register(&mut self, setting: &Setting, broker: u8, broker_epoch: u8, lost: bool) -> Ruling {
         let mut ruling = Ruling::default();
         // Kafka's controller assigns broker epochs itself, so a dead process's late registration cannot lower one.
         if broker_epoch < self.now.broker_epochs[usize::from(broker)] {
             return ruling;
         }
+        // Kafka rejects the registration until the old session has expired. Fencing first also ensures that a restarted
+        // leader, which may have lost records, never writes in its old epoch again.
+        // Mutant: `RegistersUnfenced` skips the fencing, so the leader keeps its epoch.
         if self.now.is_active(broker) && !setting.has(Mutant::RegistersUnfenced) {
             ruling.trail.mark(Label::RegisterFences);
             let next = self.without(setting, broker, true, &mut ruling.trail);
@@ -202,6 +208,8 @@ impl Controller {
         next.fenced |= bit(broker);
         next.shutting &= !bit(broker);
         next.broker_epochs[usize::from(broker)] = broker_epoch;
+        // The broker may have lost records, so it must not win a clean election (KIP-966). The model treats every
+        // restart as an unclean shutdown here.
         if keeps_elr(setting) && (next.isr | next.elr) & bit(broker) != 0 {
             ruling.trail.mark(Label::RegisterLeavesIsr);
             next.elr &= !bit(broker);
@@ -212,8 +220,9 @@ impl Controller {
         ruling
     }
 
-    /// Elects if need be, and changes the record: the leader epoch rises if the leader does change, the partition epoch
-    /// with every change.
+    /// Updates `next` for the new ISR `target`, and elects a leader if necessary (`PartitionChangeBuilder#build`).
+    ///
+    /// The leader epoch increases only if the leader changes. The partition epoch increases with every change.
     fn change(&self, setting: &Setting, next: &mut Image, target: u8, election: Option<Election>, trail: &mut Trail) {
         let before = self.now;
         let elected = elect(setting, next, target, election, trail);
@@ -222,29 +231,34 @@ impl Controller {
         let leader = elected.map_or(NOBODY, |elected| elected.leader);
         match elected {
             Some(Elected { leader, unclean: true, .. }) => {
+                // The new leader's log replaces the committed history, so no other replica is in sync or eligible.
                 isr = bit(leader);
                 next.elr = 0;
                 next.recovering = true;
             }
             Some(Elected { leader, from_elr: true, .. }) => {
+                // The ISR was empty. The other eligible replicas must catch up before they rejoin it.
                 isr = bit(leader);
                 next.elr &= !bit(leader);
             }
             _ => {}
         }
         if isr == 0 && !keeps_elr {
-            // Without eligible leader replicas the set never becomes empty.
+            // Without ELR, the last member stays in the ISR, because no other replica is known to have all committed
+            // records.
             trail.mark(Label::IsrKeepsLast);
             isr = before.isr;
         }
         if keeps_elr && !elected.is_some_and(|elected| elected.unclean) {
             if isr.count_ones() < setting.bounds.effective_min_isr() {
+                // The high watermark stops below the minimum ISR, so departing replicas keep all committed records.
                 let left = (next.elr | before.isr) & !isr;
                 if left & !next.elr != 0 {
                     trail.mark(Label::ElrGrows);
                 }
                 next.elr = left;
             } else if next.elr != 0 {
+                // The high watermark can advance again, so replicas outside the ISR can fall behind it.
                 trail.mark(Label::ElrCleared);
                 next.elr = 0;
             }
@@ -263,7 +277,7 @@ impl Controller {
         }
     }
 
-    /// Appends a record, if something changed.
+    /// Appends `next` to the metadata log, unless nothing changed.
     fn publish(&mut self, setting: &Setting, mut next: Image, ruling: &mut Ruling) {
         if next == self.now {
             return;
@@ -280,7 +294,7 @@ impl Controller {
         }
     }
 
-    /// A leader proposes an in-sync set.
+    /// Handles an `AlterPartition` request, in which the leader `from` proposes a new ISR.
     #[allow(clippy::too_many_arguments, reason = "they are the request's fields")]
     pub fn alter(
         &mut self,
@@ -314,10 +328,11 @@ impl Controller {
 }
 
 pub(super) fn keeps_elr(setting: &Setting) -> bool {
+    // Mutant: `NoElr` disables eligible leader replicas although the bounds enable them.
     setting.bounds.elr && !setting.has(Mutant::NoElr)
 }
 
-/// Checks a proposed in-sync set: the table of 4.7, in its order.
+/// Validates an `AlterPartition` request, with the checks in Kafka's order (`docs/replication.md` 4.7).
 fn validate(
     setting: &Setting,
     now: &Image,
@@ -330,29 +345,40 @@ fn validate(
     let eligible = |member: u8| {
         let place = usize::from(member);
         let known = broker_epochs[place];
+        // 0 means that the leader sent no broker epoch for this member.
+        // Mutant: `BrokerEpochUnchecked` accepts any broker epoch.
         let same = known == 0 || known == now.broker_epochs[place] || setting.has(Mutant::BrokerEpochUnchecked);
+        // Mutant: `FencedMayJoin` accepts a member that is fenced or shutting down.
         (now.is_active(member) || setting.has(Mutant::FencedMayJoin)) && same
     };
     if broker_epoch != now.broker_epochs[usize::from(from)] {
+        // The sender has restarted since it sent the request.
         Err((Refusal::StaleBrokerEpoch, Some(Label::AlterStaleBroker)))
     } else if epoch > now.epoch || partition_epoch > now.partition_epoch {
+        // The sender has newer metadata than this controller, so another controller must be active.
         Err((Refusal::NotController, None))
     } else if epoch < now.epoch {
+        // There has been an election since the sender became the leader.
         Err((Refusal::FencedLeaderEpoch, Some(Label::AlterFenced)))
     } else if from != now.leader {
+        // Only the leader tracks the followers' progress.
         Err((Refusal::InvalidRequest, None))
     } else if partition_epoch < now.partition_epoch && !setting.has(Mutant::PartitionEpochUnchecked) {
+        // The proposal is based on an old ISR. Applying it would undo the changes made since.
+        // Mutant: `PartitionEpochUnchecked` applies it anyway.
         Err((Refusal::InvalidUpdateVersion, Some(Label::AlterOldVersion)))
     } else if isr & bit(now.leader) == 0 {
+        // The ISR must contain the leader.
         Err((Refusal::InvalidRequest, None))
     } else if !members(isr).all(eligible) {
+        // A member is fenced, is shutting down, or may have lost records in a restart since its last fetch (KIP-903).
         Err((Refusal::IneligibleReplica, Some(Label::AlterIneligible)))
     } else {
         Ok(())
     }
 }
 
-/// Who leads: the rules of 4.7, in their order.
+/// Chooses the leader for the new ISR `target`, or returns `None` if no broker can lead (`docs/replication.md` 4.7).
 fn elect(
     setting: &Setting,
     image: &Image,
@@ -360,11 +386,13 @@ fn elect(
     election: Option<Election>,
     trail: &mut Trail,
 ) -> Option<Elected> {
+    // ISR members have all committed records. So do eligible leader replicas, which are used only if the ISR is empty.
     let from_elr = target == 0;
     let electable = if from_elr { image.elr } else { target };
     let valid = |broker: u8| electable & bit(broker) != 0 && image.is_active(broker);
     let current = image.leader;
     let clean = |leader| Some(Elected { leader, from_elr, unclean: false });
+    // A requested election moves the leadership only to a valid candidate. Broker 0 is the preferred replica.
     match election {
         Some(Election::Chosen(broker)) if valid(broker) => {
             trail.mark(Label::ElectChosen);
@@ -376,19 +404,24 @@ fn elect(
         }
         _ => {}
     }
+    // Keeping the current leader avoids a needless leader change.
     if valid(current) {
         trail.mark(Label::ElectCurrent);
         return clean(current);
     }
+    // Any other candidate is equally safe, so the replica order decides.
     if let Some(broker) = (0..setting.bounds.brokers).find(|broker| valid(*broker)) {
         trail.mark(if from_elr { Label::ElectFromElr } else { Label::ElectFirst });
         return clean(broker);
     }
+    // No replica is known to have all committed records. The last leader is the most likely to have them, but it may
+    // have lost some in a crash, so this election counts as unclean.
     let stored = image.last_leader;
     if keeps_elr(setting) && electable == 0 && stored != NOBODY && image.is_active(stored) {
         trail.mark(Label::ElectLastKnown);
         return Some(Elected { leader: stored, from_elr: false, unclean: true });
     }
+    // An unclean election accepts the loss of committed records to make the partition available.
     if election == Some(Election::Unclean)
         && let Some(broker) = (0..setting.bounds.brokers).find(|broker| image.is_active(*broker))
     {
@@ -400,7 +433,7 @@ fn elect(
 }
 
 impl Controller {
-    /// A message arrives.
+    /// Handles a registration or an `AlterPartition` request from the broker `from`.
     pub fn receive(&mut self, setting: &Setting, from: u8, msg: Msg) -> Ruling {
         match msg {
             Msg::Register { broker_epoch, lost } => self.register(setting, from, broker_epoch, lost),
@@ -411,7 +444,7 @@ impl Controller {
         }
     }
 
-    /// Something happens of its own accord.
+    /// Handles a local event: an election, or a broker that is fenced, unfenced or shut down.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Ruling {
         match timer {
             Timer::Elect(election) => self.elect(setting, election),

@@ -1,4 +1,4 @@
-//! What may happen at an actor of its own accord, in the order of [`Timer`].
+//! Decides which local events ([`Timer`]s) are enabled in a state. Events are reported in ascending order.
 
 use super::bounds::{Bounds, Metadata, Setting};
 use super::broker::Broker;
@@ -7,13 +7,13 @@ use super::future_replica::Disk;
 use super::message::{Damage, Election, Timer};
 use super::replica_state::{Parked, Phase, Role};
 
-/// Whether a broker can apply this record of the controller: it is alive, it has not applied it, and it is registered.
+/// Returns true if the broker is running, has not applied `image` yet, and is registered in it with its current epoch.
 #[must_use]
 pub fn can_apply(me: u8, broker: &Broker, image: &Image) -> bool {
     broker.up && image.index > broker.index && image.broker_epochs[usize::from(me)] == broker.broker_epoch
 }
 
-/// Calls `each` for everything that may happen at a broker now. The records that it may apply are the controller's.
+/// Calls `each` for every event that is enabled at a broker. `log` holds the metadata that the broker might apply.
 pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let place = usize::from(me);
@@ -22,7 +22,7 @@ pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each
             let end = broker.log.end;
             if bounds.lossy & bit(me) != 0 {
                 let flushed = bounds.flushed.cast_signed().max(broker.log.start);
-                // A batch that is torn is not there.
+                // Recovery discards a partly written batch, so the log can only end at a batch boundary.
                 let whole = |keep: &i8| broker.log.base_of(*keep) == *keep;
                 (flushed..end).filter(whole).for_each(|keep| each(Timer::Start { keep }));
             }
@@ -35,7 +35,7 @@ pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each
         }
         return;
     }
-    // While the fetcher waits for ListOffsets it holds the lock that applying metadata needs.
+    // While the fetcher waits for a ListOffsets response, it holds a lock that is needed to apply metadata.
     let locked = matches!(broker.entry.phase, Phase::Latest | Phase::Earliest);
     if bounds.metadata == Metadata::Log && !locked {
         let ready = log.iter().filter(|image| can_apply(me, broker, image));
@@ -84,7 +84,7 @@ pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each
     at_future(bounds, me, broker, each);
 }
 
-/// What may happen to a future replica (2.10).
+/// Calls `each` for every enabled event of the broker's future replica.
 fn at_future(bounds: &Bounds, me: u8, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let future = &broker.future;
     match future.disk {
@@ -119,7 +119,7 @@ impl Controller {
     }
 }
 
-/// Calls `each` for everything that the controller may do now.
+/// Calls `each` for every event that is enabled at the controller.
 pub fn at_controller(setting: &Setting, controller: &Controller, each: &mut dyn FnMut(Timer)) {
     let (bounds, now) = (&setting.bounds, &controller.now);
     let [preferred, chosen, unclean, fences, unfences, shutdowns] = controller.spent;

@@ -1,28 +1,30 @@
-//! The leader-epoch cache: which epoch starts where (`docs/replication.md` 1.2, 1.3; `LeaderEpochFileCache`).
+//! The leader epoch cache, which maps each epoch to its start offset (`docs/replication.md` 1.2,
+//! `LeaderEpochFileCache`).
 //!
-//! An entry's start is the offset of the first record with that epoch, or where a leader began that epoch although it has
-//! written nothing yet (an empty epoch).
+//! An epoch starts at its first record. On a leader, it starts at the log end offset at the time of the election, so an
+//! epoch can be *empty*.
 
 use serde::{Deserialize, Serialize};
 
 use super::labels::{Label, Trail};
 use super::log::{Epoch, MAX_EPOCHS, Offset, UNDEFINED};
 
-/// The largest known epoch that is not above the one asked for, and where it ends.
+/// The result of an epoch lookup: the largest cached epoch at or below the requested one, and its end offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct EpochEnd {
-    /// The epoch; [`UNDEFINED`] where it is not known, and in an answer of version 0.
+    /// The epoch that was found. It is [`UNDEFINED`] if the lookup failed, and in an `OffsetsForLeaderEpoch` v0
+    /// response.
     pub epoch: Epoch,
-    /// The offset after its last record; [`UNDEFINED`] where it is not known.
+    /// The offset after the epoch's last record, or [`UNDEFINED`] if the lookup failed.
     pub end: Offset,
 }
 
 impl EpochEnd {
-    /// The answer that nothing is known.
+    /// The result of a failed lookup.
     pub const UNDEFINED: Self = Self { epoch: UNDEFINED, end: UNDEFINED };
 }
 
-/// The start offset of each epoch, [`UNDEFINED`] for one that has no entry.
+/// A leader epoch cache: each epoch's start offset, or [`UNDEFINED`] if the epoch has no entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Epochs([Offset; MAX_EPOCHS]);
 
@@ -33,7 +35,7 @@ impl Default for Epochs {
 }
 
 impl Epochs {
-    /// The entries, ascending.
+    /// Returns each cached epoch with its start offset, in ascending order.
     #[must_use]
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> + '_ {
         self.0
@@ -49,25 +51,25 @@ impl Epochs {
         }
     }
 
-    /// The largest epoch with an entry, be it empty.
+    /// Returns the largest cached epoch, even if it has no records. Returns [`UNDEFINED`] if the cache is empty.
     #[must_use]
     pub fn latest(&self) -> Epoch {
         self.iter().next_back().map_or(UNDEFINED, |(epoch, _)| epoch)
     }
 
-    /// How many entries there are.
+    /// Returns the number of cached epochs.
     #[must_use]
     pub fn len(&self) -> usize {
         self.iter().count()
     }
 
-    /// Whether there is none.
+    /// Returns true if no epoch is cached.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.latest() == UNDEFINED
     }
 
-    /// Notes that `epoch` starts at `start` (1.3 assign).
+    /// Records that `epoch` starts at `start`, and removes conflicting entries (`LeaderEpochFileCache#assign`).
     pub fn assign(&mut self, epoch: Epoch, start: Offset, trail: &mut Trail) {
         if epoch < 0 || start < 0 {
             return;
@@ -82,7 +84,7 @@ impl Epochs {
             Some((latest, from)) if epoch > latest && start == from => trail.mark(Label::AssignOverEmpty),
             Some(_) => trail.mark(Label::AssignConflict),
         }
-        // What goes is a suffix, since epochs and starts both rise.
+        // Epochs and start offsets must both increase. The entries that would break this form a suffix of the cache.
         for (known, from) in (0..).zip(&mut self.0) {
             if known >= epoch || *from >= start {
                 *from = UNDEFINED;
@@ -91,7 +93,7 @@ impl Epochs {
         self.set(epoch, start);
     }
 
-    /// The same by the rule of KIP-101: only what rises is taken.
+    /// Records that `epoch` starts at `start` as KIP-101 did: an entry that conflicts with the latest one is ignored.
     pub fn assign_rising(&mut self, epoch: Epoch, start: Offset) {
         let rises = self.iter().next_back().is_none_or(|(latest, from)| epoch > latest && start >= from);
         if epoch >= 0 && rises {
@@ -99,7 +101,7 @@ impl Epochs {
         }
     }
 
-    /// Drops what starts at `end` or after it (1.3 truncateFromEnd).
+    /// Removes the epochs that start at or after `end` (`LeaderEpochFileCache#truncateFromEnd`).
     pub fn truncate_from_end(&mut self, end: Offset) {
         for start in &mut self.0 {
             if *start >= end {
@@ -108,28 +110,37 @@ impl Epochs {
         }
     }
 
-    /// Drops one entry.
+    /// Removes the entry for `epoch`, if there is one.
     pub fn remove(&mut self, epoch: Epoch) {
         self.set(epoch, UNDEFINED);
     }
 
-    /// The smallest epoch with an entry.
+    /// Returns the smallest cached epoch, or [`UNDEFINED`] if the cache is empty.
     #[must_use]
     pub fn oldest(&self) -> Epoch {
         self.iter().next().map_or(UNDEFINED, |(epoch, _)| epoch)
     }
 
-    /// Forgets everything.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         *self = Self::default();
     }
 
-    /// Where the largest epoch that is not above `epoch` ends, in a log that ends at `end` (1.3 endOffsetFor).
+    /// Looks up the end of `epoch` in a log that ends at `end` (`LeaderEpochFileCache#endOffsetFor`).
+    ///
+    /// ```text
+    /// offset   0  1  2  3  4
+    /// log      e1 e1 e3 e3 e3
+    ///
+    /// request  e0       e1       e2       e3       e4
+    /// result   (e0, 0)  (e1, 2)  (e1, 2)  (e3, 5)  undefined
+    /// ```
     #[must_use]
     pub fn end_of(&self, epoch: Epoch, end: Offset, trail: &mut Trail) -> EpochEnd {
         if epoch == UNDEFINED {
             return EpochEnd::UNDEFINED;
         }
+        // The latest epoch has no successor, so it extends to the end of the log.
         if epoch == self.latest() {
             trail.mark(Label::EndLatest);
             return EpochEnd { epoch, end };
@@ -138,21 +149,24 @@ impl Epochs {
         let higher = self.iter().find(|(known, _)| *known > epoch);
         match (floor, higher) {
             (_, None) => {
+                // The epoch is newer than this log. Returning the log end would claim that the log covers that epoch.
                 trail.mark(Label::EndFuture);
                 EpochEnd::UNDEFINED
             }
             (None, Some((_, start))) => {
+                // The epoch is older than every entry, so it ended no later than the start of the first one.
                 trail.mark(Label::EndOlder);
                 EpochEnd { epoch, end: start }
             }
             (Some((floor, _)), Some((_, start))) => {
+                // An epoch ends where the next one starts. Returning `floor` shows if the requested epoch is missing.
                 trail.mark(if floor == epoch { Label::EndExact } else { Label::EndFloor });
                 EpochEnd { epoch: floor, end: start }
             }
         }
     }
 
-    /// The same by the rule of KIP-101 (0.11 to 2.0): the offset alone, and undefined below the first entry.
+    /// Looks up the end of `epoch` as KIP-101 did. The result has no epoch, and is undefined outside the cached range.
     #[must_use]
     pub fn end_of_kip101(&self, epoch: Epoch, end: Offset) -> EpochEnd {
         let first = self.iter().next().map_or(UNDEFINED, |(first, _)| first);
@@ -165,7 +179,7 @@ impl Epochs {
         EpochEnd { epoch: UNDEFINED, end }
     }
 
-    /// The bytes that are hashed.
+    /// Returns the start offsets as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; MAX_EPOCHS] {
         self.0.map(i8::cast_unsigned)

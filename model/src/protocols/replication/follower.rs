@@ -1,7 +1,8 @@
-//! What a follower does: its fetcher, and how it truncates (`docs/replication.md` 2; `AbstractFetcherThread`).
+//! The follower's replica fetcher: fetching, appending and truncating (`docs/replication.md` 2,
+//! `AbstractFetcherThread`).
 //!
-//! The fetcher to each broker is a thread of its own with one request that is not answered yet. It sends the next one
-//! within the step that makes it ready, unless that broker still owes an answer, or the partition backs off.
+//! A follower has one fetcher thread per broker, each with at most one request in flight. The fetcher sends its next
+//! request in the same step that makes it ready, unless it is waiting for a response or backing off.
 
 use super::broker::Turn;
 use super::controller::NOBODY;
@@ -15,7 +16,8 @@ use super::replica_state::{Entry, Phase, Role};
 use super::rules::{ReplyMatch, Truncation};
 
 impl Turn<'_> {
-    /// Begins to follow in a new leader epoch: the table of 2.2, in its order.
+    /// Restarts the fetcher for a new leader epoch (`docs/replication.md` 2.2). `new_leader` is true if the leader
+    /// changed too.
     pub(super) fn begin_to_follow(&mut self, new_leader: bool) {
         let epoch = self.broker.leader_epoch;
         let latest = self.broker.epochs.latest();
@@ -23,6 +25,7 @@ impl Turn<'_> {
         let entry =
             Entry { phase: Phase::Fetching, offset: self.broker.log.end, last: latest, epoch, delayed: false, rounds };
         if self.setting.has(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
+            // Mutant: the fetcher keeps its position, although another broker may have led in between (KAFKA-7164).
             self.broker.entry.epoch = epoch;
             // A new leader epoch ends the back-off in every variant.
             self.poll();
@@ -32,6 +35,7 @@ impl Turn<'_> {
             // Before KIP-101, a new epoch with the same leader does not restart a failed partition.
             Truncation::HighWatermark if !new_leader && self.broker.entry.phase == Phase::Failed => self.broker.entry,
             Truncation::HighWatermark => {
+                // Before KIP-101, only the records below the high watermark are known to match the new leader's.
                 if new_leader {
                     self.mark(Label::FollowHighWatermark);
                     self.truncate(self.broker.high, true);
@@ -39,10 +43,12 @@ impl Turn<'_> {
                 Entry { offset: self.broker.log.end, last: UNDEFINED, ..entry }
             }
             Truncation::OnFetch if latest != UNDEFINED => {
+                // The leader checks every fetch for divergence, so fetching can start at once (KIP-595).
                 self.mark(Label::FollowFetching);
                 entry
             }
             _ => {
+                // Truncate before fetching. The high watermark is the fallback if no epochs can be compared.
                 self.mark(if latest == UNDEFINED { Label::FollowNoEpoch } else { Label::FollowTruncating });
                 Entry { phase: Phase::Truncating, offset: self.broker.high, last: UNDEFINED, ..entry }
             }
@@ -50,7 +56,7 @@ impl Turn<'_> {
         self.send_next();
     }
 
-    /// Sends the next request, if the fetcher is ready.
+    /// Sends the fetcher's next request, unless it is idle, backing off or waiting for a response.
     pub(super) fn send_next(&mut self) {
         let leader = self.broker.leader;
         if self.broker.role != Role::Follower || leader == NOBODY || self.broker.entry.delayed {
@@ -61,6 +67,7 @@ impl Turn<'_> {
         }
         let latest = self.broker.epochs.latest();
         if self.broker.entry.phase == Phase::Truncating && latest == UNDEFINED {
+            // There is no epoch to ask the leader about, so truncate to the fallback offset.
             let to = self.broker.entry.offset;
             self.broker.entry.offset = self.truncate(to, true);
             self.broker.entry.phase = Phase::Fetching;
@@ -81,13 +88,13 @@ impl Turn<'_> {
         self.send(leader, msg);
     }
 
-    /// The back-off is over, or the fetcher begins.
+    /// Ends any back-off and sends the fetcher's next request.
     pub(super) fn poll(&mut self) {
         self.broker.entry.delayed = false;
         self.send_next();
     }
 
-    /// A request is given up.
+    /// Times out the request in flight to `peer`. Its response will be ignored.
     pub(super) fn fail(&mut self, peer: u8) {
         self.mark(Label::Failed);
         self.broker.outstanding[usize::from(peer)] = 0;
@@ -104,14 +111,15 @@ impl Turn<'_> {
             return;
         }
         entry.delayed = true;
-        // The procedure is begun anew by the next fetch.
+        // Out-of-range handling does not resume halfway. The next fetch starts it again.
         if matches!(entry.phase, Phase::Latest | Phase::Earliest) {
             entry.phase = Phase::Fetching;
         }
         self.mark(Label::ErrorRetried);
     }
 
-    /// Whether the answer is to the request that the thread waits for. If so, the thread is free.
+    /// Returns true if the response belongs to the request in flight to `from`, and if so marks that request as
+    /// complete.
     fn is_awaited(&mut self, from: u8, sent: Sent) -> bool {
         let place = usize::from(from);
         if self.broker.outstanding[place] != sent.round + 1 {
@@ -126,17 +134,20 @@ impl Turn<'_> {
         self.broker.role == Role::Follower && self.broker.leader == from && !self.broker.entry.delayed
     }
 
-    /// The answer to a fetch: the tables of 2.6 and 3.6.
+    /// Handles a fetch response (`docs/replication.md` 2.6).
     pub(super) fn fetch_reply(&mut self, from: u8, sent: Sent, answer: Fetched) {
         if !self.is_awaited(from, sent) {
             return;
         }
         let entry = self.broker.entry;
         if !self.follows(from) || entry.phase != Phase::Fetching {
+            // The fetcher no longer fetches from this broker.
             self.mark(Label::ReplyNotReady);
         } else if entry.offset != sent.offset {
+            // The fetch position has moved since the request, so the response does not continue the log.
             self.mark(Label::ReplyOtherOffset);
         } else if entry.epoch != sent.epoch && self.setting.rules(self.me).reply == ReplyMatch::OffsetAndEpoch {
+            // The log may have been rewritten up to the same offset since the request (KAFKA-18991).
             self.mark(Label::ReplyOtherEpoch);
         } else {
             match answer {
@@ -153,9 +164,10 @@ impl Turn<'_> {
         self.send_next();
     }
 
-    /// A refusal: the table of 3.6.
+    /// Handles an error response (`docs/replication.md` 3.6).
     fn refused(&mut self, refusal: Refusal, sent: Sent) {
         if refusal == Refusal::FencedLeaderEpoch && sent.epoch == self.broker.entry.epoch {
+            // The follower's epoch is outdated, so every retry would fail until new metadata arrives.
             self.mark(Label::ErrorFenced);
             self.broker.entry.phase = Phase::Failed;
         } else {
@@ -163,7 +175,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Records arrive: 1.7, and the end of 2.6.
+    /// Appends fetched records, and then takes the leader's high watermark (`docs/replication.md` 1.7).
     fn append_fetched(&mut self, records: &Log, high: Offset) {
         if self.broker.entry.offset != self.broker.log.end {
             self.broker.entry.phase = Phase::Failed;
@@ -176,12 +188,14 @@ impl Turn<'_> {
         }
         for (offset, record) in records.iter() {
             if rules.cuts_newer && record.epoch() > self.broker.entry.epoch {
+                // The follower has not truncated for this later epoch yet (KAFKA-18723).
                 break;
             }
             self.append_follower(offset, record);
             last = Some(record.epoch());
         }
         let (start, end) = (self.broker.log.start, self.broker.log.end);
+        // The follower may not have all committed records yet, so its own log limits the high watermark.
         let taken = high.clamp(start, end);
         self.mark(Label::HighFromReply);
         if taken < self.broker.high {
@@ -197,14 +211,19 @@ impl Turn<'_> {
             self.mark(Label::ReplyRecords);
         } else {
             if self.setting.has(Mutant::LastEpochLost) {
+                // Mutant: an empty response clears the last fetched epoch, which disables the divergence check
+                // (KAFKA-15510).
                 entry.last = UNDEFINED;
             }
             self.mark(Label::ReplyEmpty);
         }
     }
 
-    /// Whether the first batch can be appended (1.7). After a cut inside a batch the leader's may begin below the log's end
-    /// (2.8). The log is not empty then, since its start does not move here: the partition fails.
+    /// Returns true if the first fetched batch starts at or after the log end. Otherwise, marks the partition as
+    /// failed.
+    ///
+    /// The batch can start earlier after a truncation inside a batch (`docs/replication.md` 2.8). Kafka's exception for
+    /// an empty log never applies, because the log start offset does not move in this model.
     fn takes_first_batch(&mut self, records: &Log) -> bool {
         let taken = records.iter().next().is_none_or(|(base, _)| base >= self.broker.log.end);
         if !taken {
@@ -217,7 +236,7 @@ impl Turn<'_> {
 
     fn append_follower(&mut self, offset: Offset, record: Record) {
         if record.epoch() == UNDEFINED {
-            // KAFKA-7601: a record of an old format makes the epochs worthless.
+            // A record in an old format has no epoch, so the cache would no longer describe the log (KAFKA-7601).
             if !self.broker.epochs.is_empty() {
                 self.mark(Label::OldFormat);
             }
@@ -225,15 +244,17 @@ impl Turn<'_> {
         } else {
             self.note_epoch(record.epoch(), offset);
         }
-        // The leader's log may have a hole there.
+        // The leader's log may have a gap before this offset.
         self.broker.log.end_at(offset);
         self.broker.log.append(record);
     }
 
-    /// The leader says that the logs part: 2.6.
+    /// Handles a diverging fetch response by truncating once. The next fetch checks for divergence again.
     fn diverged(&mut self, at: EpochEnd, high: Offset) {
         self.mark(Label::ReplyDiverging);
         if self.setting.has(Mutant::DivergingHighWatermark) {
+            // Mutant: this high watermark can cover the follower's diverging records, which are not committed
+            // (KAFKA-14704).
             self.broker.high = high.clamp(self.broker.log.start, self.broker.log.end);
         }
         self.note_round();
@@ -242,7 +263,7 @@ impl Turn<'_> {
         self.broker.entry.last = self.broker.epochs.latest();
     }
 
-    /// The answer to `OffsetsForLeaderEpoch`: the tables of 2.5 and 3.6.
+    /// Handles an `OffsetsForLeaderEpoch` response (`docs/replication.md` 2.5).
     pub(super) fn epoch_end_reply(&mut self, from: u8, sent: Sent, answer: Result<EpochEnd, Refusal>) {
         if !self.is_awaited(from, sent) {
             return;
@@ -251,6 +272,8 @@ impl Turn<'_> {
         if !self.follows(from) || entry.phase != Phase::Truncating {
             self.mark(Label::ReplyNotReady);
         } else if entry.epoch != sent.epoch && !self.setting.has(Mutant::AnswerOfAnyEpoch) {
+            // The response describes the leader's log in an earlier leader epoch, and that log may have changed.
+            // Mutant: `AnswerOfAnyEpoch` truncates by it anyway (KAFKA-7786).
             self.mark(Label::ReplyEpochChanged);
         } else {
             match answer {
@@ -272,7 +295,8 @@ impl Turn<'_> {
         self.send_next();
     }
 
-    /// The answer to `ListOffsets`: 2.7.
+    /// Handles a `ListOffsets` response, which the follower requested after an out-of-range fetch
+    /// (`docs/replication.md` 2.7).
     pub(super) fn list_offsets_reply(&mut self, from: u8, sent: Sent, earliest: bool, answer: Result<Offset, Refusal>) {
         if !self.is_awaited(from, sent) {
             return;
@@ -290,15 +314,19 @@ impl Turn<'_> {
         self.send_next();
     }
 
+    /// Moves the fetch position into the leader's log, given the leader's earliest or latest offset.
     fn in_range(&mut self, earliest: bool, offset: Offset) {
         let end = self.broker.log.end;
         if !earliest && offset >= end {
+            // The follower is not ahead of the leader, so check whether it is behind the leader's log start.
             self.broker.entry.phase = Phase::Earliest;
             return;
         }
         if earliest {
+            // The log start offset never moves in this model, so the follower is never behind it.
             self.mark(Label::RangeNothing);
         } else {
+            // The leader does not have the follower's last records.
             self.mark(Label::RangeLatestBelow);
             self.truncate(offset, true);
         }

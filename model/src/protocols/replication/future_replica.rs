@@ -1,9 +1,12 @@
-//! The future replica: a copy of the log on another disk of the same broker, which takes the log's place when it has all of
-//! it (`docs/replication.md` 2.10; `ReplicaAlterLogDirsThread`, `Partition#maybeReplaceCurrentWithFutureReplica`).
+//! The future replica: a copy of the log on another disk of the same broker, which replaces the log once it catches up.
 //!
-//! It copies with a fetcher of its own, whose questions are calls: one round of it is one step. In each leader epoch it
-//! begins by asking where its latest epoch ends, and it is told when the current replica has truncated (the *mark*), unless
-//! its disk is away. A broker that has a future replica does not go down here.
+//! See `docs/replication.md` 2.10, and Kafka's `ReplicaAlterLogDirsThread` and
+//! `Partition#maybeReplaceCurrentWithFutureReplica`.
+//!
+//! Its fetcher makes local calls instead of requests, so each iteration is one step. In every leader epoch, it first
+//! looks up the end of its latest epoch in the current replica. When the current replica truncates, it also *marks* the
+//! future replica for truncation, unless that replica's disk is offline. A broker with a future replica never crashes
+//! in this model.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,40 +18,40 @@ use super::mutant::Mutant;
 use super::rules::FutureReplica;
 use super::truncation::Replica;
 
-/// Where a future replica is.
+/// The status of a future replica's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Disk {
-    /// There is none.
+    /// The broker has no future replica.
     None,
-    /// It is there.
+    /// The future replica's disk is online.
     Here,
-    /// Its disk is offline.
+    /// The future replica's disk is offline.
     Away,
 }
 
-/// A future replica.
+/// The state of a broker's future replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Future {
-    /// Where it is.
+    /// Shows if the replica exists and its disk is online.
     pub disk: Disk,
-    /// The log.
+    /// The records copied so far.
     pub log: Log,
-    /// The leader-epoch cache.
+    /// The future replica's own leader epoch cache.
     pub epochs: Epochs,
-    /// The high watermark.
+    /// The future replica's own high watermark.
     pub high: Offset,
-    /// Whether it has to truncate before it copies on.
+    /// True if the replica must truncate before it copies more records.
     pub truncating: bool,
     /// Where to fall back to then: its high watermark, or the mark. [`UNDEFINED`] after a failed append.
     pub fallback: Offset,
-    /// Moves that began.
+    /// The number of moves that the broker has started.
     pub moves: u8,
-    /// How often its disk went offline.
+    /// The number of times that the disk has gone offline.
     pub outages: u8,
 }
 
 impl Future {
-    /// No future replica, and none before.
+    /// Returns the state of a broker that has never had a future replica.
     #[must_use]
     pub fn none() -> Self {
         Self {
@@ -72,7 +75,7 @@ impl Future {
 }
 
 impl Turn<'_> {
-    /// A move to another disk begins.
+    /// Starts moving the replica to another disk.
     pub(super) fn alter_log_dirs(&mut self) {
         self.mark(Label::FutureBegins);
         let Future { moves, outages, .. } = self.broker.future;
@@ -80,7 +83,7 @@ impl Turn<'_> {
         self.renew_future();
     }
 
-    /// Its fetcher begins anew: a new leader epoch, or its disk is back.
+    /// Makes the future replica check for divergence again, after a new leader epoch or a disk outage.
     pub(super) fn renew_future(&mut self) {
         let asks = self.setting.rules(self.me).future != FutureReplica::Marked;
         let future = &mut self.broker.future;
@@ -91,7 +94,7 @@ impl Turn<'_> {
         }
     }
 
-    /// The current replica has truncated to this offset.
+    /// Marks the future replica for truncation, because the current replica truncated to `to`.
     pub(super) fn mark_future(&mut self, to: Offset) {
         let future = &mut self.broker.future;
         if future.disk != Disk::Here || future.has_failed() {
@@ -102,7 +105,7 @@ impl Turn<'_> {
         self.mark(Label::FutureMarked);
     }
 
-    /// Its disk goes offline.
+    /// Takes the future replica's disk offline, which discards any pending truncation.
     pub(super) fn disk_offline(&mut self) {
         self.mark(Label::FutureAway);
         let future = &mut self.broker.future;
@@ -110,14 +113,15 @@ impl Turn<'_> {
         future.outages += 1;
     }
 
-    /// It comes back.
+    /// Brings the future replica's disk back online.
     pub(super) fn disk_online(&mut self) {
         self.mark(Label::FutureBack);
         self.broker.future.disk = Disk::Here;
         self.renew_future();
     }
 
-    /// One round of its fetcher: it truncates, or copies a batch, or takes the current replica's place.
+    /// Runs one iteration of the future replica's fetcher. It either truncates, or copies a batch and replaces the
+    /// current replica if it has caught up.
     pub(super) fn copy(&mut self) {
         if self.broker.future.has_failed() {
             return;
@@ -128,7 +132,7 @@ impl Turn<'_> {
         }
         let end = self.broker.log.end;
         if self.broker.future.log.end > end {
-            // Out of range (2.7): the current replica's log ends below.
+            // The fetch is out of range, because the future replica is ahead of the current one.
             self.cut_future(end);
             return;
         }
@@ -191,6 +195,7 @@ impl Turn<'_> {
         }
         let high = self.broker.high;
         let future = &mut self.broker.future;
+        // Mutant: `FutureHighUnbounded` takes a high watermark that can be above the future replica's log end.
         let bound = if self.setting.has(Mutant::FutureHighUnbounded) { high } else { future.log.end };
         future.high = high.min(bound);
     }
@@ -208,7 +213,8 @@ impl Turn<'_> {
         future.log.append(record);
     }
 
-    /// It takes the current replica's place. An epoch in which nothing was written yet goes with it (KAFKA-15608).
+    /// Replaces the current replica with the future one. Copies the latest epoch if it is empty, because no record
+    /// carries it (KAFKA-15608).
     fn replace(&mut self) {
         self.mark(Label::FutureReplaces);
         let Future { log, mut epochs, moves, outages, .. } = self.broker.future;

@@ -1,5 +1,6 @@
-//! What a leader does: fetches, the high watermark, the in-sync set, appends (`docs/replication.md` 3.1 to 3.5, 4.3 to
-//! 4.6; `Partition`, `ReplicaManager`).
+//! The leader: fetch handling, the high watermark, ISR changes and appends.
+//!
+//! See `docs/replication.md` 3 and `docs/replication.md` 4, and Kafka's `Partition` and `ReplicaManager`.
 
 use super::broker::Turn;
 use super::controller::{bit, members};
@@ -12,14 +13,17 @@ use super::replica_state::{Parked, Remote};
 use super::rules::{Fence, Truncation};
 
 impl Turn<'_> {
-    /// The check of a request's leader epoch: the table of 3.1, in its order.
+    /// Checks a request's current leader epoch against the broker's (`docs/replication.md` 3.1). [`UNDEFINED`] skips
+    /// the comparison.
     fn check_leader_epoch(&mut self, epoch: Epoch, leader_required: bool) -> Result<(), Refusal> {
         let own = self.broker.leader_epoch;
         let (label, refusal) = if own == UNDEFINED {
             (Label::CheckNoPartition, Refusal::UnknownTopicOrPartition)
         } else if epoch != UNDEFINED && own > epoch {
+            // The sender missed an election, so it may need to truncate before it reads.
             (Label::CheckFenced, Refusal::FencedLeaderEpoch)
         } else if epoch != UNDEFINED && own < epoch {
+            // This broker missed an election, so its log may be outdated.
             (Label::CheckUnknown, Refusal::UnknownLeaderEpoch)
         } else if leader_required && !self.broker.leads() {
             (Label::CheckNotLeader, Refusal::NotLeaderOrFollower)
@@ -30,7 +34,8 @@ impl Turn<'_> {
         Err(refusal)
     }
 
-    /// What a fetch of `from` to this broker carries: the leader epoch, and the last fetched epoch.
+    /// Returns the fetch's current leader epoch and last fetched epoch. Each is [`UNDEFINED`] unless both brokers
+    /// support it.
     fn carried(&self, from: u8, sent: Sent) -> (Epoch, Epoch) {
         let (theirs, ours) = (self.setting.rules(from), self.setting.rules(self.me));
         let fenced = theirs.fence == Fence::Current && ours.fence == Fence::Current;
@@ -38,7 +43,8 @@ impl Turn<'_> {
         (if fenced { sent.epoch } else { UNDEFINED }, if compared { sent.last } else { UNDEFINED })
     }
 
-    /// Reads for a follower: 3.2 steps 1 to 5.
+    /// Computes the response to a follower's fetch, without recording the follower's position
+    /// (`docs/replication.md` 3.2).
     fn read(&mut self, from: u8, sent: Sent) -> Fetched {
         let (epoch, last) = self.carried(from, sent);
         if let Err(refusal) = self.check_leader_epoch(epoch, true) {
@@ -59,20 +65,35 @@ impl Turn<'_> {
         Fetched::Records { records: self.broker.log.from(sent.offset), high }
     }
 
-    /// Where the follower's log parts from this one: the table of 3.3, in its order. Its row 2 is left out, since a log's start
-    /// does not move here.
+    /// Returns where the follower's log diverges from the leader's, or `None` if it is a prefix (KIP-595,
+    /// `Partition#readRecords`).
+    ///
+    /// ```text
+    /// offset    0  1  2  3
+    /// leader    e0 e0 e2 e2
+    /// follower  e0 e1           fetch at 2, last epoch 1 -> "epoch 0 ends at 2"
+    /// follower  e0 e0 e0        fetch at 3, last epoch 0 -> "epoch 0 ends at 2"
+    /// follower  e0 e0           fetch at 2, last epoch 0 -> no divergence
+    /// ```
+    ///
+    /// Kafka also rejects a fetch below the log start offset (`docs/replication.md` 3.3), but that offset never moves
+    /// here.
     fn divergence(&mut self, offset: Offset, last: Epoch) -> Result<Option<EpochEnd>, Refusal> {
         let end = self.own_epoch_end(last);
         if end.epoch == UNDEFINED || end.end == UNDEFINED {
+            // The leader has no epoch at or above the follower's, so it cannot compare the logs.
             self.mark(Label::DivergeUndefined);
             Err(Refusal::OffsetOutOfRange)
         } else if end.epoch < last {
+            // The leader never had the follower's epoch, so all records of that epoch diverge, whatever their offsets.
             self.mark(Label::DivergeEpoch);
             Ok(Some(end))
         } else if end.end < offset {
+            // The leader has the epoch, but the follower received more of it before the next election.
             self.mark(Label::DivergeOffset);
             Ok(Some(end))
         } else {
+            // The leader has the follower's last record, and an epoch and an offset identify the whole prefix.
             self.mark(Label::DivergeNot);
             Ok(None)
         }
@@ -83,7 +104,7 @@ impl Turn<'_> {
         if self.setting.rules(self.me).truncation == Truncation::HighWatermark { Epochs::default() } else { epochs }
     }
 
-    /// Where an epoch ends in the own log.
+    /// Looks up the end of `epoch` in this broker's log.
     pub(super) fn own_epoch_end(&mut self, epoch: Epoch) -> EpochEnd {
         let (epochs, end) = (self.usable(self.broker.epochs), self.broker.log.end);
         if self.setting.rules(self.me).truncation == Truncation::AsksOnce && epoch < epochs.oldest() {
@@ -92,15 +113,17 @@ impl Turn<'_> {
         self.epoch_end_in(&epochs, end, epoch)
     }
 
-    /// Where an epoch ends in a log that has these epochs.
+    /// Looks up the end of `epoch` in a log that has the cache `epochs` and ends at `end`.
     pub(super) fn epoch_end_in(&mut self, epochs: &Epochs, end: Offset, epoch: Epoch) -> EpochEnd {
         if epoch > epochs.latest() && self.setting.has(Mutant::FutureEpochEndsAtLogEnd) {
+            // Mutant: an epoch that is newer than this log gets the log end offset instead of an undefined result.
             return EpochEnd { epoch, end };
         }
         epochs.end_of(epoch, end, &mut self.effect.trail)
     }
 
-    /// A follower fetches: 3.2 steps 6 and 7.
+    /// Handles a follower's fetch: records its position, and then responds or delays the fetch
+    /// (`docs/replication.md` 3.2).
     pub(super) fn fetch(&mut self, from: u8, sent: Sent, broker_epoch: u8, log: &Log) {
         let end = self.broker.log.end;
         let mut answer = self.read(from, sent);
@@ -112,6 +135,8 @@ impl Turn<'_> {
                 }
             }
             Fetched::Diverging { .. } if self.setting.has(Mutant::DivergingCounted) => {
+                // Mutant: the position counts towards the high watermark, although the follower's records differ from
+                // the leader's (KAFKA-13141).
                 let _ = self.update_follower(from, sent.offset, end, broker_epoch);
             }
             _ => {}
@@ -132,7 +157,7 @@ impl Turn<'_> {
         self.send(from, Msg::FetchReply { sent, answer });
     }
 
-    /// Whether there was room for it.
+    /// Delays a fetch until there are records. Returns false if all slots for delayed fetches are in use.
     fn park(&mut self, from: u8, sent: Sent) -> bool {
         let Some(place) = self.broker.parked.iter_mut().find(|parked| **parked == Parked::NONE) else { return false };
         *place = Parked { from, sent };
@@ -140,7 +165,8 @@ impl Turn<'_> {
         true
     }
 
-    /// Reads again for the fetches that wait, without taking note of them; answers those that get something.
+    /// Completes the delayed fetches that now return records, a divergence or an error. Does not record follower
+    /// positions.
     pub(super) fn complete_parked(&mut self) {
         for place in 0..self.broker.parked.len() {
             let Parked { from, sent } = self.broker.parked[place];
@@ -159,7 +185,7 @@ impl Turn<'_> {
         self.broker.parked.sort_unstable();
     }
 
-    /// The wait time of a parked fetch is over.
+    /// Completes the delayed fetch in slot `place`, because its maximum wait time has elapsed.
     pub(super) fn expire(&mut self, place: u8) {
         let Some(parked) = self.broker.parked.get_mut(usize::from(place)) else { return };
         let Parked { from, sent } = std::mem::replace(parked, Parked::NONE);
@@ -169,12 +195,17 @@ impl Turn<'_> {
         self.send(from, Msg::FetchReply { sent, answer });
     }
 
-    /// Takes note of where a follower's log ends: 4.4.
+    /// Records a follower's fetch offset, which can expand the ISR and raise the high watermark
+    /// (`docs/replication.md` 4.4).
+    ///
+    /// `end` is the leader's log end offset when it read the response.
     fn update_follower(&mut self, from: u8, offset: Offset, end: Offset, broker_epoch: u8) -> Result<(), Refusal> {
         let place = usize::from(from);
-        // A broker that is fenced has no epoch here (`MetadataCache#getAliveBrokerEpoch`).
+        // A fetch from before the follower's last restart must not count, because the restart may have lost records.
+        // The check skips fenced brokers, for which `MetadataCache#getAliveBrokerEpoch` returns no epoch.
         let alive = self.broker.fenced & bit(from) == 0;
         let stale = alive && self.broker.broker_epochs[place] > broker_epoch;
+        // Mutant: `BrokerEpochUnchecked` counts the stale fetch.
         if stale && !self.setting.has(Mutant::BrokerEpochUnchecked) {
             self.mark(Label::FetchStaleBroker);
             return Err(Refusal::NotLeaderOrFollower);
@@ -185,6 +216,8 @@ impl Turn<'_> {
             self.mark(Label::UpdateCaughtUp);
             remote.caught_up = true;
         } else if before.end_at_fetch != UNDEFINED && offset >= before.end_at_fetch {
+            // Under steady writes a follower never reaches the log end. Reaching the log end of its previous fetch is
+            // enough.
             self.mark(Label::UpdateCaughtUpEarlier);
             remote.caught_up = true;
         } else {
@@ -197,21 +230,26 @@ impl Turn<'_> {
         self.broker.remotes[place] = remote;
         self.maybe_expand(from);
         if offset != before.end && self.maybe_raise_high() {
-            // Those that wait are looked at, and answered if they are to be refused by now: a risen high watermark alone is
-            // no reason to answer a follower.
+            // Kafka re-examines delayed fetches here, but a higher high watermark alone does not complete them.
             self.complete_parked();
         }
         Ok(())
     }
 
-    /// Raises the high watermark as far as the rule lets it: 4.3.
+    /// Raises the high watermark to the lowest log end offset that it must wait for. Returns true if it rose.
+    ///
+    /// See `docs/replication.md` 4.3 and Kafka's `Partition#maybeIncrementLeaderHW`.
     pub(super) fn maybe_raise_high(&mut self) -> bool {
         let min_isr = self.setting.bounds.effective_min_isr();
+        // Below the minimum ISR, nothing may be committed. Eligible leader replicas rely on this to stay complete.
+        // Mutant: `HighWatermarkBelowMinIsr` skips this check (KAFKA-15583).
         if self.broker.isr.count_ones() < min_isr && !self.setting.has(Mutant::HighWatermarkBelowMinIsr) {
             self.mark(Label::HighBelowMinIsr);
             return false;
         }
         let end = self.broker.log.end;
+        // The controller may have accepted a pending proposal already, so it could elect any old or proposed member.
+        // Mutant: `CommittedIsr` waits only for the confirmed ISR.
         let maximal = if self.setting.has(Mutant::CommittedIsr) { self.broker.isr } else { self.broker.maximal_isr() };
         let mut candidate = end;
         for other in 0..self.setting.bounds.brokers {
@@ -219,10 +257,13 @@ impl Turn<'_> {
                 continue;
             }
             let remote = self.broker.remotes[usize::from(other)];
+            // Also wait for a replica that is about to join. Otherwise it might never reach a high watermark that keeps
+            // moving.
             let caught_up = remote.end == end || remote.caught_up;
             if maximal & bit(other) == 0 && !(caught_up && self.is_eligible(other)) {
                 continue;
             }
+            // An unknown log end offset is -1, so the high watermark waits for that follower's first fetch.
             if remote.end < candidate {
                 candidate = remote.end;
                 if remote.end == UNDEFINED {
@@ -234,6 +275,7 @@ impl Turn<'_> {
                 }
             }
         }
+        // A leader's high watermark never falls, because clients may have read the records below it.
         if candidate <= self.broker.high {
             return false;
         }
@@ -242,20 +284,25 @@ impl Turn<'_> {
         true
     }
 
-    /// Proposes to add a follower, if it may join: 4.5.
+    /// Proposes adding the follower `other` to the ISR if it has all committed records (`docs/replication.md` 4.5).
     fn maybe_expand(&mut self, other: u8) {
         if self.broker.isr & bit(other) != 0 {
             return;
         }
         let remote = self.broker.remotes[usize::from(other)];
+        // Mutant: `EpochStartIgnored` compares only with the high watermark (KAFKA-7128).
         let below_start = remote.end < self.broker.epoch_start && !self.setting.has(Mutant::EpochStartIgnored);
         if self.broker.pending != 0 || self.broker.in_flight {
+            // Only one ISR change can be pending. The follower's next fetch tries again.
             self.mark(Label::ExpandPending);
         } else if remote.end < self.broker.high {
+            // The follower lacks committed records, and every ISR member must be able to lead.
             self.mark(Label::ExpandBelowHigh);
         } else if below_start {
+            // A new leader's high watermark lags. Its predecessor may have committed any record below the epoch start.
             self.mark(Label::ExpandBelowEpochStart);
         } else if !self.is_eligible(other) {
+            // The follower is fenced, is shutting down, or fetched with a different broker epoch than the metadata has.
             let fenced = self.broker.inactive & bit(other) != 0;
             self.mark(if fenced { Label::ExpandFenced } else { Label::ExpandStale });
         } else {
@@ -264,7 +311,8 @@ impl Turn<'_> {
         }
     }
 
-    /// The lag time passes; members that lag are to leave: 4.5.
+    /// Lets `replica.lag.time.max.ms` elapse, and proposes removing the lagging followers from the ISR
+    /// (`Partition#maybeShrinkIsr`).
     pub(super) fn lag_time_passes(&mut self) {
         self.broker.lags += 1;
         let end = self.broker.log.end;
@@ -272,6 +320,8 @@ impl Turn<'_> {
             remote.caught_up = false;
             remote.end_at_fetch = UNDEFINED;
         }
+        // A follower at the leader's log end has every record, so it is not lagging however long ago it fetched.
+        // Mutant: `LagUnseenAtEqualEnd` removes it anyway (KAFKA-7152).
         let strict = self.setting.has(Mutant::LagUnseenAtEqualEnd);
         let lags = |other: &u8| *other != self.me && (strict || self.broker.remotes[usize::from(*other)].end != end);
         let lagging = members(self.broker.isr).filter(lags).fold(0, |set, other| set | bit(other));
@@ -283,7 +333,8 @@ impl Turn<'_> {
         }
     }
 
-    /// The pending set is noted before the request goes out (10.4).
+    /// Proposes a new ISR. It counts as pending from now on, because the controller can accept it at any time after it
+    /// is sent.
     fn propose(&mut self, isr: u8) {
         self.broker.pending = isr;
         self.broker.in_flight = true;
@@ -309,14 +360,16 @@ impl Turn<'_> {
         self.send(controller, msg);
     }
 
-    /// The controller answers a proposal: the table of 4.5, in its order.
+    /// Handles an `AlterPartition` response (`docs/replication.md` 4.5).
     pub(super) fn alter_reply(&mut self, broker_epoch: u8, answer: Result<Altered, Refusal>) {
         if broker_epoch != self.broker.broker_epoch {
+            // This broker has restarted since it sent the request.
             self.mark(Label::AlterIgnoredOther);
             return;
         }
         self.broker.in_flight = false;
         if self.broker.pending == 0 {
+            // Newer metadata has already replaced the proposal.
             self.mark(Label::AlterIgnoredOther);
             return;
         }
@@ -325,9 +378,11 @@ impl Turn<'_> {
                 if altered.epoch != self.broker.leader_epoch
                     || altered.partition_epoch < self.broker.partition_epoch =>
             {
+                // The response does not match the leader's state. Propose nothing more, and wait for metadata.
                 self.broker.in_flight = true;
             }
             Ok(altered) => {
+                // The controller can no longer elect a removed replica, so the high watermark stops waiting for it.
                 self.mark(Label::AlterCommitted);
                 self.broker.isr = altered.isr;
                 self.broker.pending = 0;
@@ -337,18 +392,22 @@ impl Turn<'_> {
                 }
             }
             Err(Refusal::IneligibleReplica) => {
+                // The controller certainly did not apply the proposal, so it is safe to return to the confirmed ISR.
                 self.mark(Label::AlterRolledBack);
                 self.broker.pending = 0;
             }
             Err(Refusal::NotController | Refusal::StaleBrokerEpoch) => {
+                // The error is retriable, so the proposal stays pending.
                 self.broker.in_flight = true;
                 self.send_proposal();
             }
+            // The leader's state is outdated and the controller's ISR is unknown. Keep the maximal ISR until metadata
+            // arrives.
             Err(_) => self.mark(Label::AlterWaits),
         }
     }
 
-    /// A client produces a batch of so many records with acks=all: 4.6. It waits for the last of them.
+    /// Appends a batch of `records` records with `acks=all`. The producer waits until the last one is committed.
     pub(super) fn produce(&mut self, records: u8) {
         self.mark(Label::Appended);
         let old_format = self.setting.is_old_format(self.me);
@@ -367,14 +426,15 @@ impl Turn<'_> {
         self.complete_parked();
     }
 
-    /// Notes where an epoch starts, by the broker's rule.
+    /// Records in the broker's epoch cache that `epoch` starts at `offset`.
     pub(super) fn note_epoch(&mut self, epoch: Epoch, offset: Offset) {
         let mut epochs = self.broker.epochs;
         self.note_epoch_in(&mut epochs, epoch, offset);
         self.broker.epochs = epochs;
     }
 
-    /// The same in the epochs of some log of the broker's. It keeps none where its message format has none.
+    /// Records in `epochs` that `epoch` starts at `offset`, using the broker's variant. Does nothing with an old
+    /// message format.
     pub(super) fn note_epoch_in(&mut self, epochs: &mut Epochs, epoch: Epoch, offset: Offset) {
         if self.setting.is_old_format(self.me) {
             return;
@@ -386,13 +446,15 @@ impl Turn<'_> {
         }
     }
 
-    /// `OffsetsForLeaderEpoch`: 3.4.
+    /// Handles an `OffsetsForLeaderEpoch` request (`docs/replication.md` 3.4).
     pub(super) fn epoch_end(&mut self, from: u8, sent: Sent) {
         let (theirs, ours) = (*self.setting.rules(from), *self.setting.rules(self.me));
         let epoch = if theirs.asks_fenced && ours.asks_fenced { sent.epoch } else { UNDEFINED };
         let old = matches!(ours.truncation, Truncation::AsksOnce | Truncation::HighWatermark);
+        // Only the leader may respond, because any other replica's log can diverge.
+        // Mutant: `FollowerAnswers` lets any replica respond.
         let required = !self.setting.has(Mutant::FollowerAnswers);
-        // Version 1 is of 2.0, and version 2, which carries the leader epoch, of 2.1.
+        // Kafka 2.0 added version 1. Kafka 2.1 added version 2, which carries the current leader epoch.
         let knows_fencing = ours.asks_fenced || ours.asks_v0 && !old;
         let answer = if old && !theirs.asks_v0 || theirs.asks_fenced && !knows_fencing {
             self.mark(Label::EpochEndUnsupported);
@@ -415,7 +477,7 @@ impl Turn<'_> {
         self.send(from, Msg::EpochEndReply { sent, answer });
     }
 
-    /// `ListOffsets` of a follower: 3.5.
+    /// Handles a follower's `ListOffsets` request for the log start offset or the log end offset.
     pub(super) fn list_offsets(&mut self, from: u8, sent: Sent, earliest: bool) {
         let (epoch, _) = self.carried(from, sent);
         let answer = self.check_leader_epoch(epoch, true).map(|()| {

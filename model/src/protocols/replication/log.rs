@@ -1,93 +1,97 @@
-//! A replica's log, packed, with its truncations (`docs/replication.md` 1.1, 1.6; `UnifiedLog#truncateTo`).
+//! A compact representation of a replica's log (`docs/replication.md` 1.1).
 //!
-//! Offsets and epochs are small signed numbers, with Kafka's -1 for "undefined". A record is one byte; the log of a
-//! replica, and the records of a message, are eight of them.
+//! Offsets and epochs are small signed numbers, with -1 for "undefined" as in Kafka. A record takes one byte, and a log
+//! or a fetch response holds at most eight records.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// An offset; [`UNDEFINED`] for none.
+/// A log offset, or [`UNDEFINED`].
 pub type Offset = i8;
-/// A leader epoch, or a partition epoch; [`UNDEFINED`] for none.
+/// A leader epoch or a partition epoch, or [`UNDEFINED`].
 pub type Epoch = i8;
-/// What Kafka writes for an offset or an epoch that is not known.
+/// Kafka's value for an unknown offset or epoch.
 pub const UNDEFINED: i8 = -1;
 
-/// The most brokers that a configuration can have.
+/// The maximum number of brokers in a configuration.
 pub const MAX_BROKERS: usize = 4;
-/// The brokers that there can be.
+/// All possible broker ids.
 pub const BROKERS: [u8; MAX_BROKERS] = [0, 1, 2, 3];
-/// Where a log ends at most.
+/// The maximum log end offset.
 pub const MAX_OFFSETS: usize = 8;
-/// The most leader epochs that a behaviour can have, from 0.
+/// The maximum number of leader epochs on a path. Epochs start at 0.
 pub const MAX_EPOCHS: usize = 7;
 
-/// A record: the leader epoch in which it was first appended, and an id that no other record has.
+/// A record in one byte: its leader epoch, a unique id, and a flag that joins it to the previous record's batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Record(u8);
 
 impl Record {
-    /// No record: a hole, or beyond the log's end.
+    /// The absence of a record, in a gap or beyond the log end.
     pub const NONE: Self = Self(0);
     const CONTINUES: u8 = 1 << 7;
 
-    /// The `count`-th record that `writer` appends, as leader of `epoch`; [`UNDEFINED`] in the formats before 0.11.
-    /// `continues`: it belongs to the batch of the record before it.
+    /// Creates record number `count` of the broker `writer`, appended in leader epoch `epoch`.
+    ///
+    /// `epoch` is [`UNDEFINED`] for message formats before 0.11. `continues` puts the record in the previous record's
+    /// batch.
     ///
     /// # Panics
     /// If the epoch is above 6, or the writer or the count is above 3.
     #[must_use]
     pub fn new(epoch: Epoch, writer: u8, count: u8, continues: bool) -> Self {
-        // An id is never 0 together with epoch 0 plus 1 = 0, since the counts of the old formats begin at 1.
+        // The byte stores the epoch plus 1. It never equals `NONE`, because records without an epoch are counted from
+        // 1.
         let epoch = (epoch + 1).cast_unsigned();
         assert!(epoch < 8 && writer < 4 && count < 4, "the record fits a byte");
         Self(if continues { Self::CONTINUES } else { 0 } | epoch << 4 | writer << 2 | count)
     }
 
-    /// The record that a leader appends after `count` others of its own. In the formats before 0.11 the counts begin at 1.
+    /// Creates the record that `writer` appends after `count` earlier ones. Records without an epoch are numbered from
+    /// 1.
     #[must_use]
     pub fn written(epoch: Epoch, writer: u8, count: u8, continues: bool) -> Self {
         Self::new(epoch, writer, if epoch == UNDEFINED { count + 1 } else { count }, continues)
     }
 
-    /// The leader epoch.
+    /// Returns the leader epoch in which the record was written, or [`UNDEFINED`] for an old message format.
     #[must_use]
     pub fn epoch(self) -> Epoch {
         (self.0 >> 4 & 7).cast_signed() - 1
     }
 
-    /// Who appended it first.
+    /// Returns the broker that appended the record as the leader.
     #[must_use]
     pub fn writer(self) -> u8 {
         self.0 >> 2 & 3
     }
 
-    /// The writer and its count: a name that no other record has.
+    /// Returns the record's unique id, which combines the writer and its record number.
     #[must_use]
     pub fn id(self) -> u8 {
         self.0 & 0xf
     }
 
-    /// Whether it belongs to the batch of the record before it.
+    /// Returns true if the record is in the same batch as the previous record.
     #[must_use]
     pub fn continues(self) -> bool {
         self.0 & Self::CONTINUES != 0
     }
 
-    /// The byte that is hashed.
+    /// Returns the packed byte, for hashing.
     #[must_use]
     pub fn byte(self) -> u8 {
         self.0
     }
 }
 
-/// A log: the records from its start to its end. Also the records of a message, from the base of the first batch.
+/// A range of records: either a replica's log or the contents of a fetch response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Log {
-    /// The first offset.
+    /// The log start offset. In a fetch response, it is the base offset of the first batch.
     pub start: Offset,
-    /// The offset of the next record.
+    /// The log end offset, at which the next record is appended.
     pub end: Offset,
     records: [Record; MAX_OFFSETS],
 }
@@ -107,13 +111,13 @@ fn at(offset: Offset) -> usize {
 }
 
 impl Log {
-    /// An empty log that starts and ends at `offset`.
+    /// Creates an empty log that starts and ends at `offset`.
     #[must_use]
     pub fn empty(offset: Offset) -> Self {
         Self { start: offset, end: offset, records: [Record::NONE; MAX_OFFSETS] }
     }
 
-    /// The record at an offset; none in a hole and outside of the log.
+    /// Returns the record at `offset`, or `None` in a gap or outside the log.
     #[must_use]
     pub fn get(&self, offset: Offset) -> Option<Record> {
         if offset < self.start || offset >= self.end {
@@ -122,7 +126,7 @@ impl Log {
         self.records.get(at(offset)).copied().filter(|record| *record != Record::NONE)
     }
 
-    /// The records with their offsets.
+    /// Returns each record with its offset, in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = (Offset, Record)> + '_ {
         (self.start..self.end).filter_map(|offset| Some((offset, self.get(offset)?)))
     }
@@ -132,13 +136,13 @@ impl Log {
         self.iter().next().is_none()
     }
 
-    /// Whether so many more records fit.
+    /// Returns true if `records` more records fit below [`MAX_OFFSETS`].
     #[must_use]
     pub fn has_room_for(&self, records: u8) -> bool {
         at(self.end) + usize::from(records) <= MAX_OFFSETS
     }
 
-    /// Appends a record.
+    /// Appends a record at the log end offset. Does nothing if the log is full.
     pub fn append(&mut self, record: Record) {
         if let Some(place) = self.records.get_mut(at(self.end)) {
             *place = record;
@@ -146,7 +150,8 @@ impl Log {
         }
     }
 
-    /// Drops all that is not below `offset` (1.6 step 4, for one that is the base of a batch). Whether something went.
+    /// Removes the records at and after `offset`, which should be a batch boundary. Returns true if the log became
+    /// shorter.
     pub fn cut(&mut self, offset: Offset) -> bool {
         if offset >= self.end {
             return false;
@@ -157,7 +162,7 @@ impl Log {
         true
     }
 
-    /// Lets the log end at `offset`, with a hole where there are no records.
+    /// Raises the log end offset to `offset`, leaving a gap. Never lowers it.
     pub fn end_at(&mut self, offset: Offset) {
         self.end = self.end.max(offset);
     }
@@ -167,13 +172,13 @@ impl Log {
         self.end = self.iter().last().map_or(self.start, |(offset, _)| offset + 1);
     }
 
-    /// Drops all that is below `offset`.
+    /// Removes the records below `offset` and makes it the log start offset.
     pub fn cut_start(&mut self, offset: Offset) {
         self.records.iter_mut().take(at(offset)).for_each(|record| *record = Record::NONE);
         self.start = offset;
     }
 
-    /// Where the batch begins that holds `offset`.
+    /// Returns the base offset of the batch that contains `offset`.
     #[must_use]
     pub fn base_of(&self, offset: Offset) -> Offset {
         let mut base = offset;
@@ -183,7 +188,7 @@ impl Log {
         base
     }
 
-    /// The records from the batch that holds `offset` to the end, for a message.
+    /// Returns the records for a fetch at `offset`, starting with the whole batch that contains it.
     #[must_use]
     pub fn from(&self, offset: Offset) -> Self {
         let mut part = *self;
@@ -191,7 +196,7 @@ impl Log {
         part
     }
 
-    /// How far the two logs agree, from the larger start up.
+    /// Returns the end of the two logs' common prefix, comparing from the higher log start offset.
     #[must_use]
     pub fn common_end(&self, other: &Self) -> Offset {
         let start = self.start.max(other.start);
@@ -199,7 +204,7 @@ impl Log {
         (start..end).find(|offset| self.get(*offset) != other.get(*offset)).unwrap_or(end.max(start))
     }
 
-    /// The bytes that are hashed.
+    /// Returns the records and both offsets as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; MAX_OFFSETS + 2] {
         let mut image = [0; MAX_OFFSETS + 2];

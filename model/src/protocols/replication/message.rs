@@ -1,6 +1,7 @@
-//! What the actors say to each other, and what may happen at each of its own accord.
+//! The messages between actors, and the local events ([`Timer`]s) at each actor.
 //!
-//! Both enums name paths by their order: append variants, never insert them.
+//! Stored paths depend on the order of the variants of [`Msg`] and [`Timer`]. Append new variants, and never insert
+//! them.
 
 use fencepost_fixtures::KafkaError;
 use serde::{Deserialize, Serialize};
@@ -9,43 +10,43 @@ use super::controller::Image;
 use super::epochs::EpochEnd;
 use super::log::{Epoch, Log, MAX_BROKERS, Offset};
 
-/// What an answer says of the request that it answers, as a connection knows it.
+/// The fetcher's state when it sent a request. The response repeats it, which replaces Kafka's correlation id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Sent {
-    /// The requester's count of requests that it gave up, and of its lives: an answer to an older one is not read.
+    /// The sender's number of request timeouts and crashes. A response with an older value is ignored.
     pub round: u8,
-    /// The leader epoch that the follower was in, whether or not the request says so.
+    /// The follower's current leader epoch. It is set even if the request's version has no such field.
     pub epoch: Epoch,
-    /// The fetch offset.
+    /// The follower's fetch offset.
     pub offset: Offset,
-    /// The last fetched epoch, or the epoch asked for.
+    /// The last fetched epoch in a fetch, or the requested epoch in `OffsetsForLeaderEpoch`.
     pub last: Epoch,
 }
 
-/// A refusal.
+/// A Kafka error code in a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Refusal {
-    /// `FENCED_LEADER_EPOCH`.
+    /// `FENCED_LEADER_EPOCH`: the request's leader epoch is older than the receiver's.
     FencedLeaderEpoch,
-    /// `UNKNOWN_LEADER_EPOCH`.
+    /// `UNKNOWN_LEADER_EPOCH`: the request's leader epoch is newer than the receiver's.
     UnknownLeaderEpoch,
-    /// `NOT_LEADER_OR_FOLLOWER`.
+    /// `NOT_LEADER_OR_FOLLOWER`: the receiver is not the leader, or a fetch has a stale broker epoch.
     NotLeaderOrFollower,
-    /// `UNKNOWN_TOPIC_OR_PARTITION`: no metadata yet.
+    /// `UNKNOWN_TOPIC_OR_PARTITION`: the receiver has no metadata for the partition yet.
     UnknownTopicOrPartition,
-    /// `OFFSET_OUT_OF_RANGE`.
+    /// `OFFSET_OUT_OF_RANGE`: the fetch offset or the last fetched epoch is beyond the leader's log.
     OffsetOutOfRange,
-    /// `UNSUPPORTED_VERSION`.
+    /// `UNSUPPORTED_VERSION`: the receiver is too old for this version of `OffsetsForLeaderEpoch`.
     UnsupportedVersion,
-    /// `STALE_BROKER_EPOCH`.
+    /// `STALE_BROKER_EPOCH`: the sender's broker epoch is not the registered one.
     StaleBrokerEpoch,
-    /// `NOT_CONTROLLER`.
+    /// `NOT_CONTROLLER`: the request has a newer leader epoch or partition epoch than the controller.
     NotController,
-    /// `INVALID_REQUEST`.
+    /// `INVALID_REQUEST`: the sender is not the leader, or the proposed ISR lacks the leader.
     InvalidRequest,
-    /// `INVALID_UPDATE_VERSION`.
+    /// `INVALID_UPDATE_VERSION`: the request's partition epoch is outdated.
     InvalidUpdateVersion,
-    /// `INELIGIBLE_REPLICA`.
+    /// `INELIGIBLE_REPLICA`: a proposed ISR member is fenced, is shutting down or has another broker epoch.
     IneligibleReplica,
 }
 
@@ -67,198 +68,199 @@ impl From<Refusal> for KafkaError {
     }
 }
 
-/// The answer to a fetch.
+/// The contents of a fetch response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Fetched {
-    /// Records, perhaps none.
+    /// The fetch succeeded. The response may be empty.
     Records {
-        /// The records, from the base of the batch that holds the offset.
+        /// The records, starting with the whole batch that contains the fetch offset.
         records: Log,
-        /// The leader's high watermark before it took note of the request.
+        /// The leader's high watermark before it recorded this fetch's position.
         high: Offset,
     },
-    /// The logs part.
+    /// The follower's log diverges from the leader's, so the follower must truncate.
     Diverging {
-        /// Where the leader's log knows the follower's epoch to end.
+        /// The result of looking up the follower's last fetched epoch in the leader's log.
         at: EpochEnd,
-        /// The leader's high watermark.
+        /// The leader's high watermark, which the follower must ignore.
         high: Offset,
     },
-    /// A refusal.
+    /// The fetch failed with this error.
     Error(Refusal),
 }
 
-/// A message.
+/// A message between two brokers, or between a broker and the controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Msg {
-    /// A follower fetches.
+    /// A follower's `Fetch` request.
     Fetch {
-        /// Epoch, offset, last fetched epoch.
+        /// The current leader epoch, the fetch offset and the last fetched epoch.
         sent: Sent,
-        /// The follower's broker epoch.
+        /// The follower's broker epoch (KIP-903).
         broker_epoch: u8,
-        /// Ghost of P3: the follower's log.
+        /// Ghost state: the follower's log, which `follower-log-is-prefix` (P3) compares with the leader's.
         log: Log,
     },
-    /// The answer.
+    /// A `Fetch` response.
     FetchReply {
-        /// What is answered.
+        /// Identifies the request.
         sent: Sent,
-        /// The answer.
+        /// The records, the diverging epoch or the error.
         answer: Fetched,
     },
-    /// `OffsetsForLeaderEpoch`: where does the epoch `sent.last` end?
+    /// An `OffsetsForLeaderEpoch` request for the end of the epoch `sent.last`.
     EpochEndRequest {
-        /// Leader epoch and epoch.
+        /// The current leader epoch and the requested epoch.
         sent: Sent,
     },
-    /// The answer.
+    /// An `OffsetsForLeaderEpoch` response.
     EpochEndReply {
-        /// What is answered.
+        /// Identifies the request.
         sent: Sent,
-        /// The answer.
+        /// The epoch that the leader found and its end offset, or an error.
         answer: Result<EpochEnd, Refusal>,
     },
-    /// `ListOffsets` of a follower.
+    /// A follower's `ListOffsets` request.
     ListOffsets {
-        /// Leader epoch.
+        /// Carries the current leader epoch.
         sent: Sent,
-        /// Whether the earliest offset is asked for; else the latest.
+        /// True to request the earliest offset, false to request the latest.
         earliest: bool,
     },
-    /// The answer.
+    /// A `ListOffsets` response.
     ListOffsetsReply {
-        /// What is answered.
+        /// Identifies the request.
         sent: Sent,
-        /// Which offset it is.
+        /// True if the request was for the earliest offset, false if it was for the latest.
         earliest: bool,
-        /// The answer.
+        /// The requested offset, or an error.
         answer: Result<Offset, Refusal>,
     },
-    /// A leader proposes an in-sync set.
+    /// An `AlterPartition` request, in which a leader proposes a new ISR to the controller.
     AlterPartition {
-        /// The leader's epoch.
+        /// The sender's leader epoch.
         epoch: Epoch,
-        /// The partition epoch that the proposal rests on.
+        /// The partition epoch on which the proposal is based.
         partition_epoch: Epoch,
-        /// The proposed set, a bit each.
+        /// The proposed ISR, as a bit mask.
         isr: u8,
-        /// The broker epoch that each member had when it fetched; 0 where it is not known.
+        /// The broker epoch in each member's last fetch, or 0 if it is unknown.
         broker_epochs: [u8; MAX_BROKERS],
-        /// The leader's own broker epoch.
+        /// The sender's broker epoch.
         broker_epoch: u8,
     },
-    /// The answer.
+    /// An `AlterPartition` response.
     AlterPartitionReply {
-        /// The broker epoch of the request: a later life does not read it.
+        /// The broker epoch in the request. A broker that has restarted since then ignores the response.
         broker_epoch: u8,
-        /// The partition as it is now.
+        /// The partition's new state, or an error.
         answer: Result<Altered, Refusal>,
     },
-    /// A broker that comes up registers.
+    /// A restarted broker's registration with the controller.
     Register {
-        /// Its new broker epoch.
+        /// The broker's new epoch.
         broker_epoch: u8,
-        /// Ghost: whether it lost records. With KIP-966 the registration says whether the shutdown was clean.
+        /// Ghost state: true if the broker lost records. Kafka's registration only shows if the shutdown was clean
+        /// (KIP-966).
         lost: bool,
     },
-    /// A record of the controller, where records are messages.
+    /// A metadata update. Only [`Metadata::Messages`](super::bounds::Metadata::Messages) uses it.
     Metadata {
-        /// The state after the record.
+        /// The metadata after the controller's new record.
         image: Image,
     },
 }
 
-/// A partition after an `AlterPartition`.
+/// The partition's state in a successful `AlterPartition` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Altered {
-    /// The leader.
+    /// The id of the current leader.
     pub leader: u8,
-    /// The leader epoch.
+    /// The current leader epoch.
     pub epoch: Epoch,
-    /// The partition epoch.
+    /// The partition epoch after the change.
     pub partition_epoch: Epoch,
-    /// The in-sync replicas.
+    /// The new ISR, as a bit mask.
     pub isr: u8,
 }
 
-/// An election that is asked for.
+/// An election that an operator can request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Election {
-    /// The first replica, if it can lead.
+    /// Elects the preferred replica, broker 0, if it can lead.
     Preferred,
-    /// Anybody who lives, if nobody else can.
+    /// Elects any active broker if no replica can be elected cleanly.
     Unclean,
-    /// This one.
+    /// Elects this ISR member.
     Chosen(u8),
 }
 
-/// What may happen at an actor of its own accord.
+/// A local event at an actor: any step other than the delivery of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
-    /// A broker applies the controller's records up to this one.
+    /// A broker applies the metadata log up to this image.
     Apply(Image),
-    /// A client produces a record, with acks=all.
+    /// A client produces one record with `acks=all`.
     Produce,
-    /// The fetcher sends its next request.
+    /// The fetcher ends any back-off and sends its next request.
     Poll,
-    /// The fetcher gives up its request to this broker.
+    /// The fetcher's request times out.
     Fail {
-        /// The other broker.
+        /// The broker to which the request was sent.
         peer: u8,
     },
-    /// The wait time of a parked fetch is over.
+    /// A delayed fetch reaches its maximum wait time.
     Expire {
-        /// Which one.
+        /// The fetch's index in [`Broker::parked`](super::broker::Broker::parked).
         place: u8,
     },
-    /// The lag time passes, and the leader looks for members that lag.
+    /// `replica.lag.time.max.ms` elapses, and the leader checks the ISR for lagging followers.
     ShrinkIsr,
-    /// The high watermark is written down.
+    /// The broker checkpoints its high watermark.
     Checkpoint,
-    /// The broker dies.
+    /// The broker crashes and loses its volatile state.
     Crash,
-    /// It comes up.
+    /// The broker restarts.
     Start {
-        /// Where its log ends now.
+        /// The log end offset after recovery. Later records were lost in the crash.
         keep: Offset,
     },
-    /// The controller elects.
+    /// The controller runs an election.
     Elect(Election),
-    /// The controller takes a broker for dead.
+    /// The controller fences this broker.
     Fence(u8),
-    /// The controller takes it for alive.
+    /// The controller unfences this broker.
     Unfence(u8),
-    /// A broker asks the controller to leave.
+    /// The controller starts this broker's controlled shutdown.
     ShutDown(u8),
-    /// The broker stops in an orderly way.
+    /// The broker checkpoints its high watermark and stops cleanly.
     Stop,
-    /// It comes up, and finds its `leader-epoch-checkpoint` damaged.
+    /// The broker restarts with a damaged `leader-epoch-checkpoint` file.
     StartDamaged(Damage),
-    /// A client produces a batch of two records, with acks=all.
+    /// A client produces a batch of two records with `acks=all`.
     ProducePair,
-    /// A move of the replica to another disk begins.
+    /// The broker starts moving its replica to another disk.
     AlterLogDirs,
-    /// The future replica's fetcher does one round.
+    /// The future replica's fetcher runs one iteration.
     Copy,
     /// The future replica's disk goes offline.
     DiskOffline,
-    /// It comes back.
+    /// The future replica's disk comes back online.
     DiskOnline,
 }
 
-/// What became of a `leader-epoch-checkpoint` while its broker was down. The log is whole.
+/// Damage to the `leader-epoch-checkpoint` file of a stopped broker. The log itself is intact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Damage {
-    /// The file is gone, or has no entries.
+    /// The file is missing or has no entries.
     Empty,
-    /// Its newest entry is gone.
+    /// The file has lost its newest entry.
     WithoutNewest,
-    /// Its oldest entry is gone.
+    /// The file has lost its oldest entry.
     WithoutOldest,
 }
 
 impl Damage {
-    /// Every damage.
+    /// All kinds of damage.
     pub const ALL: [Self; 3] = [Self::Empty, Self::WithoutNewest, Self::WithoutOldest];
 }

@@ -1,7 +1,7 @@
-//! What the controller's records do to a broker (`docs/replication.md` 2.2, 4.2; `TopicDelta`, `Partition#makeLeader`,
-//! `#makeFollower`).
+//! Applies the controller's metadata to a broker (`docs/replication.md` 4.2).
 //!
-//! A broker sees the state before and the state after, and nothing in between.
+//! See Kafka's `TopicDelta`, `Partition#makeLeader` and `Partition#makeFollower`. A broker that applies several records
+//! at once compares only the states before and after them, so it can miss a whole leader epoch.
 
 use super::broker::Turn;
 use super::controller::{Image, NOBODY, bit};
@@ -12,7 +12,7 @@ use super::replica_state::{Entry, Phase, Remote, Role};
 use super::rules::{KnownRecord, RemoteState};
 
 impl Turn<'_> {
-    /// Applies the controller's records up to `image`.
+    /// Applies all metadata records up to `image` in one step.
     pub(super) fn apply(&mut self, image: &Image) {
         self.note_metadata();
         let broker = &mut *self.broker;
@@ -25,6 +25,7 @@ impl Turn<'_> {
         if !changed {
             self.mark(Label::ApplyNothing);
         } else if image.partition_epoch < self.broker.partition_epoch {
+            // An `AlterPartition` response has already given the broker a newer state.
             self.mark(Label::ApplyOld);
         } else if image.leader == self.me {
             self.make_leader(image);
@@ -33,13 +34,15 @@ impl Turn<'_> {
         }
     }
 
-    /// `Partition#makeLeader`: 4.2.
+    /// Makes the broker the leader, or updates its leader state (`Partition#makeLeader`).
     fn make_leader(&mut self, image: &Image) {
         let led = self.broker.role == Role::Leader;
         let new_epoch = image.epoch > self.broker.leader_epoch;
         let next = image.epoch == self.broker.leader_epoch + 1;
         let known = led && image.partition_epoch == self.broker.partition_epoch && !new_epoch;
         if self.broker.pending != 0 && known && self.setting.rules(self.me).known_record == KnownRecord::KeepsProposal {
+            // The broker already has this state from an `AlterPartition` response, and has made another proposal since.
+            // The controller can still accept that proposal, so the high watermark must keep waiting for its members.
             self.mark(Label::LeadKeepsPending);
         } else {
             if self.broker.pending != 0 {
@@ -53,9 +56,13 @@ impl Turn<'_> {
             let start = self.broker.log.end;
             self.broker.epoch_start = start;
             let rules = *self.setting.rules(self.me);
+            // Caching the epoch before its first record lets the leader report where every earlier epoch ends.
+            // Mutant: `EpochNotMarked` caches it only on the first append (KAFKA-7415).
             if rules.marks && !self.setting.has(Mutant::EpochNotMarked) {
                 self.note_epoch(image.epoch, start);
             }
+            // If the broker skipped an epoch, another broker may have led in it and made the followers truncate. Their
+            // stored positions are then too high. Kafka 4.4 keeps them anyway (`docs/findings/lost-ack.md`).
             let keeps = led
                 && match rules.remote {
                     RemoteState::Kept => true,
@@ -86,7 +93,7 @@ impl Turn<'_> {
         }
     }
 
-    /// `Partition#makeFollower`: 4.2, and the fetcher of 2.2.
+    /// Makes the broker a follower, and restarts its fetcher if the leader epoch is new (`Partition#makeFollower`).
     fn make_follower(&mut self, image: &Image) {
         let led = self.broker.role == Role::Leader;
         let new_epoch = image.epoch > self.broker.leader_epoch;

@@ -1,4 +1,4 @@
-//! Leader-epoch replication of one partition, end to end (KIP-101, KIP-279, KIP-320, KIP-497, KIP-595, KIP-903, KIP-966).
+//! A model of one partition's replication (KIP-101, KIP-279, KIP-320, KIP-497, KIP-595, KIP-903 and KIP-966).
 //!
 //! # The problem
 //!
@@ -31,7 +31,7 @@
 //! | a leader handles a fetch, or a delayed fetch expires | `Partition#fetchRecords`, `DelayedFetch` |
 //! | `OffsetsForLeaderEpoch`, `ListOffsets` | `ReplicaManager#lastOffsetForLeaderEpoch`, `Partition#fetchOffsetForTimestamp` |
 //! | a client produces | `Partition#appendRecordsToLeader`, `DelayedProduce` |
-//! | the lag time passes | `Partition#maybeShrinkIsr` |
+//! | `replica.lag.time.max.ms` elapses | `Partition#maybeShrinkIsr` |
 //! | a leader proposes an ISR | `AlterPartitionManager`, `ReplicationControlManager#alterPartition` |
 //! | an election, fencing, shutdown or registration | `PartitionChangeBuilder`, `ReplicationControlManager` |
 //! | a broker crashes or starts | `LogManager`, `LogLoader`, `LeaderEpochFileCache` |
@@ -55,7 +55,7 @@
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
 )]
-#![allow(clippy::doc_markdown, reason = "a label's text is its documentation, and says Kafka's names as people do")]
+#![allow(clippy::doc_markdown, reason = "comments double as user-facing text, which has no backticks")]
 
 pub mod actors;
 pub mod broker;
@@ -91,39 +91,39 @@ pub use self::setting::{bounds, mutant, rules};
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
-/// The protocol under one configuration.
+/// The replication model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Replication {
-    /// The configuration.
+    /// The rules, mutant and bounds of the run.
     pub setting: Setting,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
 
-/// What a step made an actor do.
+/// The outputs of one step.
 #[derive(Clone, Debug)]
 pub enum Done {
-    /// A broker's step.
+    /// The outputs of a broker's step.
     Broker(Effect),
-    /// A step of the controller.
+    /// The outputs of the controller's step.
     Controller(Ruling),
 }
 
 impl Replication {
-    /// The protocol under `setting`.
+    /// Creates the model with one actor per broker and one for the controller.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
         let parts = (0..setting.bounds.brokers).map(Part::Broker).chain([Part::Controller]);
         Self { setting, actors: parts.map(|part| Actor { part, setting }).collect(), unconditional: false }
     }
 
-    /// Which actor has the index `id`.
+    /// Returns the broker or controller that has the actor index `id`.
     #[must_use]
     pub fn part(&self, id: u8) -> Part {
         self.actors[usize::from(id)].part
     }
 
-    /// What a step made an actor do: the step is taken again. `None` where none takes part.
+    /// Runs `action` on a copy of its actor and returns the outputs. Returns `None` if the action drops a message.
     #[must_use]
     pub fn done(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Option<Done> {
         let setting = &self.setting;
@@ -144,7 +144,7 @@ impl Replication {
         })
     }
 
-    /// The rows that a step went through.
+    /// Returns the coverage labels that `action` reaches from the state `before`.
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
         match self.done(before, action) {

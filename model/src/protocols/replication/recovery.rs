@@ -1,5 +1,6 @@
-//! What a crash leaves of a broker, and what it finds when it comes up (`docs/replication.md` 1.4, 1.8, 1.9; `LogManager`,
-//! `LogLoader`, `LeaderEpochFileCache`).
+//! Broker crashes and log recovery (`docs/replication.md` 1.9).
+//!
+//! See Kafka's `LogManager`, `LogLoader` and `LeaderEpochFileCache`.
 
 use super::broker::{Broker, Turn};
 use super::controller::NOBODY;
@@ -9,7 +10,7 @@ use super::message::{Damage, Msg};
 use super::replica_state::{Entry, Parked, Remote, Role};
 
 impl Turn<'_> {
-    /// The process dies: what was in memory is gone (1.9).
+    /// Stops the broker and clears its volatile state.
     pub(super) fn crash(&mut self) {
         let broker = &mut *self.broker;
         *broker = Broker {
@@ -39,7 +40,7 @@ impl Turn<'_> {
         };
     }
 
-    /// The broker comes up with what is on disk, and registers. Below `keep` everything is there.
+    /// Restarts the broker from its disk and registers it. Records at and after `keep` were lost in the crash.
     pub(super) fn start(&mut self, keep: Offset, damage: Option<Damage>) {
         self.mark(Label::Restarted);
         let broker = &mut *self.broker;
@@ -59,7 +60,7 @@ impl Turn<'_> {
         }
         let keeps_epochs = !self.setting.is_old_format(self.me);
         if !broker.clean && keeps_epochs {
-            // After a crash the segments are read again, and epochs above the latest are found (1.4).
+            // Recovery after a crash rereads the segments, and restores any epochs above the latest cached one.
             let Broker { log, epochs, .. } = broker;
             for (offset, record) in log.iter().filter(|(_, record)| record.epoch() >= 0) {
                 if record.epoch() > epochs.latest() {

@@ -1,4 +1,4 @@
-//! What a broker keeps of the others and of its own fetcher (`docs/replication.md` 2.1, 3.2, 4.1).
+//! A broker's view of its followers, its delayed fetches, and its replica fetcher's state.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,86 +6,87 @@ use super::controller::NOBODY;
 use super::log::{Epoch, Offset, UNDEFINED};
 use super::message::Sent;
 
-/// What a replica is.
+/// A broker's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
-    /// No metadata yet.
+    /// The broker has no metadata for the partition yet.
     None,
-    /// It accepts appends.
+    /// The broker accepts writes and serves fetches.
     Leader,
-    /// It fetches, if there is a leader.
+    /// The broker fetches from the leader, if there is one.
     Follower,
 }
 
-/// What a leader knows of a follower (4.1).
+/// The leader's view of one follower (`docs/replication.md` 4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Remote {
-    /// Where its log ends; [`UNDEFINED`] if unknown.
+    /// The follower's log end offset according to its last fetch, or [`UNDEFINED`] if it is unknown.
     pub end: Offset,
-    /// Whether it caught up within the lag time.
+    /// True if the follower has caught up within `replica.lag.time.max.ms`.
     pub caught_up: bool,
-    /// Where the own log ended at its last fetch within the lag time; [`UNDEFINED`] where that does not matter: nobody
-    /// asks once it has caught up.
+    /// The leader's log end offset at the follower's last fetch within `replica.lag.time.max.ms`, or [`UNDEFINED`].
+    ///
+    /// It is cleared once the follower has caught up, because it then affects no decision.
     pub end_at_fetch: Offset,
-    /// Its broker epoch at the last fetch; 0 for none.
+    /// The broker epoch in the follower's last fetch, or 0 if it has not fetched.
     pub broker_epoch: u8,
 }
 
 impl Remote {
-    /// Nothing is known.
+    /// A follower that has not fetched from this leader yet.
     pub const UNKNOWN: Self = Self { end: UNDEFINED, caught_up: false, end_at_fetch: UNDEFINED, broker_epoch: 0 };
 }
 
-/// A fetch that waits for records.
+/// A fetch that the leader delays until it has records to return (`DelayedFetch`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Parked {
-    /// The follower; [`NOBODY`] where there is none.
+    /// The follower that sent the fetch, or [`NOBODY`] in an unused slot.
     pub from: u8,
-    /// The request.
+    /// The fetch's offset and epochs.
     pub sent: Sent,
 }
 
 impl Parked {
-    /// No fetch.
+    /// An unused slot.
     pub const NONE: Self = Self { from: NOBODY, sent: Sent { round: 0, epoch: 0, offset: 0, last: 0 } };
 }
 
-/// What the fetcher does next for the partition (2.1).
+/// The replica fetcher's next action for the partition (`docs/replication.md` 2.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Phase {
-    /// Nothing: no leader, or this broker leads.
+    /// The fetcher is stopped, because this broker is not following a leader.
     Idle,
-    /// It asks where its latest epoch ends.
+    /// The fetcher requests the end offset of its latest epoch.
     Truncating,
-    /// It fetches.
+    /// The fetcher requests records.
     Fetching,
-    /// Out of range: it asks for the latest offset.
+    /// A fetch was out of range, so the fetcher requests the leader's latest offset.
     Latest,
-    /// Out of range: it asks for the earliest offset.
+    /// A fetch was out of range but not above the leader's log end, so the fetcher requests the earliest offset.
     Earliest,
-    /// The partition failed; only a new leader epoch brings it back.
+    /// The partition is marked as failed until the next leader epoch.
     Failed,
 }
 
-/// The fetcher's entry of the partition (2.1).
+/// The replica fetcher's state for the partition (`PartitionFetchState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Entry {
-    /// What comes next.
+    /// The kind of request that the fetcher sends next.
     pub phase: Phase,
-    /// The next offset to fetch; while truncating, where to fall back to.
+    /// The next fetch offset. While truncating, it is the offset to truncate to if no epochs can be compared.
     pub offset: Offset,
-    /// The epoch of the last record, as far as the fetcher knows.
+    /// The last fetched epoch, which the leader uses to detect divergence.
     pub last: Epoch,
-    /// The leader epoch under which the entry was made.
+    /// The current leader epoch, which the fetcher sends in its requests.
     pub epoch: Epoch,
-    /// Whether it backs off.
+    /// True while the fetcher backs off after an error.
     pub delayed: bool,
-    /// Ghost of P7b: how many more diverging answers there may be in a row.
+    /// Ghost state: the number of further consecutive diverging responses that `truncation-ends` (P7b) allows.
     pub rounds: u8,
 }
 
 impl Entry {
-    /// Nothing to fetch.
+    /// The state of a stopped fetcher.
     pub const IDLE: Self =
         Self { phase: Phase::Idle, offset: 0, last: UNDEFINED, epoch: UNDEFINED, delayed: false, rounds: 0 };
 }

@@ -1,7 +1,7 @@
-//! How a replica truncates, and where to (`docs/replication.md` 1.6, 2.5, 2.8; `UnifiedLog#truncateTo`,
-//! `AbstractFetcherThread#getOffsetTruncationState`).
+//! Chooses the truncation offset and truncates the log (`docs/replication.md` 2.5).
 //!
-//! The table of where to is the same for a follower and for a future replica.
+//! Followers and future replicas choose the offset in the same way. See Kafka's
+//! `AbstractFetcherThread#getOffsetTruncationState` and `UnifiedLog#truncateTo`.
 
 use super::broker::Turn;
 use super::epochs::{EpochEnd, Epochs};
@@ -10,36 +10,48 @@ use super::log::{Offset, UNDEFINED};
 use super::mutant::Mutant;
 use super::rules::BatchCut;
 
-/// What the table of 2.5 looks at of a replica.
+/// The parts of a replica's state that determine its truncation offset.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Replica {
-    /// Where its log ends.
+    /// The log end offset.
     pub(super) end: Offset,
-    /// Where it truncates to if nothing can be compared.
+    /// The offset to truncate to if the leader cannot look up the epoch.
     pub(super) fallback: Offset,
-    /// Its high watermark.
+    /// The high watermark. Only mutants read it.
     pub(super) high: Offset,
-    /// Its epochs.
     pub(super) epochs: Epochs,
 }
 
 impl Turn<'_> {
-    /// The replica that follows.
+    /// Returns the truncation inputs of the broker's current replica, as opposed to its future replica.
     pub(super) fn follower(&self) -> Replica {
         let broker = &*self.broker;
         Replica { end: broker.log.end, fallback: broker.entry.offset, high: broker.high, epochs: broker.epochs }
     }
 
-    /// Where to truncate to, and whether that is all: the table of 2.5, in its order.
+    /// Returns the offset to truncate to, given the leader's epoch lookup `reply` (KIP-279).
+    ///
+    /// The flag is true if truncation is then complete, and false if the replica must ask the leader again.
+    ///
+    /// ```text
+    /// offset    0  1  2  3
+    /// leader    e0 e2 e2 e4
+    /// follower  e0 e1 e3       requests e3, receives "e2 ends at 3", has no e2: truncates to 2
+    /// follower  e0 e1          requests e1, receives "e0 ends at 1", has e0:    truncates to 1, complete
+    /// ```
     pub(super) fn truncation_target(&mut self, replica: Replica, reply: EpochEnd) -> (Offset, bool) {
         let Replica { end, fallback, high, epochs } = replica;
         if reply.end == UNDEFINED {
+            // The leader could not look up the epoch, so the logs cannot be compared.
             self.mark(Label::TargetFallback);
             return (fallback, true);
         }
         if reply.epoch == UNDEFINED {
+            // A v0 response has only an offset, so truncate to it as KIP-101 does. The follower's high watermark lags,
+            // so using it here would remove committed records.
             self.mark(Label::TargetOffsetOnly);
             return match self.setting.mutant {
+                // Mutant: both of these truncate to the lagging high watermark.
                 Mutant::NoEpochToHighWatermark => (high, true),
                 Mutant::MinWithHighWatermark => (reply.end.min(end).min(high), true),
                 _ => (reply.end.min(end), true),
@@ -47,20 +59,28 @@ impl Turn<'_> {
         }
         let own = self.epoch_end_in(&epochs, end, reply.epoch);
         if own.end == UNDEFINED {
+            // The replica cannot look up the leader's epoch, so only the leader's offset is available.
+            // Mutant: `UnknownEpochToHighWatermark` uses the lagging high watermark instead.
             let to = if self.setting.has(Mutant::UnknownEpochToHighWatermark) { high } else { reply.end.min(end) };
             return (to, true);
         }
         if own.epoch != reply.epoch {
+            // The replica lacks the leader's epoch, and the leader lacks all of the replica's later epochs, so those
+            // diverge. The logs may also diverge earlier, so the replica must ask about the epoch that remains.
             self.mark(Label::TargetAgain);
+            // Mutant: `StepUnbounded` does not limit the offset to the log end.
             let to = if self.setting.has(Mutant::StepUnbounded) { own.end } else { own.end.min(end) };
+            // Mutant: `OneRound` stops here, and so keeps any earlier divergence.
             return (to, self.setting.has(Mutant::OneRound));
         }
+        // Both logs have this epoch, so they match up to the point where it ends first.
         self.mark(Label::TargetFound);
         (own.end.min(reply.end).min(end), true)
     }
 
-    /// Truncates the log (1.6). Returns where to fetch on. `finished`: the search for where the logs part is over, and a
-    /// future replica is told (2.10).
+    /// Truncates the log, the epoch cache and the high watermark to `to`. Returns the next fetch offset.
+    ///
+    /// `finished` means that this is the final truncation offset, so any future replica is marked for truncation too.
     pub(super) fn truncate(&mut self, to: Offset, finished: bool) -> Offset {
         let batch_cut = self.setting.rules(self.me).batch_cut;
         self.note_truncation(to);
@@ -71,6 +91,9 @@ impl Turn<'_> {
         }
         let mut on = to;
         if to >= broker.log.end {
+            // No record is removed, but an empty epoch at the log end must be. Otherwise the follower would send the
+            // same epoch and receive the same response forever.
+            // Mutant: `CacheNotCleaned` keeps the empty epoch (KAFKA-10706).
             if !self.setting.has(Mutant::CacheNotCleaned) {
                 broker.epochs.truncate_from_end(broker.log.end);
             }
@@ -78,7 +101,8 @@ impl Turn<'_> {
         } else {
             let base = broker.log.base_of(to);
             if base < to {
-                // A batch is cut whole. What is left between its base and the offset is a hole (2.8).
+                // The whole batch is removed, which leaves a gap from its base offset to `to`
+                // (`docs/replication.md` 2.8).
                 self.effect.trail.mark(Label::CutInsideBatch);
             }
             if batch_cut == BatchCut::Base {

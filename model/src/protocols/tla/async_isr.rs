@@ -1,9 +1,11 @@
-//! `AsyncIsr`: a leader that asks the controller for another ISR and goes on while it waits, the idea behind KIP-497. The
-//! leader never changes, records are only counted, and the high watermark is the least offset over the ISR *and* the one
-//! that is asked for.
+//! The port of `AsyncIsr`, which models the idea behind KIP-497: the leader requests an ISR change from the controller,
+//! and keeps working while it waits.
 //!
-//! The module has no bound of its own: `MaxOffset` stands in an `ASSUME` only. So TLC was given a constraint, and the same
-//! is here: no offset beyond `max_offset`, no version beyond `max_version`.
+//! The leader never changes, and each log is only an end offset. The high watermark is the lowest end offset across the
+//! current ISR *and* the requested ISR.
+//!
+//! The TLA+ module is unbounded, because `MaxOffset` appears only in an `ASSUME`. So TLC and this port use the same
+//! state constraint: no offset above `max_offset`, and no ISR version above `max_version`.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -15,23 +17,23 @@ use super::module::{Module, Tla};
 use super::state::{Id, Ids, ROOM};
 use crate::engine::protocol::{Claim, Configuration, Tier};
 
-/// The leader, which never changes. Which one it is makes no difference.
+/// The fixed leader. The replicas are symmetric, so the choice does not matter.
 const LEADER: Id = Id(0);
-/// What the module has for no pending version.
+/// The module's `Nil`: no ISR change is pending.
 const NIL: Option<u8> = None;
 
-/// The module's constants, and those of the constraint.
+/// The constants of the module and of its state constraint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AsyncIsr {
-    /// How many replicas there are, at most four.
+    /// The number of replicas, at most 4.
     pub replicas: u8,
-    /// `MaxOffset`.
+    /// The highest log end offset (`MaxOffset`).
     pub max_offset: u8,
-    /// The most changes of the ISR, at most three.
+    /// The maximum number of ISR changes, at most 3.
     pub max_version: u8,
 }
 
-/// An ISR at a version: what the controller has, or a message says.
+/// An ISR with its version, as the controller or leader stores it or a message carries it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Versioned {
     version: u8,
@@ -53,13 +55,13 @@ impl fmt::Display for Versioned {
     }
 }
 
-/// A set of messages, one bit each: four versions of sixteen sets of replicas.
+/// A set of messages, with one bit for each combination of 4 versions and 16 possible ISRs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Messages(u64);
 
 impl Messages {
     fn with(self, message: Versioned) -> Self {
-        // A version beyond the room has no bit: the constraint discards such a state.
+        // A version above 3 has no bit. That is safe, because the state constraint discards such a state.
         let bit = 1_u64.checked_shl(16 * u32::from(message.version) + u32::from(message.isr));
         Self(self.0 | bit.unwrap_or(0))
     }
@@ -75,7 +77,7 @@ pub struct State {
     controller: Versioned,
     leader: Versioned,
     pending_isr: u8,
-    /// `pendingVersion`; no action reads it.
+    /// The module's `pendingVersion`. No action reads it.
     pending_version: Option<u8>,
     offsets: [u8; ROOM as usize],
     requests: Messages,
@@ -107,17 +109,21 @@ impl State {
     fn advance(&mut self, id: Id) {
         self.offsets[usize::from(id.0 % ROOM)] += 1;
     }
-    /// `HighWatermark`. The leader never leaves its ISR, so there is a least offset.
+    /// `HighWatermark`: the lowest end offset across the leader's ISR and the pending ISR.
+    ///
+    /// Pending members count because the controller may already have added them. The leader is always in its ISR, so
+    /// the set is never empty.
     fn high_watermark(&self) -> u8 {
         self.leader.isr().union(Ids(self.pending_isr)).iter().map(|id| self.offset(id)).min().unwrap_or(0)
     }
-    /// `ControllerWriteIsr`, and the update that tells the leader.
+    /// `ControllerWriteIsr`: stores the ISR under the next version, and sends the leader an update.
     fn write_isr(mut self, isr: Ids) -> Self {
         self.controller = Versioned::new(isr, self.controller.version + 1);
         self.updates = self.updates.with(self.controller);
         self
     }
-    /// The leader asks for an ISR. What it asked for before may still come true, so the pending ISR only grows.
+    /// The leader requests a new ISR. The controller may still accept an earlier request, so the pending ISR only
+    /// grows.
     fn request(mut self, isr: Ids) -> Self {
         self.requests = self.requests.with(Versioned::new(isr, self.leader.version));
         self.pending_isr |= isr.0;
@@ -126,22 +132,22 @@ impl State {
     }
 }
 
-/// An action with the values that its quantifiers choose.
+/// A TLA+ action, with the values of its quantified variables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Step {
-    /// `ControllerShrinkIsr`.
+    /// The controller removes this follower from the ISR.
     ControllerShrinkIsr(Id),
-    /// `ControllerHandleRequest`.
+    /// The controller applies a leader's ISR request that has the current version.
     ControllerHandleRequest(Versioned),
-    /// `LeaderRequestShrinkIsr`.
+    /// The leader requests that this follower be removed from the ISR.
     LeaderRequestShrinkIsr(Id),
-    /// `LeaderRequestExpandIsr`.
+    /// The leader requests that this follower, which has reached the high watermark, be added to the ISR.
     LeaderRequestExpandIsr(Id),
-    /// `LeaderWrite`.
+    /// The leader appends a record.
     LeaderWrite,
-    /// `LeaderHandleUpdate`.
+    /// The leader applies a newer ISR from the controller, and clears its pending ISR.
     LeaderHandleUpdate(Versioned),
-    /// `FollowerReplicate`.
+    /// This follower copies one record from the leader.
     FollowerReplicate(Id),
 }
 
@@ -160,7 +166,7 @@ impl AsyncIsr {
         Ids::first(self.replicas)
     }
 
-    /// `Next`, whether the constraint lets the successor pass or not.
+    /// Lists every candidate step of `Next`, without checking guards or the state constraint.
     fn unconstrained(self, state: &State, each: &mut dyn FnMut(Step)) {
         for id in self.all().iter() {
             each(Step::ControllerShrinkIsr(id));
@@ -182,7 +188,9 @@ impl AsyncIsr {
         offset <= self.max_offset && state.controller.version <= self.max_version
     }
 
-    /// How many successors of a state the constraint discards: TLC counts them as generated, Stateright does not.
+    /// Returns the number of a state's successors that the state constraint discards.
+    ///
+    /// TLC counts them as generated states, and Stateright does not.
     #[must_use]
     pub fn discarded(self, state: &State) -> usize {
         let mut discarded = 0;
@@ -194,7 +202,7 @@ impl AsyncIsr {
     }
 }
 
-/// Takes a step, where its guard holds.
+/// Returns the state after a step, or `None` if the step's guard is false.
 fn taken(state: &State, step: Step) -> Option<State> {
     let (controller, leader) = (state.controller, state.leader);
     let mut next = *state;
@@ -205,6 +213,7 @@ fn taken(state: &State, step: Step) -> Option<State> {
         }
         Step::ControllerHandleRequest(message) => {
             next = state.write_isr(message.isr());
+            // A request with an older version was based on an ISR that has since changed.
             message.version == controller.version
         }
         Step::LeaderRequestShrinkIsr(id) => {
@@ -213,6 +222,7 @@ fn taken(state: &State, step: Step) -> Option<State> {
         }
         Step::LeaderRequestExpandIsr(id) => {
             next = state.request(leader.isr().with(id));
+            // An ISR member must have every committed record.
             !leader.isr().contains(id) && state.offset(id) >= state.high_watermark()
         }
         Step::LeaderWrite => {
@@ -346,9 +356,9 @@ impl Module for AsyncIsr {
     }
     fn configurations() -> Vec<Configuration<Tla<Self>>> {
         let numbers: [([u8; 3], &'static str); 3] = [
-            ([2, 3, 3], "two replicas: one may be out of the ISR"),
-            ([3, 2, 2], "three replicas: two requests may be under way that differ"),
-            ([3, 2, 3], "one change of the ISR more"),
+            ([2, 3, 3], "Two replicas: the follower can leave and rejoin the ISR"),
+            ([3, 2, 2], "Three replicas: two different ISR requests can be in flight"),
+            ([3, 2, 3], "Three replicas and up to three ISR changes"),
         ];
         let configurations = numbers.map(|([replicas, max_offset, max_version], reason)| Configuration {
             name: format!("replication/tla-parity/async-isr/{replicas}-{max_offset}-{max_version}"),

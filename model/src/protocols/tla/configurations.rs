@@ -1,5 +1,6 @@
-//! The constants under which the modules are exhausted: `replication/tla-parity/VARIANT/R-LOG-RECORDS-EPOCHS`, the last
-//! three being `LogSize`, `MaxRecords` and `MaxLeaderEpoch`.
+//! The configurations of the TLA+ ports, named `replication/tla-parity/VARIANT/REPLICAS-LOG-RECORDS-EPOCHS`.
+//!
+//! The last three numbers are the constants `LogSize`, `MaxRecords` and `MaxLeaderEpoch`.
 
 use std::fmt;
 
@@ -12,10 +13,10 @@ use super::variants::{self, Mutation, Replication, Step, Variant};
 use crate::engine::protocol::{Claim, Configuration, Tier};
 
 impl Variant {
-    /// All, the oldest first.
+    /// All variants, oldest first.
     pub const ALL: [Self; 5] = [Self::HighWatermark, Self::Kip101, Self::Kip279, Self::Kip320FirstTry, Self::Kip320];
 
-    /// Its name in a configuration's.
+    /// Returns the variant's name as it appears in configuration names.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -39,14 +40,14 @@ impl Mutation {
     }
 }
 
-const SMALLEST: &str = "the fewest records and epochs with which a variant is known to fail";
-const TWO: &str = "two replicas, two records: where KIP-101 fails and KIP-279 no longer does";
-const SAME: &str = "the constants at which the five variants are compared";
-const GROWING: &str = "a whole state space that TLC has counted";
-const MUTATED: &str = "one guard taken away, at the constants around the first failure";
-const NO_DIFFERENCE: &str = "what Kafka does where the module has no step";
+const SMALLEST: &str = "Few records and epochs, at or near the smallest bounds where an early design fails";
+const TWO: &str = "Two replicas and two records, where KIP-101 fails and KIP-279 holds";
+const SAME: &str = "Three replicas and three leader epochs, to compare all five designs at equal bounds";
+const GROWING: &str = "Larger bounds, for comparing state counts and verdicts with TLC";
+const MUTATED: &str = "KIP-320 with one guard removed, near the smallest bounds where that fails";
+const NO_DIFFERENCE: &str = "KIP-101 with the truncation offset limited to the log end offset, as in Kafka";
 
-/// Replicas, `LogSize`, `MaxRecords`, `MaxLeaderEpoch`.
+/// The number of replicas, `LogSize`, `MaxRecords` and `MaxLeaderEpoch`.
 type Numbers = [u8; 4];
 
 fn configuration(

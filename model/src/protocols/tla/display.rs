@@ -1,5 +1,6 @@
-//! Steps and states of the modules as text. Replicas are `r1`, `r2`, ..; `0@e1` is the record 0 that the leader of epoch 1
-//! wrote.
+//! Formats the states and steps of the TLA+ ports.
+//!
+//! Replicas are `r1`, `r2` and so on. `0@e1` is the record with id 0, written in leader epoch 1.
 
 use std::fmt;
 
@@ -24,7 +25,7 @@ impl fmt::Display for Record {
     }
 }
 
-/// The items between brackets, with commas.
+/// Writes a comma-separated list between the given brackets.
 pub(super) fn list<T: fmt::Display>(
     formatter: &mut fmt::Formatter<'_>,
     (open, close): (char, char),
@@ -53,7 +54,8 @@ fn replica(id: Id, replica: Replica, formatter: &mut fmt::Formatter<'_>) -> fmt:
     writeln!(formatter, ", hw {}, {epoch}, {leader}, isr {}", replica.high_watermark(), replica.isr())
 }
 
-/// A state: a line each for the replicas that took part so far, the quorum, and the requests.
+/// Writes one line for each replica that has left its initial state, one for the quorum, and one per `LeaderAndIsr`
+/// request.
 pub(super) fn state(state: &State, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     for id in Ids::first(super::state::ROOM).iter() {
         if state.replica(id) != Replica::default() {
@@ -68,7 +70,7 @@ pub(super) fn state(state: &State, formatter: &mut fmt::Formatter<'_>) -> fmt::R
     Ok(())
 }
 
-/// A step, beginning with the action's name.
+/// Describes a step, starting with the name of its TLA+ action.
 pub(super) fn step(step: Step) -> String {
     match step {
         Step::ControllerElectLeader(id) => format!("ControllerElectLeader: {id}"),

@@ -1,12 +1,12 @@
-//! The invariants of `KafkaReplication`, and repaired forms of those that can't hold as they are written.
+//! The invariants of `KafkaReplication`, and corrected forms of those that cannot hold as written.
 //!
-//! | id | where from |
+//! | id | origin |
 //! |---|---|
-//! | `TypeOk` | the module's, without its comparison of a record with the integer for none, which TLC can't evaluate |
-//! | `WeakIsr`, `StrongIsr` | the module's |
-//! | `LeaderInIsr` | the module's; false in the initial state, which has no leader |
-//! | `LeaderInIsrOrNone` | the same where there is a leader |
-//! | `IsrNonEmpty` | what the comment of `ControllerShrinkIsr` says; false, as its last branch takes the last member too |
+//! | `TypeOk` | the module, without the comparison of a record with the integer `Nil`, which TLC cannot evaluate |
+//! | `WeakIsr`, `StrongIsr` | the module, unchanged |
+//! | `LeaderInIsr` | the module; it is false in the initial state, which has no leader |
+//! | `LeaderInIsrOrNone` | `LeaderInIsr`, restricted to states that have a leader |
+//! | `IsrNonEmpty` | a comment on `ControllerShrinkIsr`; it is false, because that action can remove the last member |
 
 use super::base::presumes_leadership;
 use super::module::Tla;
@@ -21,20 +21,20 @@ pub(super) const CLAIMS: &[Claim<Tla<Replication>>] = &[
     Claim {
         id: "TypeOk",
         statement: "every variable has a value of its type",
-        assumption: "none is no record, where the module compares it with one",
+        assumption: "the TLA+ module's comparison of a record with Nil is omitted",
         holds: |world, state| type_ok((world, state)),
         applies: |_, _| true,
     },
     Claim {
         id: "WeakIsr",
-        statement: "below the high watermark of a presumed leader, each member of the ISR that it knows has its records",
+        statement: "every member of a leader's own ISR has the records below that leader's high watermark",
         assumption: "",
         holds: |world, state| exposed_is_on((world, state), |state, leader| state.replica(leader).isr()),
         applies: |world, state| some_exposes((world, state)),
     },
     Claim {
         id: "StrongIsr",
-        statement: "below the high watermark of a presumed leader, each member of the quorum's ISR has its records",
+        statement: "every member of the quorum's ISR has the records below each leader's high watermark",
         assumption: "",
         holds: |world, state| exposed_is_on((world, state), |state, _| state.quorum_isr()),
         applies: |world, state| some_exposes((world, state)) && state.actors.quorum_isr() != Ids::EMPTY,
@@ -66,7 +66,7 @@ fn leads_in_isr(state: &State) -> Option<bool> {
     state.quorum_leader().map(|leader| state.quorum_isr().contains(leader))
 }
 
-/// The replicas that presume to lead.
+/// Returns the replicas that consider themselves the leader, including stale leaders.
 fn leaders((world, state): At<'_>) -> impl Iterator<Item = Id> + '_ {
     let replicas = world.protocol.module().constants.all();
     replicas.iter().filter(|id| presumes_leadership(&state.actors, *id))
@@ -76,7 +76,8 @@ fn some_exposes(at: At<'_>) -> bool {
     leaders(at).any(|leader| at.1.actors.replica(leader).high_watermark() > 0)
 }
 
-/// Whether all that a presumed leader shows to consumers is on every replica that `isr` names.
+/// Returns true if, for each leader, every replica that `isr` returns has the same records below that leader's high
+/// watermark.
 fn exposed_is_on(at: At<'_>, isr: impl Fn(&State, Id) -> Ids) -> bool {
     let state = &at.1.actors;
     leaders(at).all(|leader| {

@@ -34,12 +34,12 @@ impl Tunable for Tla<Replication> {
     fn mutants() -> Vec<(Mutation, String, &'static str)> {
         let mutants = [
             (Mutation::None, ""),
-            (Mutation::UnfencedTruncation, "For kip-320: a follower truncates by a leader of any epoch."),
+            (Mutation::UnfencedTruncation, "For kip-320: a follower truncates without checking the leader's epoch."),
             (
                 Mutation::EarlyExpansion,
                 "For kip-320: the ISR grows before the high watermark is in the leader's epoch.",
             ),
-            (Mutation::ClampedTruncation, "For kip-101: a truncation beyond the log's end is clamped, as in Kafka."),
+            (Mutation::ClampedTruncation, "For kip-101: the truncation offset is limited to the log end, as in Kafka."),
         ];
         mutants.map(|(mutant, summary)| (mutant, mutant.name().trim_start_matches('+').to_owned(), summary)).into()
     }
@@ -85,7 +85,7 @@ impl Tunable for Tla<AsyncIsr> {
     fn keys(constants: &mut AsyncIsr) -> Vec<Key<'_>> {
         vec![
             Key::number("replicas", &mut constants.replicas, 1..=ROOM, "Replicas"),
-            Key::number("max_offset", &mut constants.max_offset, 0..=254, "The last offset"),
+            Key::number("max_offset", &mut constants.max_offset, 0..=254, "The highest log end offset"),
             Key::number("max_version", &mut constants.max_version, 0..=ROOM - 1, "ISR changes"),
         ]
     }

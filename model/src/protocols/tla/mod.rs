@@ -1,41 +1,43 @@
-//! The public TLA+ modules of Kafka replication as plain models, action by action: a second opinion on the checker, and
-//! on what each generation of the protocol is known to get wrong.
+//! Action-by-action ports of the public TLA+ modules of Kafka replication. They test the checker against TLC, and
+//! reproduce the known bugs of each version of the protocol.
 //!
-//! The modules are those of <https://github.com/hachikuji/kafka-specification> at commit `d68782b` (Apache-2.0): five
-//! generations over one base, and `AsyncIsr`. TLC has exhausted them; equal constants must give equal numbers of distinct
-//! states, equal depths and equal verdicts here.
+//! The modules come from <https://github.com/hachikuji/kafka-specification> at commit `d68782b` (Apache-2.0). They are
+//! five versions of the protocol that extend one base module, and `AsyncIsr`. With equal constants, a port and TLC must
+//! give the same number of distinct states, the same depth and the same verdicts.
 //!
-//! | module here | TLA+ module |
+//! | Rust module | contents |
 //! |---|---|
 //! | [`base`] | `KafkaReplication`, with `FiniteReplicatedLog` and `IdSequence`: the shared actions |
-//! | [`variants`] | `KafkaTruncateToHighWatermark`, `Kip101`, `Kip279`, `Kip320FirstTry`, `Kip320`: what each changes |
-//! | [`invariants`] | the invariants of the base, and repaired forms of those that can't hold as they are written |
+//! | [`variants`] | `KafkaTruncateToHighWatermark`, `Kip101`, `Kip279`, `Kip320FirstTry` and `Kip320` |
+//! | [`invariants`] | the base module's invariants, and corrected forms of those that cannot hold |
 //! | [`async_isr`] | `AsyncIsr` |
-//! | [`state`] | the variables, packed |
-//! | [`module`] | how a module runs under [`World`](crate::engine::world::World) |
+//! | [`state`] | the variables, packed into bits |
+//! | [`module`] | the adapter that runs a module under [`World`](crate::engine::world::World) |
 //! | [`display`] | steps and states as text |
-//! | [`configurations`] | the constants that are run |
+//! | [`configurations`] | the constants that `check` runs |
 //!
 //! # How states are counted
 //!
-//! *Distinct* states are the same. *Generated* states are, too, under three rules that follow from how TLC takes `Next`
-//! apart:
+//! The numbers of *distinct* states match TLC's directly. The numbers of *generated* states match under three rules,
+//! which follow from how TLC evaluates `Next`:
 //!
-//! 1. Each disjunct generates, also inside an action. `Kip279` has an own disjunct for a follower with an empty log,
-//!    which the other one covers as well; `Kip320` drops a member of the ISR that does not follow *or* that lags. Where
-//!    both apply, TLC makes two successors, and so there are two steps here.
-//! 2. A step that leads back to its own state is generated (`AsyncIsr` repeats a request).
-//! 3. TLC also counts a successor that a `CONSTRAINT` then discards; Stateright counts none outside its bounds. Only
-//!    `AsyncIsr` needs a constraint; [`async_isr::AsyncIsr::discarded`] counts what is missing.
+//! 1. Each true disjunct generates a successor, even within one action. `Kip279` has a separate disjunct for a follower
+//!    with an empty log, which the general one also covers. `Kip320` removes an ISR member that is not following *or*
+//!    is behind. If both disjuncts are true, TLC generates two successors, so the port has two steps.
+//! 2. A step that leaves the state unchanged still generates a state. This happens when `AsyncIsr` repeats a request.
+//! 3. TLC counts a successor that a `CONSTRAINT` then discards, and Stateright does not. Only `AsyncIsr` has a
+//!    constraint, and [`async_isr::AsyncIsr::discarded`] counts the difference.
 //!
-//! TLC counts the states of a trace, the initial one included; the matrix has steps, which are one fewer.
+//! TLC measures a counterexample in states, including the initial one. The matrix uses steps, so its lengths are one
+//! less.
 //!
-//! # What is not said here
+//! # Differences from the modules
 //!
-//! `TypeOk` as the base has it can't be evaluated once a record is written: it compares a record with the integer that
-//! stands for none. `Nil` is an `Option` here, and so [`invariants`] has the repaired form only. Every action by which a
-//! replica becomes a follower has a branch for a request without a leader, in modules where its leader ranges over the
-//! replicas; that branch is dead there and absent here. Fairness is not modelled, as the modules claim nothing with it.
+//! - The original `TypeOk` cannot be evaluated once a record exists, because it compares a record with the integer
+//!   `Nil`. Here `Nil` is an `Option`, so [`invariants`] has only the corrected form.
+//! - Each action that makes a replica a follower has a branch for a request without a leader. That branch is
+//!   unreachable, because the leader is quantified over the replicas, so the ports omit it.
+//! - Fairness is not modelled, because no property of the modules depends on it.
 
 pub mod async_isr;
 pub mod base;

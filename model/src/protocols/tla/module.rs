@@ -1,7 +1,7 @@
-//! A TLA+ module under the checker: a state, actions that are guards and effects, invariants.
+//! Adapts a TLA+ module, which consists of a state, guarded actions and invariants, to the checker.
 //!
-//! A [`Module`] has no actors and sends no message; each of its steps is atomic. So that the commands serve it like any
-//! other protocol, it runs under [`World`] as one actor whose "timers" are the steps that are enabled.
+//! A [`Module`] has no actors or messages, and each step is atomic. It runs under [`World`] as a single actor whose
+//! timers are the enabled steps, so the commands can treat it like any other protocol.
 
 use std::borrow::Cow;
 use std::fmt::{self, Debug};
@@ -18,42 +18,42 @@ use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 /// A TLA+ module with its constants.
 pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
-    /// The variables.
+    /// The values of the module's variables.
     type State: Copy + Eq + Hash + Debug + Serialize + DeserializeOwned + Send + Sync;
-    /// A disjunct of `Next` with the values that its quantifiers choose: one successor for TLC, even where another
-    /// disjunct leads to the same state.
+    /// A disjunct of `Next`, with the values of its quantified variables. TLC counts one successor for each, even if
+    /// two lead to the same state.
     type Step: Copy + Ord + Hash + Debug + Serialize + DeserializeOwned + Send + Sync;
 
-    /// The name of its matrix.
+    /// The protocol name, which is also the name of the matrix file.
     const NAME: &'static str;
-    /// The disjuncts, for coverage.
+    /// The coverage labels, one per disjunct of `Next`.
     const LABELS: &'static [&'static str];
-    /// The invariants.
+    /// The invariants to check.
     const CLAIMS: &'static [Claim<Tla<Self>>];
     /// See [`Protocol::PROPERTY_NAMES`].
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
 
-    /// `Init`.
+    /// Returns the state that satisfies `Init`.
     fn initial(&self) -> Self::State;
-    /// The steps of `Next` that are enabled.
+    /// Calls `each` for every step of `Next` that is enabled in `state`.
     fn enabled(&self, state: &Self::State, each: &mut dyn FnMut(Self::Step));
-    /// Takes a step; `None` where its guard does not hold.
+    /// Returns the state after a step, or `None` if the step's guard is false.
     fn next(&self, state: &Self::State, step: Self::Step) -> Option<Self::State>;
-    /// The disjunct of a step, by its place among the labels.
+    /// Returns the index in [`Self::LABELS`] of a step's disjunct.
     fn label(state: &Self::State, step: Self::Step) -> u16;
-    /// A state, for a reader.
+    /// Formats a state as text.
     fn describe(state: &Self::State, formatter: &mut fmt::Formatter<'_>) -> fmt::Result;
-    /// A step in a few words.
+    /// Describes a step in a few words.
     fn describe_step(&self, step: Self::Step) -> String;
-    /// What there is to run.
+    /// Returns the configurations that `check` runs.
     fn configurations() -> Vec<Configuration<Tla<Self>>>;
 }
 
-/// There are no messages.
+/// The message type of a TLA+ module. It has no values, because a module sends no messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum NoMessage {}
 
-/// The one actor, which is everything.
+/// The single actor that holds a module's whole state.
 #[derive(Clone, Debug)]
 pub struct Everything<M>(M);
 
@@ -69,26 +69,26 @@ impl<M: Module> Actor for Everything<M> {
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, M::State>, step: &M::Step, _: &mut Out<Self>) {
-        // A step that leads back to the same state is a step all the same: TLC counts it.
+        // `to_mut` makes this a step even if the state is unchanged, because TLC counts such steps too.
         if let Some(next) = self.0.next(state, *step) {
             *state.to_mut() = next;
         }
     }
 }
 
-/// A module as a protocol.
+/// Implements [`Protocol`] for a TLA+ module.
 #[derive(Clone, Debug)]
 pub struct Tla<M> {
     actors: [Everything<M>; 1],
 }
 
 impl<M> Tla<M> {
-    /// A module as a protocol.
+    /// Wraps a module in its single actor.
     pub fn new(module: M) -> Self {
         Self { actors: [Everything(module)] }
     }
 
-    /// The module.
+    /// Returns the wrapped module.
     pub fn module(&self) -> &M {
         let [Everything(module)] = &self.actors;
         module

@@ -1,54 +1,54 @@
-//! The variables of `KafkaReplication`, packed into 24 bytes: four replicas, four slots, four records and four epochs at
-//! most.
+//! The variables of `KafkaReplication`, packed into 24 bytes. A state holds at most four replicas, four offsets per
+//! log, four records and four leader epochs.
 //!
-//! A set of requests needs no more room than a list: each epoch is given out once, with one request, and no request is
-//! ever taken back. So the set is the request of each epoch below the next one.
+//! The module's set of `LeaderAndIsr` requests is stored as an array indexed by epoch. This works because each epoch
+//! has exactly one request, and requests are never removed.
 
 use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-/// The most replicas, slots of a log, records and epochs that a state has room for.
+/// The maximum number of replicas, offsets per log, records and leader epochs that a packed state can hold.
 pub const ROOM: u8 = 4;
 
-/// A replica, by its index.
+/// The index of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Id(pub u8);
 
-/// A set of replicas.
+/// A set of replicas, with one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Ids(pub(super) u8);
 
 impl Ids {
-    /// No replica.
+    /// The empty set.
     pub const EMPTY: Self = Self(0);
 
-    /// The first `count` replicas.
+    /// Returns the set of the first `count` replicas.
     #[must_use]
     pub const fn first(count: u8) -> Self {
         Self((1 << count) - 1)
     }
-    /// Whether the replica is in the set.
+    /// Returns true if the replica is in the set.
     #[must_use]
     pub const fn contains(self, id: Id) -> bool {
         self.0 & (1 << id.0) != 0
     }
-    /// The set and the replica.
+    /// Returns the set with the replica added.
     #[must_use]
     pub const fn with(self, id: Id) -> Self {
         Self(self.0 | 1 << id.0)
     }
-    /// The set without the replica.
+    /// Returns the set with the replica removed.
     #[must_use]
     pub const fn without(self, id: Id) -> Self {
         Self(self.0 & !(1 << id.0))
     }
-    /// Both sets.
+    /// Returns the replicas that are in either set.
     #[must_use]
     pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
-    /// The replicas, in ascending order.
+    /// Iterates over the replicas in ascending order.
     pub fn iter(self) -> impl Iterator<Item = Id> {
         let mut left = self.0;
         std::iter::from_fn(move || {
@@ -59,16 +59,16 @@ impl Ids {
     }
 }
 
-/// A record: which one, and the epoch of the leader that wrote it.
+/// A record in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// The record's id.
+    /// The record's unique id, assigned in write order.
     pub id: u8,
-    /// The leader's epoch.
+    /// The leader epoch in which the record was written.
     pub epoch: u8,
 }
 
-/// A field of a word: where it begins, and how many bits it has.
+/// A bit field of a 32-bit word: its shift and its width.
 type Field = (u32, u32);
 
 const fn get(word: u32, (shift, width): Field) -> u8 {
@@ -80,7 +80,7 @@ const fn set(word: u32, (shift, width): Field, value: u8) -> u32 {
     word & !(mask << shift) | (value as u32 & mask) << shift
 }
 
-/// What may be absent (`Nil`, `None`) is stored as one more than it is, and 0 where it is absent.
+/// Decodes an optional value. 0 stands for `Nil`, and any other value is stored plus one.
 const fn some(stored: u8) -> Option<u8> {
     stored.checked_sub(1)
 }
@@ -92,12 +92,12 @@ const fn stored(value: Option<u8>) -> u8 {
     }
 }
 
-/// What a replica has (`replicaLog`) and what it believes (`replicaState`).
+/// A replica's log (`replicaLog`) and its high watermark and metadata (`replicaState`), packed into one word.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replica(u32);
 
 impl Replica {
-    // The four slots come first, four bits each.
+    // The low 16 bits hold the log: four records of four bits each.
     const END: Field = (16, 3);
     const HIGH_WATERMARK: Field = (19, 3);
     const EPOCH: Field = (22, 3);
@@ -107,18 +107,18 @@ impl Replica {
     const fn slot(offset: u8) -> Field {
         (4 * (offset % ROOM) as u32, 4)
     }
-    /// The end of the log.
+    /// Returns the log end offset.
     #[must_use]
     pub const fn end(self) -> u8 {
         get(self.0, Self::END)
     }
-    /// The record at an offset, if the log reaches so far.
+    /// Returns the record at `offset`, or `None` at or beyond the log end offset.
     #[must_use]
     pub const fn record(self, offset: u8) -> Option<Record> {
         let slot = get(self.0, Self::slot(offset));
         if offset < self.end() { Some(Record { id: slot >> 2, epoch: slot & 3 }) } else { None }
     }
-    /// The last record.
+    /// Returns the last record, or `None` if the log is empty.
     #[must_use]
     pub const fn last(self) -> Option<Record> {
         match self.end().checked_sub(1) {
@@ -126,63 +126,64 @@ impl Replica {
             None => None,
         }
     }
-    /// One record more.
+    /// Returns the replica with `record` appended to its log.
     #[must_use]
     pub const fn appended(self, record: Record) -> Self {
         let word = set(self.0, Self::slot(self.end()), record.id << 2 | record.epoch);
         Self(set(word, Self::END, self.end() + 1))
     }
-    /// The records below `end`. What is cut off leaves no trace, or equal logs would differ.
+    /// Returns the replica with its log truncated to `end`. The removed records are zeroed, so that equal logs have
+    /// equal bits.
     #[must_use]
     pub const fn truncated(self, end: u8) -> Self {
         let kept = (1 << (4 * end as u32)) - 1;
         Self(set(self.0 & (kept | !0xffff), Self::END, end))
     }
-    /// Its high watermark.
+    /// Returns the replica's high watermark.
     #[must_use]
     pub const fn high_watermark(self) -> u8 {
         get(self.0, Self::HIGH_WATERMARK)
     }
-    /// With another high watermark.
+    /// Returns the replica with a new high watermark.
     #[must_use]
     pub const fn with_high_watermark(self, high_watermark: u8) -> Self {
         Self(set(self.0, Self::HIGH_WATERMARK, high_watermark))
     }
-    /// The epoch that it knows.
+    /// Returns the leader epoch of the last request that the replica applied, if any.
     #[must_use]
     pub const fn epoch(self) -> Option<u8> {
         some(get(self.0, Self::EPOCH))
     }
-    /// The leader that it knows.
+    /// Returns the leader according to the replica's metadata, which may be stale.
     #[must_use]
     pub fn leader(self) -> Option<Id> {
         some(get(self.0, Self::LEADER)).map(Id)
     }
-    /// The ISR that it knows.
+    /// Returns the ISR according to the replica's metadata, which may be stale.
     #[must_use]
     pub const fn isr(self) -> Ids {
         Ids(get(self.0, Self::ISR))
     }
-    /// With another ISR.
+    /// Returns the replica with a new ISR in its metadata.
     #[must_use]
     pub const fn with_isr(self, isr: Ids) -> Self {
         Self(set(self.0, Self::ISR, isr.0))
     }
-    /// It believes a request.
+    /// Returns the replica with the epoch, leader and ISR of a `LeaderAndIsr` request.
     #[must_use]
     pub fn believing(self, request: Request) -> Self {
         let word = set(self.0, Self::EPOCH, stored(Some(request.epoch)));
         let word = set(word, Self::LEADER, stored(request.leader.map(|id| id.0)));
         Self(word).with_isr(request.isr)
     }
-    /// Whether slots beyond the log's end are empty.
+    /// Returns true if the log fits its field and all bits beyond its end are zero.
     #[must_use]
     pub const fn is_clean(self) -> bool {
         self.end() <= ROOM && self.truncated(self.end()).0 == self.0
     }
 }
 
-/// A leader and an ISR, as the quorum has them or a request carries them.
+/// A leader and an ISR in one byte, for the quorum or a request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Packed(u8);
 
@@ -201,11 +202,11 @@ impl Packed {
 /// A `LeaderAndIsr` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// The epoch.
+    /// The leader epoch that the request starts.
     pub epoch: u8,
-    /// The leader.
+    /// The new leader, or `None` if the partition has no leader.
     pub leader: Option<Id>,
-    /// The ISR.
+    /// The ISR at the start of the epoch.
     pub isr: Ids,
 }
 
@@ -215,11 +216,11 @@ pub struct State {
     replicas: [Replica; ROOM as usize],
     requests: [Packed; ROOM as usize],
     quorum: Packed,
-    /// The quorum's epoch, if it had one; stored as one more.
+    /// The quorum's leader epoch plus one, or 0 before the first epoch.
     quorum_epoch: u8,
-    /// The next record's id.
+    /// The id of the next record to be written.
     pub next_record: u8,
-    /// The next epoch.
+    /// The leader epoch that the controller assigns next.
     pub next_epoch: u8,
 }
 
@@ -235,7 +236,7 @@ impl Hash for State {
 }
 
 impl State {
-    /// `Init`: empty logs, no leader, all replicas in the ISR.
+    /// `Init`: all logs are empty, there is no leader, and all replicas are in the ISR.
     #[must_use]
     pub fn initial(replicas: u8) -> Self {
         Self {
@@ -247,49 +248,49 @@ impl State {
             next_epoch: 0,
         }
     }
-    /// A replica.
+    /// Returns the state of one replica.
     #[must_use]
     pub const fn replica(&self, id: Id) -> Replica {
         self.replicas[(id.0 % ROOM) as usize]
     }
-    /// With a replica as it is now.
+    /// Returns the state with one replica replaced.
     #[must_use]
     pub const fn with_replica(mut self, id: Id, replica: Replica) -> Self {
         self.replicas[(id.0 % ROOM) as usize] = replica;
         self
     }
-    /// The leader that the quorum knows.
+    /// Returns the true leader, which the quorum stores.
     #[must_use]
     pub fn quorum_leader(&self) -> Option<Id> {
         self.quorum.leader()
     }
-    /// The ISR that the quorum knows.
+    /// Returns the true ISR, which the quorum stores.
     #[must_use]
     pub const fn quorum_isr(&self) -> Ids {
         self.quorum.isr()
     }
-    /// The epoch that the quorum knows.
+    /// Returns the true leader epoch, which the quorum stores. `None` before the first epoch.
     #[must_use]
     pub const fn quorum_epoch(&self) -> Option<u8> {
         some(self.quorum_epoch)
     }
-    /// With another ISR in the quorum.
+    /// Returns the state with a new ISR in the quorum. The leader and epoch do not change.
     #[must_use]
     pub fn with_quorum_isr(mut self, isr: Ids) -> Self {
         self.quorum = Packed::new(self.quorum.leader(), isr);
         self
     }
-    /// The request of an epoch, if there was one.
+    /// Returns the `LeaderAndIsr` request of `epoch`, or `None` if that epoch has not started.
     #[must_use]
     pub fn request(&self, epoch: u8) -> Option<Request> {
         let packed = self.requests.get(usize::from(epoch)).filter(|_| epoch < self.next_epoch)?;
         Some(Request { epoch, leader: packed.leader(), isr: packed.isr() })
     }
-    /// All requests so far.
+    /// Iterates over all `LeaderAndIsr` requests so far, in epoch order.
     pub fn requests(&self) -> impl Iterator<Item = Request> + '_ {
         (0..self.next_epoch).filter_map(|epoch| self.request(epoch))
     }
-    /// The quorum decides: a new epoch, with this leader and this ISR.
+    /// Starts a new leader epoch: stores the leader and ISR in the quorum, and adds the `LeaderAndIsr` request.
     #[must_use]
     pub fn decided(mut self, leader: Option<Id>, isr: Ids) -> Self {
         self.quorum = Packed::new(leader, isr);

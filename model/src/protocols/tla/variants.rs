@@ -1,92 +1,95 @@
-//! The five generations, each as what it changes of [`base`], and `Next`.
+//! The five versions of the replication protocol, as changes to [`base`], and their `Next` relation.
 //!
-//! | variant | truncation | fetch, high watermark, ISR |
+//! | variant | a follower truncates | fetches, high watermark and ISR changes |
 //! |---|---|---|
-//! | `KafkaTruncateToHighWatermark` | becoming a follower: to the own high watermark | as the base has them |
-//! | `Kip101` | to where the leader's log ends the epoch of the follower's last record | as the base |
-//! | `Kip279` | to one past the last offset where both have the same record | as the base |
-//! | `Kip320FirstTry` | as `Kip279`, whenever the logs disagree, and not by becoming a follower | compare the epoch of the last record |
-//! | `Kip320` | as `Kip279`, of a leader in the request's epoch | compare the epoch that both know |
+//! | `KafkaTruncateToHighWatermark` | to its own high watermark | check no epoch |
+//! | `Kip101` | to the leader's end offset for the epoch of its last record | check no epoch |
+//! | `Kip279` | after the last record that both logs share | check no epoch |
+//! | `Kip320FirstTry` | as in `Kip279`, but in a separate step | compare the epochs of records |
+//! | `Kip320` | as in `Kip279`, once the leader is in the new epoch | compare the current leader epochs |
 
 use serde::{Deserialize, Serialize};
 
 use super::base::{self, Constants, Shrink, become_follower, followed, has, is_following, presumes_leadership};
 use super::state::{Id, State};
 
-/// A generation of the protocol.
+/// A version of the replication protocol. Each has its own TLA+ module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Variant {
-    /// `KafkaTruncateToHighWatermark`.
+    /// `KafkaTruncateToHighWatermark`: a new follower truncates to its own high watermark.
     HighWatermark,
-    /// `Kip101`.
+    /// A new follower truncates to the leader's end offset for the epoch of its last record.
     Kip101,
-    /// `Kip279`.
+    /// A new follower truncates after the last record that it shares with the leader.
     Kip279,
-    /// `Kip320FirstTry`.
+    /// A draft of KIP-320, which compares the epoch of the follower's last record with the leader's log.
     Kip320FirstTry,
-    /// `Kip320`.
+    /// The leader and the follower must be in the same leader epoch to truncate, fetch, commit or expand the ISR.
     Kip320,
 }
 
-/// One change to a variant.
+/// A mutant: one deliberate change to a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutation {
-    /// None.
+    /// The variant is unchanged.
     None,
-    /// `Kip320` with `BecomeFollowerTruncateKip279`: the leader that is asked need not be in the request's epoch.
+    /// `Kip320` with `BecomeFollowerTruncateKip279`: a follower truncates without checking that the leader is in the
+    /// new epoch.
     UnfencedTruncation,
-    /// `Kip320` that expands the ISR before the high watermark has reached the leader's epoch.
+    /// `Kip320` expands the ISR before the high watermark has reached the leader's current epoch.
     EarlyExpansion,
-    /// `Kip101` that truncates to the follower's end at most, as Kafka does, where the module has no step.
+    /// `Kip101` limits the truncation offset to the follower's log end offset, as Kafka does. The TLA+ module disables
+    /// the step instead.
     ClampedTruncation,
 }
 
-/// Why `Kip320` drops a member of the ISR. Both may be so.
+/// The reason for removing a follower from the ISR. In `Kip320`, two reasons can apply at once, and each is a separate
+/// step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Reason {
-    /// The one reason of the other variants.
+    /// The follower is not caught up. All variants except `Kip320` use this reason.
     NotCaughtUp,
-    /// It does not follow in the leader's epoch.
+    /// `Kip320`: the follower is not following this leader in its current epoch.
     NotFollowing,
-    /// Its log ends before the leader's.
+    /// `Kip320`: the follower's log end offset is below the leader's.
     Behind,
 }
 
-/// Which disjunct makes a replica a follower.
+/// The disjunct of a `BecomeFollower` action that a step takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Disjunct {
-    /// For an empty log, in `Kip101` and `Kip279`.
+    /// The special case for an empty log, in `Kip101` and `Kip279`.
     Empty,
-    /// The other one, or the only one.
+    /// The general case, which every variant has.
     Search,
 }
 
-/// A disjunct of `Next` with the values that its quantifiers choose.
+/// A disjunct of `Next`, with the values of its quantified variables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Step {
-    /// `ControllerElectLeader`.
+    /// The controller elects this ISR member in a new epoch.
     ControllerElectLeader(Id),
-    /// `ControllerShrinkIsr`.
+    /// The controller removes this replica from the ISR or from leadership, in a new epoch.
     ControllerShrinkIsr(Id),
-    /// `BecomeLeader`, by the request of this epoch.
+    /// The leader named in the `LeaderAndIsr` request of this epoch applies that request.
     BecomeLeader(u8),
-    /// `LeaderExpandIsr` in its three forms: leader, follower.
+    /// The leader (first) adds the follower (second) to the ISR.
     LeaderExpandIsr(Id, Id),
-    /// `LeaderShrinkIsr` in its three forms: leader, follower.
+    /// The leader (first) removes the follower (second) from the ISR.
     LeaderShrinkIsr(Id, Id, Reason),
-    /// `LeaderWrite`.
+    /// This leader appends a record.
     LeaderWrite(Id),
-    /// `LeaderIncHighWatermark` in its three forms.
+    /// This leader raises its high watermark by one.
     LeaderIncHighWatermark(Id),
-    /// `BecomeFollower` in its five forms: the request's epoch, the replica.
+    /// The replica applies the `LeaderAndIsr` request of this epoch, and becomes a follower.
     BecomeFollower(u8, Id, Disjunct),
-    /// `FollowerReplicate` or `FollowerFetch` in its three forms: leader, follower.
+    /// The follower (second) copies one record from the leader (first). Some modules call this `FollowerFetch`.
     FollowerReplicate(Id, Id),
-    /// `FollowerTruncate` of `Kip320FirstTry`: leader, follower.
+    /// `Kip320FirstTry` only: the follower (second) truncates the records that diverge from the leader (first).
     FollowerTruncate(Id, Id),
 }
 
-/// The disjuncts that a step can be of, in the order of [`label`].
+/// The coverage labels, one per disjunct. [`label`] returns indices into this list.
 pub(super) const LABELS: &[&str] = &[
     "ControllerElectLeader",
     "ControllerShrinkIsr: the leader, alone in the ISR",
@@ -105,7 +108,7 @@ pub(super) const LABELS: &[&str] = &[
     "FollowerTruncate",
 ];
 
-/// The place of a step's disjunct among [`LABELS`].
+/// Returns the index in [`LABELS`] of a step's disjunct.
 pub(super) fn label(state: &State, step: Step) -> u16 {
     match step {
         Step::ControllerElectLeader(_) => 0,
@@ -128,20 +131,20 @@ pub(super) fn label(state: &State, step: Step) -> u16 {
     }
 }
 
-/// A generation with its constants.
+/// One version of the replication protocol, with its mutant and bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replication {
-    /// The generation.
+    /// The version of the protocol.
     pub variant: Variant,
-    /// What is changed of it.
+    /// The deliberate change to that version, if any.
     pub mutation: Mutation,
-    /// The constants.
+    /// The bounds on replicas, records and epochs.
     pub constants: Constants,
 }
 
 #[expect(clippy::inline_always, reason = "for a constant kind of step, only that step's guard remains")]
 impl Replication {
-    /// `Next`: each disjunct for each choice of its quantifiers.
+    /// `Next`: calls `each` for every enabled disjunct and every value of its quantified variables.
     pub(super) fn disjuncts(self, state: &State, each: &mut dyn FnMut(Step)) {
         let all = self.constants.all();
         for id in all.iter() {
@@ -157,7 +160,7 @@ impl Replication {
                 self.offer(state, Step::BecomeFollower(epoch, replica, Disjunct::Search), each);
             }
         }
-        // Every other action is by a replica that presumes to lead.
+        // The remaining actions all involve a replica that considers itself the leader.
         for leader in all.iter().filter(|leader| presumes_leadership(state, *leader)) {
             for follower in all.iter() {
                 self.offer(state, Step::LeaderExpandIsr(leader, follower), each);
@@ -177,7 +180,7 @@ impl Replication {
         }
     }
 
-    /// Takes a step, where its guard holds.
+    /// Returns the state after a step, or `None` if the step's guard is false.
     #[inline(always)]
     pub(super) fn taken(self, state: &State, step: Step) -> Option<State> {
         use Variant::{HighWatermark, Kip101, Kip279, Kip320, Kip320FirstTry};
@@ -196,8 +199,12 @@ impl Replication {
                 if guard { expanded(state, leader, follower) } else { None }
             }
             (Step::LeaderExpandIsr(leader, follower), Kip320) => {
+                // A new ISR member must have every committed record. It must be in the leader's epoch, so that it has
+                // truncated any diverging records. It must have reached the high watermark, and the high watermark must
+                // be in the current epoch, or the previous leader may have committed records above it.
                 let guard = is_following_epoch(state, leader, follower)
                     && reached_high_watermark(state, leader, follower)
+                    // Mutant: `EarlyExpansion` skips this last condition, so the new member can lack committed records.
                     && (self.mutation == Mutation::EarlyExpansion || high_watermark_is_in_epoch(state, leader));
                 if guard { expanded(state, leader, follower) } else { None }
             }
@@ -232,6 +239,7 @@ impl Replication {
             (Step::LeaderIncHighWatermark(leader), Kip320) => {
                 let replica = state.replica(leader);
                 let at = replica.high_watermark();
+                // A follower in another epoch may have a different record at this offset, or may still truncate it.
                 let acknowledged = |follower| is_following_epoch(state, leader, follower) && has(state, follower, at);
                 let guard = has(state, leader, at) && replica.isr().iter().all(acknowledged);
                 guard.then(|| base::incremented(state, leader))
@@ -245,6 +253,7 @@ impl Replication {
                 if guard { constants.replicate(state, leader, follower) } else { None }
             }
             (Step::FollowerReplicate(leader, follower), Kip320) => {
+                // Only a follower in the leader's epoch is known to have truncated to a prefix of the leader's log.
                 let guard = is_following_epoch(state, leader, follower);
                 if guard { constants.replicate(state, leader, follower) } else { None }
             }
@@ -253,26 +262,31 @@ impl Replication {
         }
     }
 
-    /// How a replica becomes a follower.
+    /// Applies a `LeaderAndIsr` request that makes `replica` a follower, and truncates its log by the variant's rule.
     #[inline(always)]
     fn follow(self, state: &State, epoch: u8, replica: Id, disjunct: Disjunct) -> Option<State> {
         let (request, leader) = followed(state, epoch, replica)?;
         let log = state.replica(replica);
         let truncation = match (self.variant, disjunct) {
+            // A follower's high watermark lags the leader's, so this can remove committed records.
             (Variant::HighWatermark, Disjunct::Search) => log.high_watermark(),
             (Variant::Kip101 | Variant::Kip279, Disjunct::Empty) if log.end() == 0 => 0,
             (Variant::Kip101, Disjunct::Search) => {
                 let offset = offset_for_epoch(state, leader, replica, log.last()?.epoch);
+                // Mutant: `ClampedTruncation` limits an offset beyond the log end, where the module disables the step.
                 if self.mutation == Mutation::ClampedTruncation { offset.min(log.end()) } else { offset }
             }
             (Variant::Kip279, Disjunct::Search) => first_non_matching_offset(state, leader, replica),
-            // It only begins to fetch.
+            // This variant only starts fetching. It truncates later, in `FollowerTruncate`.
             (Variant::Kip320FirstTry, Disjunct::Search) => {
                 return Some(state.with_replica(replica, log.believing(request)));
             }
+            // Mutant: `UnfencedTruncation` uses the action of `Kip279`, which has a disjunct for an empty log.
             (Variant::Kip320, Disjunct::Empty) if self.mutation == Mutation::UnfencedTruncation && log.end() == 0 => 0,
             (Variant::Kip320, Disjunct::Search) => {
+                // Until the leader is in this epoch, it may still truncate or fetch, so its log can still change.
                 let fenced = presumes_leadership(state, leader) && state.replica(leader).epoch() == Some(epoch);
+                // Mutant: `UnfencedTruncation` truncates against that log anyway.
                 if !fenced && self.mutation != Mutation::UnfencedTruncation {
                     return None;
                 }
@@ -284,8 +298,17 @@ impl Replication {
     }
 }
 
-/// `LookupOffsetForEpoch` of `Kip101`: what the leader's log says of an epoch. It falls back to the follower's high
-/// watermark, and it may say more than the follower has.
+/// `LookupOffsetForEpoch` of `Kip101`: returns the offset at which `epoch` ends in the leader's log.
+///
+/// It returns the follower's high watermark if the leader's log is empty or has only earlier epochs. The result can
+/// exceed the follower's log end offset. If the leader never had `epoch`, the follower can keep diverging records,
+/// which is the bug that KIP-279 fixes:
+///
+/// ```text
+/// offset    0  1
+/// leader    e0 e2
+/// follower  e1      epoch 1 ends at offset 1, so the follower keeps its record at offset 0
+/// ```
 fn offset_for_epoch(state: &State, leader: Id, follower: Id, epoch: u8) -> u8 {
     let (log, high_watermark) = (state.replica(leader), state.replica(follower).high_watermark());
     match log.last() {
@@ -298,14 +321,15 @@ fn offset_for_epoch(state: &State, leader: Id, follower: Id, epoch: u8) -> u8 {
     }
 }
 
-/// `FirstNonMatchingOffsetFromTail` of `Kip279`: one past the last offset where both have the same record.
+/// `FirstNonMatchingOffsetFromTail` of `Kip279`: returns the offset after the last record that both logs share, or 0.
 fn first_non_matching_offset(state: &State, leader: Id, follower: Id) -> u8 {
     let (leader, follower) = (state.replica(leader), state.replica(follower));
     let matching = |offset: &u8| follower.record(*offset) == leader.record(*offset);
     (0..follower.end()).rev().find(matching).map_or(0, |offset| offset + 1)
 }
 
-/// `IsFollowerCaughtUpToLeaderEpoch` of `Kip320FirstTry`: the follower's last record has the epoch of the leader's there.
+/// `IsFollowerCaughtUpToLeaderEpoch` of `Kip320FirstTry`: true if `follower` follows `leader`, and their records at
+/// offset `end - 1` have the same epoch.
 fn is_caught_up_to_epoch(state: &State, leader: Id, follower: Id, end: u8) -> bool {
     let same_epoch = |last| match (state.replica(leader).record(last), state.replica(follower).record(last)) {
         (Some(leader), Some(follower)) => leader.epoch == follower.epoch,
@@ -316,7 +340,8 @@ fn is_caught_up_to_epoch(state: &State, leader: Id, follower: Id, end: u8) -> bo
         && end.checked_sub(1).is_none_or(same_epoch)
 }
 
-/// `FollowerTruncate` of `Kip320FirstTry`, where `FollowerNeedsTruncation`.
+/// `FollowerTruncate` of `Kip320FirstTry`. Its guard, `FollowerNeedsTruncation`, is true if the follower's log is
+/// longer than the leader's, or its last record has a different epoch.
 fn truncate(state: &State, leader: Id, follower: Id) -> Option<State> {
     let (log, other) = (state.replica(follower), state.replica(leader));
     let differs = || {
@@ -332,33 +357,42 @@ fn truncate(state: &State, leader: Id, follower: Id) -> Option<State> {
     })
 }
 
-/// `IsFollowingLeaderEpoch` of `Kip320`: both know the same epoch.
+/// `IsFollowingLeaderEpoch` of `Kip320`: true if both replicas agree on the leader and the leader epoch.
 fn is_following_epoch(state: &State, leader: Id, follower: Id) -> bool {
     presumes_leadership(state, leader)
         && is_following(state, follower, leader)
         && state.replica(follower).epoch() == state.replica(leader).epoch()
 }
 
-/// `HasHighWatermarkReachedCurrentEpoch`: nothing of an earlier epoch is above the high watermark.
+/// `HasHighWatermarkReachedCurrentEpoch`: true if the leader has no record of an earlier epoch at or above its high
+/// watermark.
+///
+/// A new leader's high watermark can lag the previous leader's, so such a record may already be committed:
+///
+/// ```text
+/// offset       0  1
+/// new leader   e0 e0    high watermark 1, but the previous leader's was 2
+/// follower     e0       has reached offset 1, but lacks a committed record
+/// ```
 fn high_watermark_is_in_epoch(state: &State, leader: Id) -> bool {
     let replica = state.replica(leader);
     let at = replica.high_watermark();
     at == replica.end() || replica.record(at).is_some_and(|record| Some(record.epoch) == replica.epoch())
 }
 
-/// `HasFollowerReachedHighWatermark`.
+/// `HasFollowerReachedHighWatermark`: true if the follower's log end offset is at least the leader's high watermark.
 fn reached_high_watermark(state: &State, leader: Id, follower: Id) -> bool {
     state.replica(leader).high_watermark().checked_sub(1).is_none_or(|last| has(state, follower, last))
 }
 
-/// A member leaves the ISR, if the quorum lets the leader write.
+/// Removes a follower from the ISR, if `leader` is the current leader in the current epoch.
 fn shrunk(state: &State, leader: Id, follower: Id) -> Option<State> {
     let isr = state.replica(leader).isr();
     let member = isr.contains(follower) && follower != leader;
     if member { base::quorum_update(state, leader, isr.without(follower)) } else { None }
 }
 
-/// A replica joins the ISR, if the quorum lets the leader write.
+/// Adds a follower to the ISR, if `leader` is the current leader in the current epoch.
 fn expanded(state: &State, leader: Id, follower: Id) -> Option<State> {
     let isr = state.replica(leader).isr();
     if isr.contains(follower) { None } else { base::quorum_update(state, leader, isr.with(follower)) }

@@ -1,4 +1,4 @@
-//! The verdicts as people read them: a table, the counterexamples that nobody expected, and a sum.
+//! Formats a check's report as a table of verdicts, the unexpected counterexamples, and the totals.
 
 use std::fmt::Write;
 
@@ -13,7 +13,7 @@ use crate::check::verdict::{Answer, Place, Report, Verdict};
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
 
-/// A number with its thousands set apart: `128,883`.
+/// Formats a number with thousands separators, as in `128,883`.
 #[must_use]
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
@@ -27,7 +27,7 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
-/// The report as text. It has colours, which the stream that it goes to takes out where they are not wanted.
+/// Formats the report. The text contains ANSI colours, which the output stream strips if necessary.
 #[must_use]
 pub fn text(report: &Report, program: &str) -> String {
     let mut text = table(&report.verdicts, &[]);
@@ -86,7 +86,7 @@ fn footer(report: &Report, program: &str) -> String {
     text + &totals(report)
 }
 
-/// What ran where.
+/// Appends one line of statistics per process of a distributed check.
 fn places(text: &mut String, places: &[Place]) {
     for place in places {
         let here = if place.address.is_empty() { String::new() } else { format!(" at {}", place.address) };
@@ -105,7 +105,7 @@ fn places(text: &mut String, places: &[Place]) {
     }
 }
 
-/// A configuration's name in the three columns of the table.
+/// Splits a configuration's name into the protocol, variant and bounds columns.
 fn parts(name: &str) -> [&str; 3] {
     let mut parts = name.splitn(3, '/');
     std::array::from_fn(|_| parts.next().unwrap_or(""))
@@ -177,7 +177,7 @@ fn line(text: &mut String, cells: &[String; 10], widths: &[usize; 10], style: St
         if column > 0 {
             line.push_str("  ");
         }
-        // Words to the left, numbers to the right.
+        // Text columns are left-aligned, and numeric columns are right-aligned.
         if column < 6 {
             let _ = write!(line, "{cell:<width$}");
         } else {
@@ -216,7 +216,7 @@ fn explain(text: &mut String, verdict: &Verdict, program: &str) {
     );
 }
 
-/// Steps with their numbers, further lines of a step set in.
+/// Formats steps as a numbered list, with continuation lines indented.
 #[must_use]
 pub fn numbered(steps: &[String]) -> String {
     let mut text = String::new();

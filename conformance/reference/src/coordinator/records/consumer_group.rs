@@ -1,18 +1,18 @@
-//! A consumer group and what it knew of its topics: kinds 3 and 4 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! A consumer group's epoch and topic metadata: kinds 3 and 4 of `__consumer_offsets` (docs/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Uuid, Value};
 
-/// A group and its epoch.
+/// The value of a group's metadata record.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupMetadataValue {
     /// The group epoch.
     pub epoch: i32,
-    /// Hash of the subscribed topics' partitions and racks, 0 when there is none. Tagged, since Kafka 4.1.
+    /// A hash of the subscribed topics' partitions and racks, or 0 for none. A tagged field since Kafka 4.1.
     pub metadata_hash: i64,
 }
 
-/// The partitions and racks of the topics that a group subscribes to, before Kafka 4.1 hashed them.
+/// The partitions and racks of a group's subscribed topics. Kafka 4.1 replaced this record with a hash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupPartitionMetadataValue {
     /// The topics.
@@ -26,16 +26,16 @@ pub struct TopicMetadata {
     pub topic_id: Uuid,
     /// The topic's name.
     pub topic_name: String,
-    /// How many partitions it has.
+    /// The topic's partition count.
     pub num_partitions: i32,
-    /// The racks of its partitions; empty where racks are not known.
+    /// The racks of each partition. Empty if the racks are unknown.
     pub partition_metadata: Vec<PartitionMetadata>,
 }
 
 /// One partition of a [`TopicMetadata`].
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct PartitionMetadata {
-    /// The partition.
+    /// The partition index.
     pub partition: i32,
     /// The racks of its replicas.
     pub racks: Vec<String>,

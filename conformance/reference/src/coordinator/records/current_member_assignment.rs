@@ -1,4 +1,4 @@
-//! What a member has and at which epochs: kind 8 of `__consumer_offsets`, the record that KIP-1251 extended
+//! A member's current assignment: kind 8 of `__consumer_offsets`. KIP-1251 added assignment epochs to this record
 //! (docs/fencing.md 3.7, 3.8 and 4.1).
 
 use super::wire::{Reader, Writer};
@@ -7,31 +7,32 @@ use super::{Result, Uuid, Value};
 /// The current assignment of one member.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupCurrentMemberAssignmentValue {
-    /// The member epoch; -2 for a static member that left for a while.
+    /// The member epoch, or -2 for a static member that left temporarily.
     pub member_epoch: i32,
-    /// The member epoch before; -1 for none.
+    /// The member epoch before the last update, or -1 for none.
     pub previous_member_epoch: i32,
-    /// 0 stable, 1 unrevoked partitions, 2 unreleased partitions; what another number means is the loader's.
+    /// 0 for stable, 1 for unrevoked partitions, 2 for unreleased partitions. Decoding preserves other values.
     pub state: i8,
-    /// What the member may use.
+    /// The partitions that the member may consume.
     pub assigned_partitions: Vec<CurrentTopicPartitions>,
-    /// What it was asked to give up and still holds for everyone else.
+    /// The partitions that the member must revoke. It owns them until it does.
     pub partitions_pending_revocation: Vec<CurrentTopicPartitions>,
 }
 
-/// Partitions of one topic, and the epoch at which each was given.
+/// Partitions of one topic, with their assignment epochs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct CurrentTopicPartitions {
     /// The topic's id.
     pub topic_id: Uuid,
-    /// The partitions.
+    /// The partition indexes.
     pub partitions: Vec<i32>,
-    /// One epoch a partition, in their order.
+    /// One assignment epoch per partition, in the order of `partitions`.
     ///
-    /// This is what the record says, of any length: the default for a list that does not fit `partitions` is the
-    /// loader's (docs/fencing.md 3.7). Kafka's default of this field is the *empty* list, not null: empty is not
-    /// written, and is what a record reads as that has no such field (before Kafka 4.3). `None` is written as null,
-    /// which no coordinator does. So a loader has one question: is there a list, and has it the length of `partitions`?
+    /// Decoding does not check the length. The loader uses the list only if it is as long as `partitions`, and
+    /// otherwise falls back to the member epoch (docs/fencing.md 3.7).
+    ///
+    /// Kafka's default for this tagged field is the *empty* list. An empty list is not written, and a record from
+    /// before Kafka 4.3 decodes to one. `None` is written as null, which no coordinator does.
     pub assignment_epochs: Option<Vec<i32>>,
 }
 

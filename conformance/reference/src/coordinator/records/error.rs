@@ -1,61 +1,59 @@
-//! What can be wrong with the bytes of a record, and where in them.
+//! Errors from encoding and decoding records.
 
 use std::fmt;
 
-/// Why a record could not be read or written.
+/// An error from encoding or decoding a record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum RecordError {
-    /// The number at the start of the key names a kind of record that is not known here: another Kafka's, or one of
-    /// the other types of groups.
+    /// The key has an unknown record type, for example from a newer Kafka release or another type of group.
     ///
-    /// Kafka's loader logs a kind that it does not know and goes on (`UnknownRecordTypeException`), so that a downgrade
-    /// can be survived.
+    /// Kafka's loader logs such a record and continues (`UnknownRecordTypeException`), so that downgrades work.
     #[error("records of kind {kind} are not known here")]
     UnknownKind {
-        /// The number.
+        /// The record type in the key.
         kind: i16,
     },
-    /// The number at the start of the value is not a version of this kind of record.
+    /// The value has a schema version that is unknown for this kind of record.
     ///
-    /// Kafka's loader fails on it (`UnknownRecordVersionException`).
+    /// Kafka's loader fails on such a record (`UnknownRecordVersionException`).
     #[error("version {version} of the value of records of kind {kind} is not known here")]
     UnknownVersion {
-        /// The kind of record.
+        /// The record type in the key.
         kind: i16,
-        /// The number.
+        /// The schema version in the value.
         version: i16,
     },
-    /// Bytes that are not a record of the kind and version that they name.
+    /// The bytes do not match the schema of their kind and version.
     #[error("{part}, byte {at}, field {field}: {fault}")]
     Malformed {
-        /// In the key or in the value.
+        /// The part of the record that is malformed.
         part: Part,
-        /// Kafka's name of the field that was being read.
+        /// Kafka's name for the field that was being read.
         field: &'static str,
-        /// How many bytes of the part had been read.
+        /// The byte position in the key or value.
         at: usize,
-        /// What is wrong.
+        /// The defect at that position.
         fault: Fault,
     },
-    /// A field that is too long to be written; Kafka refuses it too.
+    /// A field is too long to encode. Kafka rejects it too.
     #[error("field {field}: {length} is more than the {limit} that can be written")]
     TooLong {
-        /// Kafka's name of the field.
+        /// Kafka's name for the field.
         field: &'static str,
-        /// Its length: bytes of a string, elements of an array.
+        /// The length, in bytes for a string and in elements for an array.
         length: usize,
-        /// The greatest length there is for it.
+        /// The maximum length.
         limit: usize,
     },
 }
 
-/// The two halves of a record.
+/// Identifies a record's key or its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Part {
-    /// The key.
+    /// The record's key.
     Key,
-    /// The value.
+    /// The record's value.
     Value,
 }
 
@@ -68,57 +66,57 @@ impl fmt::Display for Part {
     }
 }
 
-/// What is wrong at one place of a record's bytes.
+/// A defect in a record's bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Fault {
-    /// The bytes end within a field.
+    /// The input ends in the middle of a field.
     #[error("{needed} bytes are needed, {left} are left")]
     Truncated {
-        /// How many bytes the field takes.
+        /// The field's size in bytes.
         needed: usize,
-        /// How many there are.
+        /// The number of remaining bytes.
         left: usize,
     },
-    /// A length or a count that cannot be: negative, or greater than the bytes that are left.
+    /// A length or count is negative, or exceeds the remaining bytes.
     #[error("a length of {length} is impossible, {left} bytes are left")]
     ImpossibleLength {
-        /// The length.
+        /// The decoded length or count.
         length: i64,
-        /// How many bytes there are.
+        /// The number of remaining bytes.
         left: usize,
     },
-    /// A string longer than Kafka allows.
+    /// A string exceeds Kafka's limit of 32767 bytes.
     #[error("a string of {length} bytes is longer than any of Kafka's")]
     StringTooLong {
-        /// Its length in bytes.
+        /// The string's length in bytes.
         length: usize,
     },
-    /// Null where the schema has none.
+    /// A non-nullable field is null.
     #[error("null where a value must be")]
     Null,
-    /// A string that is not UTF-8. Kafka would put replacement characters into it.
+    /// A string is not valid UTF-8. Kafka would insert replacement characters.
     #[error("the string is not UTF-8")]
     NotUtf8,
-    /// An unsigned varint of more than 32 bits.
+    /// An unsigned varint has more than 32 bits.
     #[error("the varint has more than 32 bits")]
     VarintTooLong,
-    /// A structure marked as neither null (0) nor there (1).
+    /// A nullable structure starts with neither 0 (null) nor 1 (present).
     #[error("{marker} marks neither null nor a structure")]
     NoMarker {
-        /// The number.
+        /// The decoded prefix.
         marker: u32,
     },
-    /// A tag that does not follow in order on the one before; also when it stands twice. Kafka writes them in order.
+    /// A tag is repeated or out of order. Kafka writes tags in increasing order.
     #[error("tag {tag} is out of order")]
     TagOrder {
-        /// The tag.
+        /// The offending tag.
         tag: u32,
     },
-    /// Bytes are left over: behind the last field, or within the size of a tagged field. Kafka would ignore them.
+    /// Extra bytes follow the last field, or remain inside a tagged field. Kafka would ignore them.
     #[error("{left} bytes are left over")]
     LeftOver {
-        /// How many.
+        /// The number of extra bytes.
         left: usize,
     },
 }

@@ -1,9 +1,9 @@
-//! What a member said of itself: kind 5 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! A member's metadata: kind 5 of `__consumer_offsets` (docs/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Value};
 
-/// What a member said of itself.
+/// A member's subscription and client details.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupMemberMetadataValue {
     /// The instance id of a static member.
@@ -14,36 +14,36 @@ pub struct ConsumerGroupMemberMetadataValue {
     pub client_id: String,
     /// The client's host.
     pub client_host: String,
-    /// The names of the topics it subscribes to.
+    /// The names of the subscribed topics.
     pub subscribed_topic_names: Vec<String>,
-    /// The regular expression it subscribes to. Kafka 4.4.0 writes the empty one for a member that gave none.
+    /// The subscribed regex. Kafka 4.4.0 writes an empty string for a member that has none.
     pub subscribed_topic_regex: Option<String>,
-    /// How long it may take to give up partitions, in milliseconds; -1 when not known.
+    /// The time allowed for revoking partitions, in milliseconds, or -1 if unknown.
     pub rebalance_timeout_ms: i32,
-    /// The assignor that it prefers.
+    /// The member's preferred assignor.
     pub server_assignor: Option<String>,
-    /// Set for a member that speaks the classic protocol (docs/fencing.md 2.11). Tagged.
+    /// Set for a member that uses the classic protocol (docs/fencing.md 2.11).
     ///
-    /// Kafka's default of this field is not null but a structure of defaults: that one is not written, and is what a
-    /// record without the field reads as. `None` is written, as null, into the record of every other member.
+    /// Kafka's default for this tagged field is a structure with default values, not null. That default is not written,
+    /// and a record without the field decodes to it. All other members have `None`, which is written as null.
     pub classic_member_metadata: Option<ClassicMemberMetadata>,
 }
 
-/// What is kept of a member that speaks the classic protocol.
+/// The extra metadata of a member that uses the classic protocol.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ClassicMemberMetadata {
-    /// Its session timeout in milliseconds.
+    /// The member's session timeout in milliseconds.
     pub session_timeout_ms: i32,
-    /// Its embedded protocols, in the order of its preference.
+    /// The embedded protocols that the member supports, most preferred first.
     pub supported_protocols: Vec<ClassicProtocol>,
 }
 
 /// An embedded protocol of a classic member.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ClassicProtocol {
-    /// Its name: that of a client-side assignor.
+    /// The name of a client-side assignor.
     pub name: String,
-    /// What the member sent for it, opaque here.
+    /// The member's subscription data for this protocol. It is stored without being parsed.
     pub metadata: Vec<u8>,
 }
 

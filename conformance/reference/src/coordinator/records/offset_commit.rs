@@ -1,4 +1,4 @@
-//! Committed offsets: kinds 0 and 1 of `__consumer_offsets` (docs/fencing.md 4.1), the only value with several versions.
+//! Committed offsets: kinds 0 and 1 of `__consumer_offsets` (docs/fencing.md 4.1). The value has five schema versions.
 //!
 //! ```text
 //! version           0    1    2    3    4
@@ -10,8 +10,8 @@
 //! topic id                              x   (tagged)
 //! ```
 //!
-//! Kafka 4.1 to 4.4 write version 4, but version 1 where the commit has an expire timestamp
-//! (`GroupCoordinatorRecordHelpers#offsetCommitValueVersion`); what the version lacks is dropped without a word.
+//! Kafka 4.1 to 4.4 write version 4, or version 1 if the commit has an expire timestamp
+//! (`GroupCoordinatorRecordHelpers#offsetCommitValueVersion`). Fields that the version lacks are silently dropped.
 
 use super::wire::{Reader, Writer};
 use super::{RecordError, Result, Uuid, Value, kind, write_value};
@@ -19,7 +19,7 @@ use super::{RecordError, Result, Uuid, Value, kind, write_value};
 /// The only version of the value under a key of kind 0.
 pub(super) const LEGACY_VERSION: i16 = 0;
 
-/// Stands for "no expire timestamp", also in the record.
+/// Means "no expire timestamp", both in memory and in the encoded record.
 const NO_EXPIRE_TIMESTAMP: i64 = -1;
 
 /// The key of a committed offset.
@@ -29,30 +29,30 @@ pub struct OffsetCommitKey {
     pub group_id: String,
     /// The topic's name.
     pub topic: String,
-    /// The partition of the topic.
+    /// The partition index.
     pub partition: i32,
-    /// Kind 0 instead of 1: same fields, same meaning, written by brokers of long ago. Kafka reads it as kind 1 and never
-    /// writes it, so this is `false` in every record that a coordinator makes. The two are different keys for compaction.
+    /// True for a key of kind 0, which very old brokers wrote with the same fields as kind 1. Kafka reads both but
+    /// writes only kind 1, so this is `false` in every new record. Compaction treats the two kinds as different keys.
     pub legacy: bool,
 }
 
 /// A committed offset.
 ///
-/// Reading an older version leaves the fields that it lacks at Kafka's defaults, which are [`Default`]'s.
+/// Decoding an older version sets the missing fields to Kafka's defaults, as [`Default`] does.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct OffsetCommitValue {
     /// The offset of the next record to process.
     pub offset: i64,
-    /// The leader epoch of the last record processed, -1 when the client gave none. Since version 3.
+    /// The leader epoch of the last processed record, or -1 if the client sent none. Since version 3.
     pub leader_epoch: i32,
-    /// The client's own text; empty when there is none.
+    /// The client's metadata string, or empty if it sent none.
     pub metadata: String,
-    /// When the commit came, in milliseconds since 1970.
+    /// The commit time, in milliseconds since the Unix epoch.
     pub commit_timestamp_ms: i64,
-    /// When the commit expires, in milliseconds since 1970; -1 for "by the broker's retention". Version 1 only, and
-    /// writing any other value makes it version 1.
+    /// The expiry time in milliseconds since the Unix epoch, or -1 to use the broker's retention time. Only version 1
+    /// has this field, so any value other than -1 makes the record version 1.
     pub expire_timestamp_ms: i64,
-    /// The topic's id, all zero when not known. Since version 4 (Kafka 4.1), tagged.
+    /// The topic id, or all zeros if unknown. A tagged field since version 4 (Kafka 4.1).
     pub topic_id: Uuid,
 }
 
@@ -70,9 +70,10 @@ impl Default for OffsetCommitValue {
 }
 
 impl OffsetCommitValue {
-    /// The bytes of the value in an older version: what a broker wrote that did not know the later fields.
+    /// Encodes the value in the given schema version, as an older broker would. Fields that the version lacks are
+    /// dropped.
     ///
-    /// [`RecordError::UnknownVersion`] for one that is not 0 to 4.
+    /// Fails with [`RecordError::UnknownVersion`] unless the version is from 0 to 4.
     pub fn encode_as(&self, version: i16) -> Result<Vec<u8>> {
         if (0..=Self::HIGHEST_VERSION).contains(&version) {
             write_value(self, version)

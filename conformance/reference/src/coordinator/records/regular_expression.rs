@@ -1,26 +1,25 @@
-//! A regular expression that members subscribe to, and the topics it stands for: kind 16 of `__consumer_offsets`
-//! (docs/fencing.md 4.1).
+//! The topics that a subscribed regex matches: kind 16 of `__consumer_offsets` (docs/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Value};
 
-/// The key of a resolved regular expression: group id, the expression as the member sent it.
+/// The key of a resolved regex.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct RegularExpressionKey {
     /// The group id.
     pub group_id: String,
-    /// The expression, RE2 syntax.
+    /// The regex as the member sent it, in RE2 syntax.
     pub regular_expression: String,
 }
 
-/// What a regular expression was resolved to.
+/// The result of resolving a regex.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupRegularExpressionValue {
     /// The names of the topics that match.
     pub topics: Vec<String>,
-    /// The version of the cluster's metadata that it was resolved against.
+    /// The version of the cluster metadata that was used.
     pub version: i64,
-    /// When it was resolved, in milliseconds since 1970.
+    /// The time of the resolution, in milliseconds since the Unix epoch.
     pub timestamp_ms: i64,
 }
 

@@ -1,5 +1,4 @@
-//! The target assignment, its epoch and its part for each member: kinds 6 and 7 of `__consumer_offsets`
-//! (docs/fencing.md 4.1).
+//! The target assignment's epoch and each member's target: kinds 6 and 7 of `__consumer_offsets` (docs/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Uuid, Value};
@@ -9,11 +8,12 @@ use super::{Result, Uuid, Value};
 pub struct ConsumerGroupTargetAssignmentMetadataValue {
     /// The group epoch that the target was computed for.
     pub assignment_epoch: i32,
-    /// When it was computed, in milliseconds since 1970; 0 when not known. Tagged, since Kafka 4.3.
+    /// The time of the computation in milliseconds since the Unix epoch, or 0 if unknown. A tagged field since Kafka
+    /// 4.3.
     pub assignment_timestamp_ms: i64,
 }
 
-/// What the target assignment gives one member.
+/// One member's target assignment.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ConsumerGroupTargetAssignmentMemberValue {
     /// The partitions, by topic.
@@ -25,7 +25,7 @@ pub struct ConsumerGroupTargetAssignmentMemberValue {
 pub struct TargetTopicPartitions {
     /// The topic's id.
     pub topic_id: Uuid,
-    /// The partitions.
+    /// The partition indexes.
     pub partitions: Vec<i32>,
 }
 

@@ -1,16 +1,18 @@
-//! Kafka's primitive types on the wire: how the fields of a record become bytes and back.
+//! Encodes and decodes Kafka's primitive types.
 //!
-//! Numbers are big-endian. What differs is how lengths are written, and a schema is one or the other as a whole:
+//! Numbers are big-endian. Each schema uses one of two encodings for all its lengths:
 //!
 //! ```text
-//!                     keys, OffsetCommit before v4      all other values ("flexible")
-//! string              length i16, -1 is null            length + 1 as unsigned varint, 0 is null
-//! array, bytes        not used here                     length + 1 as unsigned varint, 0 is null
-//! end of a structure  nothing                           tagged fields: how many, then tag, size, bytes of each
+//!                     keys, and values before v4        flexible values (all others)
+//! string              length as i16, -1 is null         length + 1 as unsigned varint, 0 is null
+//! array, bytes        length as i32                     length + 1 as unsigned varint, 0 is null
+//! end of a structure  nothing                           tagged fields: a count, then each one's tag, size and bytes
 //! ```
 //!
-//! [`read`] trusts no length; [`write`] writes no default of a tagged field, which is what Kafka does.
-//! Source: KIP-482, and Kafka's `ByteBufferAccessor` and `ByteUtils#readUnsignedVarint`.
+//! Only offset commits and classic groups have non-flexible values.
+//!
+//! [`read`] checks every length against the input. Like Kafka, [`write`] omits a tagged field that has its default
+//! value. The sources are KIP-482, and Kafka's `ByteBufferAccessor` and `ByteUtils#readUnsignedVarint`.
 
 mod read;
 mod write;
@@ -18,5 +20,5 @@ mod write;
 pub(super) use read::Reader;
 pub(super) use write::Writer;
 
-/// The longest string that Kafka writes or reads, in bytes, with either kind of length.
+/// The maximum length of a string in bytes, in both encodings.
 const LONGEST_STRING: usize = 0x7fff;

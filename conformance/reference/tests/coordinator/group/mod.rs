@@ -1,6 +1,6 @@
-//! One group `g` on topics `t` and `u`, in the short words of the tests.
+//! A test fixture: a coordinator with one group `g` and the topics `t` and `u`.
 //!
-//! Epochs are written as if the first member of a new group got 1, whatever the rules say.
+//! The helpers shift epochs so that a new group's first member gets epoch 1 in every variant.
 
 #![allow(dead_code, unreachable_pub, reason = "each test program uses its own part")]
 #![allow(clippy::missing_panics_doc, clippy::type_complexity, reason = "a test that panics is a test that fails")]
@@ -28,7 +28,7 @@ pub struct Group {
     pub coordinator: Coordinator,
 }
 
-/// `t-1`: partition 1 of topic t.
+/// Parses `t-1` as partition 1 of topic `t`.
 pub fn named(text: &str) -> NamedPartition {
     let (topic, partition) = text.rsplit_once('-').expect("topic-partition");
     NamedPartition::new(topic, partition.parse().expect("a number"))
@@ -48,7 +48,7 @@ pub fn g() -> GroupId {
 }
 
 impl Group {
-    /// An empty group; `t` has four partitions, `u` two.
+    /// Creates a coordinator without a group. Topic `t` has four partitions, and `u` has two.
     pub fn new(rules: Rules) -> Self {
         Self::configured(rules, Config::default())
     }
@@ -60,7 +60,7 @@ impl Group {
         Self { coordinator }
     }
 
-    /// a has `t-0` and `t-1` at epoch 2, b has nothing at epoch 2; both are stable.
+    /// Creates two stable members at epoch 2. Member a owns `t-0` and `t-1`, and b owns nothing.
     pub fn two(rules: Rules) -> Self {
         Self::two_configured(rules, Config::default())
     }
@@ -114,7 +114,7 @@ impl Group {
         })
     }
 
-    /// The epoch that a join is answered.
+    /// Joins the group and returns the member epoch.
     pub fn join(&mut self, member: &str, topics: &[&str]) -> Result<i32, ErrorCode> {
         let response = self.heartbeat(HeartbeatRequest::join("g", member, topics))?;
         Ok(self.as_written(response.member_epoch))
@@ -130,13 +130,13 @@ impl Group {
         (self.as_written(response.member_epoch), response.assignment)
     }
 
-    /// A short heartbeat: the epoch it is answered, and the assignment if one came.
+    /// Sends a heartbeat without optional fields. Returns the member epoch, and the assignment if the response has one.
     pub fn beat(&mut self, member: &str, epoch: i32) -> Result<(i32, Option<BTreeSet<TopicPartition>>), ErrorCode> {
         let response = self.heartbeat(HeartbeatRequest::new("g", member, epoch))?;
         Ok(self.told(response))
     }
 
-    /// A heartbeat that reports what the member owns.
+    /// Sends a heartbeat that reports the owned partitions.
     pub fn owning(
         &mut self,
         member: &str,
@@ -148,7 +148,7 @@ impl Group {
         Ok(self.told(response))
     }
 
-    /// A heartbeat that changes the subscription.
+    /// Sends a heartbeat that changes the subscription.
     pub fn subscribing(
         &mut self,
         member: &str,
@@ -198,7 +198,7 @@ impl Group {
         )
     }
 
-    /// A plain commit: `Ok` if every partition was stored.
+    /// Sends an `OffsetCommit`. Returns `Ok` if every partition was stored.
     pub fn commit(&mut self, member: &str, epoch: i32, offsets: &[(&str, i64)]) -> Result<(), ErrorCode> {
         let errors = self.commit_request(OffsetCommitRequest::new("g", member, epoch, Self::partitions(offsets)))?;
         errors.into_iter().find(|error| *error != ErrorCode::None).map_or(Ok(()), Err)
@@ -210,7 +210,7 @@ impl Group {
         Self::committed(self.answer(&Request::TxnOffsetCommit(request)))
     }
 
-    /// A transactional commit of version 6.
+    /// Sends a `TxnOffsetCommit` of version 6.
     pub fn txn_commit(
         &mut self,
         producer: i64,
@@ -236,14 +236,14 @@ impl Group {
         })
     }
 
-    /// A stable fetch of one partition by a member; -1 for no offset.
+    /// Fetches one partition's stable offset as a member. Returns -1 if there is none.
     pub fn fetch(&mut self, member: &str, epoch: i32, partition: &str) -> Result<i64, ErrorCode> {
         let fetched =
             self.fetch_request(OffsetFetchRequest::new("g", member, epoch, vec![named(partition)]))?.remove(0);
         if fetched.error == ErrorCode::None { Ok(fetched.offset) } else { Err(fetched.error) }
     }
 
-    /// What is committed for a partition, -1 for nothing.
+    /// Returns a partition's committed offset, or -1 if there is none.
     pub fn stored(&self, partition: &str) -> i64 {
         self.describe().and_then(|d| d.offsets.get(&named(partition)).map(|o| o.offset)).unwrap_or(-1)
     }
@@ -332,17 +332,17 @@ impl Group {
         partitions.iter().map(|(&p, epoch)| (p, epoch.map_or(0, |epoch| self.as_written(epoch)))).collect()
     }
 
-    /// Assigned partitions with assignment epochs.
+    /// Returns the assigned partitions and their assignment epochs.
     pub fn assigned(&self, member: &str) -> BTreeMap<TopicPartition, i32> {
         self.shown(&self.member(member).assigned)
     }
 
-    /// Partitions pending revocation with assignment epochs.
+    /// Returns the partitions pending revocation and their assignment epochs.
     pub fn pending(&self, member: &str) -> BTreeMap<TopicPartition, i32> {
         self.shown(&self.member(member).pending_revocation)
     }
 
-    /// The records in the log, in order.
+    /// Returns the log's records in order, without markers.
     pub fn records(&self) -> Vec<Record> {
         self.coordinator
             .log()
@@ -355,7 +355,7 @@ impl Group {
             .collect()
     }
 
-    /// Whether some partition is with two members.
+    /// Returns true if a partition has two owners.
     pub fn shares_a_partition(&self) -> bool {
         let mut seen = BTreeSet::new();
         self.describe().is_some_and(|description| {
@@ -368,7 +368,7 @@ impl Group {
     }
 }
 
-/// Partitions with their epochs.
+/// Builds a map from partitions to assignment epochs.
 pub fn at(partitions: &[(&str, i32)]) -> BTreeMap<TopicPartition, i32> {
     partitions.iter().map(|(text, epoch)| (tp(text), *epoch)).collect()
 }

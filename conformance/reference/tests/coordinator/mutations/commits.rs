@@ -1,4 +1,4 @@
-//! Docs/fencing.md 3.2 and 3.3.
+//! Claims about offset commits (docs/fencing.md 3.2 and 3.3).
 
 use fencepost_reference::coordinator::request::{CommitPartition, OffsetCommitRequest};
 use fencepost_reference::coordinator::{ErrorCode, Mutation, Rules};
@@ -18,7 +18,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let answer = group.commit_request(one_too_long());
             answer == Ok(vec![ErrorCode::None, ErrorCode::OffsetMetadataTooLarge]) && group.stored("t-1") == -1
         },
-        // KAFKA-16371.
+        // KAFKA-16371: the rejected partition must not stay pending.
         Mutation::OversizedMetadataLeavesPending => |rules| {
             let mut group = Group::two(rules);
             group.commit_request(one_too_long()).is_ok() && group.fetch("a", 2, "t-1") == Ok(-1)
@@ -27,7 +27,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let mut group = moved_on(rules);
             group.commit("a", 2, &[("t-0", 5), ("t-3", 5)]) == Err(STALE) && group.stored("t-0") == -1
         },
-        // t-0 is accepted before t-3 is looked at.
+        // t-0 passes its check before t-3 fails.
         Mutation::PartialCommit => |rules| {
             let mut group = moved_on(rules);
             group.commit("a", 2, &[("t-0", 5), ("t-3", 5)]) == Err(STALE) && group.stored("t-0") == -1
@@ -55,7 +55,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
         Mutation::NewerEpochAccepted => |rules| Group::two(rules).commit("a", 3, &[("t-0", 5)]) == Err(STALE),
         Mutation::CommitRefusesOlderEpoch => |rules| moved_on(rules).commit("a", 2, &[("t-0", 5)]).is_ok(),
         Mutation::OwnershipIgnored => |rules| moved_on(rules).commit("a", 2, &[("t-3", 5)]) == Err(STALE),
-        // KAFKA-20066, the last step: t-1 was away and came back.
+        // Epoch 1 is below t-0's assignment epoch, 2.
         Mutation::AssignmentEpochIgnored => |rules| moved_on(rules).commit("a", 1, &[("t-0", 5)]) == Err(STALE),
         Mutation::FirstEpochRefused => |rules| {
             let mut group = moved_on(rules);

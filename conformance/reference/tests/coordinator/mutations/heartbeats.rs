@@ -1,4 +1,4 @@
-//! Docs/fencing.md 2.1 to 2.4.
+//! Claims about validating and handling heartbeats (docs/fencing.md 2.1 to 2.4).
 
 use std::collections::BTreeSet;
 
@@ -53,7 +53,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let mut group = revoking_at_a_new_epoch(&rules);
             group.owning("a", 2, &["t-0"]) == Err(FENCED)
         },
-        // S8.
+        // A rejected request changes nothing.
         Mutation::RefusalBumps => |rules| {
             let mut group = Group::two(rules);
             group.beat("a", 3) == Err(FENCED) && group.group_epoch() == 2
@@ -94,7 +94,8 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-/// a has t-0 pending at 3 with 2 as its previous epoch: possible where the exit from UNREVOKED bumps.
+/// Member a is at epoch 3 with previous epoch 2, and has t-0 pending revocation. This state requires that consecutive
+/// revocations bump the epoch.
 fn revoking_at_a_new_epoch(rules: &fencepost_reference::coordinator::Rules) -> Group {
     let bumped = fencepost_reference::coordinator::Rules {
         unrevoked_exit: fencepost_reference::coordinator::UnrevokedExit::EpochBumped,

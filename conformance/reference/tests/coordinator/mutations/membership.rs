@@ -1,4 +1,4 @@
-//! Docs/fencing.md 2.6 to 2.9 and 2.11.
+//! Claims about leaving, static members, timers and classic members (docs/fencing.md 2.6 to 2.9 and 2.11).
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::timers::{TimerEffect, TimerKind};
@@ -54,7 +54,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.leave("b").expect("b leaves");
             (group.group_epoch(), group.assignment_epoch()) == (4, 4)
         },
-        // KAFKA-20747, crabka #534: whoever joins under the old instance id is a new member.
+        // KAFKA-20747, crabka issue 534: a member that joins with the old instance id is a new member.
         Mutation::StaleInstanceMappingKept => |rules| {
             let mut group = Group::new(rules);
             group.join_static("a", "i", &["t"]).expect("a joins");
@@ -69,7 +69,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.coordinator.advance(60_000).is_empty() && group.has_member("a")
         },
         Mutation::RebalanceTimerIgnoresEpoch => |rules| {
-            // The timer is left running by a static leave, which does not touch timers.
+            // A temporary leave changes the member epoch, but leaves the timer running.
             let mut group = static_member(rules);
             group.target(&[("a", &["t-0"])]);
             group.beat_static("a", "i", 1);
@@ -97,7 +97,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.coordinator.advance(45_002);
             rebalances && !group.has_member("b")
         },
-        // KAFKA-20431.
+        // KAFKA-20431: the description includes the partitions pending revocation.
         Mutation::PendingNotDescribed => |rules| revoking(rules).pending("a") == at(&[("t-1", 2)]),
         Mutation::GenerationNotChecked => |rules| {
             let mut group = classic(rules);
@@ -126,7 +126,7 @@ impl Group {
     }
 }
 
-/// a, with instance id i, has t-0 and t-1 at epoch 1.
+/// Member a has instance id i, and owns t-0 and t-1 at epoch 1.
 fn static_member(rules: Rules) -> Group {
     let mut group = Group::new(rules);
     group.target(&[("a", &["t-0", "t-1"]), ("b", &["t-0", "t-1"])]);
@@ -135,7 +135,7 @@ fn static_member(rules: Rules) -> Group {
     group
 }
 
-/// a was asked for t-1, which b shall have and waits for at 3.
+/// Member a must revoke t-1, and b waits for it at epoch 3.
 fn revoking(rules: Rules) -> Group {
     let mut group = Group::two(rules);
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -144,7 +144,7 @@ fn revoking(rules: Rules) -> Group {
     group
 }
 
-/// A consumer member a with t-0 and a classic member c with t-1, both at epoch 2.
+/// Member a uses the consumer protocol and owns t-0. Classic member c owns t-1. Both are at epoch 2.
 fn classic(rules: Rules) -> Group {
     let mut group = Group::new(rules);
     group.target(&[("a", &["t-0"]), ("c", &["t-1"])]);

@@ -1,6 +1,7 @@
-//! Each guard of the coordinator is a claim here: it holds, and the one mutation that undoes the guard breaks it.
+//! Checks that every mutant of the coordinator is detected. Each has a *claim*: a scenario that passes under the fixed
+//! variant and fails with the mutant.
 //!
-//! A claim that no mutation breaks would prove nothing, and a mutation that breaks no claim would be a guard without a test.
+//! Running it both ways shows that the claim can fail, and that the check which the mutant removes has a test.
 
 mod commits;
 mod heartbeats;
@@ -11,7 +12,7 @@ mod records;
 
 use fencepost_reference::coordinator::{Mutation, Rules};
 
-/// Whether what the spec promises is seen under these rules.
+/// Runs a scenario under the given rules, and returns true if the coordinator behaves as specified.
 type Claim = fn(Rules) -> bool;
 
 fn claim(mutation: Mutation) -> Option<Claim> {
@@ -24,14 +25,14 @@ fn claim(mutation: Mutation) -> Option<Claim> {
 }
 
 #[test]
-fn every_mutation_breaks_a_claim_that_holds_without_it() {
+fn every_mutant_breaks_a_claim_that_holds_without_it() {
     let mut wrong = Vec::new();
     for &mutation in Mutation::ALL {
         let Some(claim) = claim(mutation) else {
             wrong.push(format!("{mutation}: no claim"));
             continue;
         };
-        // A claim is broken by an answer, not by a panic: the coordinator must not have any, whatever the slip.
+        // A panic does not count as detection, because no mutant may make the coordinator panic.
         let holds = |rules: Rules| std::panic::catch_unwind(|| claim(rules));
         match holds(Rules::assignment_epoch_owned()) {
             Ok(true) => {}
@@ -48,7 +49,7 @@ fn every_mutation_breaks_a_claim_that_holds_without_it() {
 }
 
 #[test]
-fn every_mutation_has_a_name_of_its_own() {
+fn mutant_names_are_unique() {
     let names: std::collections::BTreeSet<&str> = Mutation::ALL.iter().map(|mutation| mutation.name()).collect();
     assert_eq!(names.len(), Mutation::ALL.len());
 }

@@ -1,4 +1,4 @@
-//! Docs/fencing.md 3.4, 3.6 and 4.3.
+//! Claims about transactions, offset fetches and durability (docs/fencing.md 3.4, 3.6 and 4.3).
 
 use fencepost_reference::coordinator::request::{
     CommitPartition, OffsetFetchRequest, TxnOffsetCommitRequest, TxnOutcome,
@@ -12,7 +12,7 @@ use crate::group::{Group, T, named};
 
 pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     Some(match mutation {
-        // KAFKA-14505.
+        // KAFKA-14505: the commit whose record is later in the log wins.
         Mutation::MarkerWins => |rules| {
             let mut group = Group::two(rules);
             group.txn_commit(9, "a", 2, &[("t-0", 10)]).expect("the offset is staged");
@@ -31,7 +31,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.txn_commit(9, "a", 2, &[("t-0", 10)]).expect("the offset is staged");
             group.stored("t-0") == -1
         },
-        // KAFKA-17507: the next transaction's offsets are not touched by the marker of this one.
+        // KAFKA-17507: a marker must not affect the offsets of the producer's next transaction.
         Mutation::MarkerAppliedLate => |rules| {
             let mut group = Group::two(rules);
             group.txn_commit(9, "a", 2, &[("t-0", 10)]).expect("the offset is staged");
@@ -47,7 +47,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let newer = TxnOffsetCommitRequest { producer_epoch: ProducerEpoch(1), ..request.clone() };
             group.txn_request(newer).is_ok() && group.txn_request(request) == Err(ErrorCode::InvalidProducerEpoch)
         },
-        // KAFKA-19163.
+        // KAFKA-19163: an open transaction keeps its group from expiring.
         Mutation::ExpiryForgetsTransactions => |rules| {
             let config = Config { offsets_retention_ms: 60, ..Config::default() };
             let mut group = Group::two_configured(rules, config);
@@ -86,7 +86,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let Reply::Waits(ticket) = coordinator.handle(&simple_commit(5)).reply else { return false };
             coordinator.replicate(None).first().is_some_and(|(released, answer)| *released == ticket && answer.is_ok())
         },
-        // KAFKA-20634.
+        // KAFKA-20634: a former leader fails its waiting writes.
         Mutation::HighWatermarkAfterLeadership => |rules| {
             let mut coordinator = held(rules);
             let Reply::Waits(ticket) = coordinator.handle(&simple_commit(100)).reply else { return false };
@@ -97,14 +97,14 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-/// A coordinator whose writes wait.
+/// Creates a coordinator whose writes wait for `replicate`.
 fn held(rules: Rules) -> Coordinator {
     let mut coordinator = Coordinator::new(rules, Config { replication: Replication::Held, ..Config::default() });
     coordinator.create_topic("t", T, 4);
     coordinator
 }
 
-/// A commit by nobody, which a group without members accepts.
+/// Creates a commit without a member id or epoch, which an empty group accepts.
 fn simple_commit(offset: i64) -> Request {
     let partitions = vec![CommitPartition::new("t", 0, offset)];
     Request::OffsetCommit(fencepost_reference::coordinator::request::OffsetCommitRequest::new("g", "", -1, partitions))

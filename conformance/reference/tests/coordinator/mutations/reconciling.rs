@@ -1,4 +1,4 @@
-//! Docs/fencing.md 2.5.
+//! Claims about reconciliation (docs/fencing.md 2.5).
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutation, Rules};
@@ -8,7 +8,7 @@ use crate::group::{Group, at, set};
 
 pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     Some(match mutation {
-        // KAFKA-16249: the report that comes with a newer target is not lost.
+        // KAFKA-16249: an acknowledgement counts even if there is already a newer target.
         Mutation::AcknowledgementMissed => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -27,7 +27,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let mut group = Group::new(rules);
             group.target(&[("a", &["t-0", "u-0"])]);
             group.join("a", &["t", "u"]).expect("a joins");
-            // The script still gives u-0 to a, which does not want it any more.
+            // The scripted target still gives u-0 to a, which now unsubscribes from u.
             group.subscribing("a", 1, &["t"], &["t-0", "u-0"]).expect("a changes its subscription");
             !group.assigned("a").contains_key(&crate::group::tp("u-0"))
         },
@@ -47,7 +47,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let member = group.member("a");
             member.state == MemberState::Unrevoked && member.previous_member_epoch == member.member_epoch
         },
-        // crabka #521.
+        // crabka issue 521: b must wait until a has released t-1.
         Mutation::GrantedAtOnce => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -79,7 +79,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let mut group = revoking(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.owning("a", 2, &["t-0"]).expect("t-1 is given back");
-            // S7: released in between, so what was stamped before is refused.
+            // The partition was released in between, so a commit from before that is rejected.
             group.commit("a", 2, &[("t-1", 5)]) == Err(ErrorCode::StaleMemberEpoch)
         },
         Mutation::PreviousEpochNotKept => |rules| {
@@ -93,7 +93,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-/// a was asked for t-1, which b shall have.
+/// Member a must revoke t-1, which the target gives to b.
 fn revoking(rules: Rules) -> Group {
     let mut group = Group::two(rules);
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);

@@ -1,4 +1,4 @@
-//! Docs/fencing.md 1.1, 3.7, 3.8 and 4.2.
+//! Claims about loading the log (docs/fencing.md 1.1, 3.7, 3.8 and 4.2).
 
 use fencepost_reference::coordinator::log::{Entry, Log, Producer};
 use fencepost_reference::coordinator::reconciliation::MemberState;
@@ -15,7 +15,7 @@ use crate::group::{Group, T, U, at, g, tp};
 
 pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     Some(match mutation {
-        // 3.8: an older coordinator rewrote the record; what it did not know is the member epoch, never less.
+        // An older coordinator rewrites the record without assignment epochs. They must load as the member epoch.
         Mutation::MissingEpochsAreZero => |rules| {
             let mut group = Group::two(rules.clone());
             group.fail_over_to(older(&rules));
@@ -38,7 +38,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.fail_over();
             group.commit("a", 2, &[("t-0", 5)]).is_ok()
         },
-        // KAFKA-16147.
+        // KAFKA-16147: a partition that its member regains is not free.
         Mutation::RegrantForgetsOwner => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -49,7 +49,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.beat("b", 2).expect("b wants t-1");
             group.state("b") == MemberState::Unreleased && !group.shares_a_partition()
         },
-        // KAFKA-19862, as reported and in its variant.
+        // KAFKA-19862: the log from the report, and a second one in which the new owner releases the partition first.
         Mutation::ReplayRefusesTakeover => |rules| {
             let log = [has("m1", 11, T, &[0]), has("m2", 12, T, &[0]), has("m1", 13, T, &[1])];
             let variant =
@@ -60,7 +60,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             });
             ends_well && load(&rules, &variant).is_some_and(|group| group.member("m1").assigned.keys().eq([&tp("u-0")]))
         },
-        // KAFKA-17306, its first case.
+        // The first case in KAFKA-17306: compaction has left only tombstones.
         Mutation::ReplayRefusesAbsent => |rules| {
             let key = MemberKey { group_id: "g".to_owned(), member_id: "m1".to_owned() };
             let log = [
@@ -88,7 +88,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-/// The same coordinator before KIP-1251.
+/// Returns the same rules without KIP-1251 and without a mutant.
 fn older(rules: &Rules) -> Rules {
     Rules {
         commit_check: CommitCheck::Strict,
@@ -98,7 +98,7 @@ fn older(rules: &Rules) -> Rules {
     }
 }
 
-/// A member has these partitions of a topic at this epoch.
+/// Creates a record that assigns these partitions to a member at this epoch.
 fn has(member: &str, epoch: i32, topic_id: Uuid, partitions: &[i32]) -> Record {
     let entry = CurrentTopicPartitions { topic_id, partitions: partitions.to_vec(), ..Default::default() };
     Record::ConsumerGroupCurrentMemberAssignment {

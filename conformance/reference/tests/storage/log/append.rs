@@ -23,7 +23,7 @@ fn refused<T: std::fmt::Debug>(result: Result<T, LogError>) -> AppendError {
 }
 
 #[test]
-fn a_leader_gives_offsets_and_its_epoch() {
+fn a_leader_assigns_offsets_and_its_epoch() {
     let (_, mut log) = new_log();
     put(&mut log, "a", Some("1"));
     let two = batch(None, &[("b", Some("2")), ("c", None)]);
@@ -53,7 +53,7 @@ fn a_follower_keeps_every_byte_and_may_skip_offsets_but_not_go_back() {
 }
 
 #[test]
-fn a_refused_append_changes_nothing() {
+fn a_rejected_append_changes_nothing() {
     let (_, mut log) = new_log();
     let mut producer = Producer::new(7);
     put_in_transaction(&mut log, &mut producer, "a", Some("1"));
@@ -65,7 +65,7 @@ fn a_refused_append_changes_nothing() {
 }
 
 #[test]
-fn what_a_client_may_not_send_is_refused() {
+fn corrupt_unkeyed_and_control_batches_from_a_client_are_rejected() {
     let (_, mut log) = new_log();
     let mut flipped = batch(None, &[("a", Some("1"))]);
     *flipped.last_mut().expect("bytes") ^= 1;
@@ -84,9 +84,9 @@ fn what_a_client_may_not_send_is_refused() {
     assert_eq!(all_batches(&log), []);
 }
 
-/// `docs/compaction.md` 5.3 N6.
+/// Bug N6 in docs/compaction.md 5.3: a client can choose its tombstone's delete horizon.
 #[test]
-fn a_clients_horizon_survives_the_leader_unless_that_is_repaired() {
+fn a_delete_horizon_from_a_client_survives_the_append_unless_fixed() {
     for (rules, kept) in [(LogRules::kafka_4_4(), Some(Millis(5))), (LogRules::repaired(), None)] {
         for timestamp_type in [TimestampType::CreateTime, TimestampType::LogAppendTime] {
             let fs = std::sync::Arc::new(fencepost_reference::storage::memory_fs::MemoryFs::new());
@@ -112,7 +112,7 @@ fn a_clients_horizon_survives_the_leader_unless_that_is_repaired() {
 }
 
 #[test]
-fn a_batch_that_is_sent_again_is_recognised_among_the_last_five() {
+fn a_retry_is_detected_only_among_the_last_five_batches() {
     let (_, mut log) = new_log();
     let mut producer = Producer::new(7);
     let mut sent = Vec::new();
@@ -130,7 +130,7 @@ fn a_batch_that_is_sent_again_is_recognised_among_the_last_five() {
 }
 
 #[test]
-fn an_older_epoch_is_fenced_and_a_new_one_begins_with_0() {
+fn an_older_epoch_is_fenced_and_a_new_epoch_must_start_at_sequence_0() {
     let (_, mut log) = new_log();
     let new = Producer { id: 7, epoch: 4, sequence: 0 };
     try_append(&mut log, &batch(Some((new, false)), &[("k", None)])).expect("appended");
@@ -143,7 +143,7 @@ fn an_older_epoch_is_fenced_and_a_new_one_begins_with_0() {
 }
 
 #[test]
-fn a_marker_of_protocol_2_must_raise_the_epoch_unless_nothing_is_open() {
+fn a_protocol_2_marker_must_bump_the_epoch_if_a_transaction_is_open() {
     use fencepost_reference::storage::control::Marker;
     use fencepost_reference::storage::names::{ProducerEpoch, ProducerId};
     use fencepost_reference::storage::producer_append::TransactionProtocol::Two;
@@ -161,7 +161,7 @@ fn a_marker_of_protocol_2_must_raise_the_epoch_unless_nothing_is_open() {
 }
 
 #[test]
-fn a_marker_of_an_older_coordinator_and_data_outside_of_an_open_transaction_are_refused() {
+fn a_stale_coordinators_marker_and_non_transactional_data_in_a_transaction_are_rejected() {
     use fencepost_reference::storage::control::Marker;
     use fencepost_reference::storage::names::{ProducerEpoch, ProducerId};
     use fencepost_reference::storage::producer_append::TransactionProtocol::One;
@@ -192,7 +192,7 @@ fn a_segment_is_rolled_when_a_batch_would_make_it_too_large() {
 }
 
 #[test]
-fn the_snapshot_of_a_roll_is_of_the_producers_before_it() {
+fn a_roll_snapshots_the_producers_without_the_batch_that_caused_it() {
     let (fs, mut log) = new_log();
     let one = batch(Some((Producer::new(7), false)), &[("k", Some("v"))]).len() as u64;
     log.set_config(LogConfig { segment_bytes: one, ..config() });
@@ -208,7 +208,7 @@ fn the_snapshot_of_a_roll_is_of_the_producers_before_it() {
 }
 
 #[test]
-fn each_batch_may_get_an_index_entry_not_each_append() {
+fn the_offset_index_is_updated_per_batch_and_not_per_append() {
     let (_, mut log) = new_log();
     let three: Vec<u8> = (0..3).flat_map(|base| batch_at(base, None, &[("k", Some("v"))])).collect();
     log.append_as_follower(&three, NOW).expect("appended");
@@ -218,7 +218,7 @@ fn each_batch_may_get_an_index_entry_not_each_append() {
 }
 
 #[test]
-fn a_transaction_without_data_here_completes_nothing() {
+fn aborting_a_transaction_without_data_adds_no_index_entry() {
     let (_, mut log) = new_log();
     end(&mut log, Producer::new(9), false).expect("appended");
     assert_eq!(log.segments().next().expect("a segment").transaction_index().entries(), []);

@@ -1,5 +1,5 @@
-//! What is left after a stop at each single file operation, with nothing lost, with everything unsynced lost, and with some
-//! of it lost.
+//! Crashes the log at each file operation, and checks what recovery finds. Each crash loses none, some or all of the
+//! unsynced changes.
 
 use std::sync::Arc;
 
@@ -23,8 +23,8 @@ pub(crate) fn losses() -> Vec<Loss> {
     [Loss::Nothing, Loss::Everything].into_iter().chain(some).collect()
 }
 
-/// Runs `work` on a log made by `prepare`, stopped after each number of changes, and gives what opens after each loss to
-/// `check`. How many changes the whole work has.
+/// Runs `work` on a log built by `prepare`, and cuts the power after 0, 1, 2, ... changes. For each crash and each kind
+/// of loss, it reopens the log and calls `check`. Returns the number of changes in a complete run of `work`.
 fn at_each_stop(
     prepare: impl Fn(&mut Log),
     work: impl Fn(&mut Log) -> Result<(), LogError>,
@@ -33,7 +33,7 @@ fn at_each_stop(
     for changes in 0.. {
         let (fs, mut log) = new_log();
         prepare(&mut log);
-        // What was there before the work is durable.
+        // Make the prepared log durable, so that a crash can lose only the changes of `work`.
         let fs = {
             log.flush(log.end_offset()).expect("flushed");
             fs
@@ -48,7 +48,7 @@ fn at_each_stop(
             let reopened = Log::open(left.clone(), &directory(), &opening(false, 0));
             let mut reopened = reopened.unwrap_or_else(|e| panic!("{e} {context}"));
             check(&mut reopened, &context);
-            // Opened again, it is the same: a recovery has nothing left to do.
+            // Recovery is idempotent: reopening the log again changes nothing.
             let before = (all_batches(&reopened), reopened.end_offset());
             drop(reopened);
             let again = open(&left);
@@ -62,7 +62,7 @@ fn at_each_stop(
 }
 
 #[test]
-fn a_stop_while_appending_and_rolling_leaves_a_prefix() {
+fn a_crash_while_appending_and_rolling_leaves_a_prefix() {
     let all = ["0 a=1", "1 b=2", "2 c=3", "3 d=4"];
     let stops = at_each_stop(
         |log| {
@@ -86,7 +86,7 @@ fn a_stop_while_appending_and_rolling_leaves_a_prefix() {
 }
 
 #[test]
-fn what_a_roll_has_returned_from_is_never_lost() {
+fn a_rolled_segment_survives_any_crash() {
     let stops = at_each_stop(
         |log| {
             put(log, "a", Some("1"));
@@ -102,7 +102,7 @@ fn what_a_roll_has_returned_from_is_never_lost() {
 }
 
 #[test]
-fn the_producers_and_the_aborted_transactions_are_those_of_the_records_that_are_left() {
+fn recovered_producer_state_and_aborted_transactions_match_the_surviving_records() {
     at_each_stop(
         |log| {
             let mut p = Producer::new(7);
@@ -117,7 +117,7 @@ fn the_producers_and_the_aborted_transactions_are_those_of_the_records_that_are_
             end(log, p, true).map(drop)
         },
         |log, context| {
-            // The state of a log that was given the same batches and never stopped.
+            // Compare with a log that receives the same batches and never crashes.
             let (_, mut oracle) = new_log();
             for segment in log.segments() {
                 for stored in segment.batches(&**log.fs(), 0) {
@@ -128,7 +128,7 @@ fn the_producers_and_the_aborted_transactions_are_those_of_the_records_that_are_
             assert_eq!(aborted(log), aborted(&oracle), "{context}");
             let producers = |log: &Log| {
                 let entries = log.producers().producers().values();
-                // A snapshot keeps the last batch alone.
+                // Compare only the last batch, because a snapshot stores no others.
                 let entry = |entry: &fencepost_reference::storage::producer_entry::ProducerEntry| {
                     (entry.epoch, entry.last_sequence(), entry.last_data_offset(), entry.transaction_start)
                 };
@@ -143,7 +143,7 @@ fn the_producers_and_the_aborted_transactions_are_those_of_the_records_that_are_
     );
 }
 
-/// Three segments of two records each, and a cleaned one that keeps one record of each of the first two.
+/// Writes three segments of two records each. The second segment supersedes both records of the first.
 pub(crate) fn three_segments(log: &mut Log) {
     for (key, value) in [("a", "1"), ("b", "1"), ("a", "2"), ("b", "2"), ("c", "1"), ("d", "1")] {
         let appended = put(log, key, Some(value));
@@ -166,7 +166,7 @@ fn swap(log: &mut Log, kept: &[(i64, &str, &str)], old: &[i64]) -> Result<(), Lo
 }
 
 #[test]
-fn a_stop_while_swapping_leaves_the_old_segments_or_the_new_one() {
+fn a_crash_during_a_swap_leaves_the_old_segments_or_the_new_one() {
     let old = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     let new = ["2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     let stops = at_each_stop(
@@ -181,16 +181,17 @@ fn a_stop_while_swapping_leaves_the_old_segments_or_the_new_one() {
     assert!(stops >= 20, "each rename and sync is a stop of its own: {stops}");
 }
 
-/// docs/compaction.md 2.8: the next offset of the swap is that of its content, so that old segments above it come back.
+/// Recovery takes a swap file's next offset from its contents, so old segments above that offset can survive
+/// (docs/compaction.md 2.8).
 #[test]
-fn after_a_stop_a_suffix_of_the_old_segments_may_come_back_and_nothing_else() {
+fn a_crash_during_a_swap_can_restore_only_a_suffix_of_the_old_segments() {
     let old = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     let new = ["1 b=1", "4 c=1", "5 d=1"];
     let with_suffix = ["1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     let came_back = std::cell::Cell::new(0);
     at_each_stop(
         three_segments,
-        // As if the records at 2 and 3 had been of an aborted transaction.
+        // Drop offsets 2 and 3, as if they belonged to an aborted transaction.
         |log| swap(log, &[(1, "b", "1")], &[0, 2]),
         |log, context| {
             let left = texts(log, 0, LogEnd);
@@ -202,7 +203,7 @@ fn after_a_stop_a_suffix_of_the_old_segments_may_come_back_and_nothing_else() {
 }
 
 #[test]
-fn a_stop_while_cutting_leaves_a_prefix_that_has_what_was_to_stay() {
+fn a_crash_during_truncation_keeps_at_least_the_records_below_the_target() {
     let old = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     at_each_stop(
         three_segments,
@@ -215,11 +216,11 @@ fn a_stop_while_cutting_leaves_a_prefix_that_has_what_was_to_stay() {
 }
 
 #[test]
-fn a_stop_within_a_recovery_is_like_the_one_before_it() {
+fn a_crash_during_recovery_from_a_swap_leaves_the_old_segments_or_the_new_one() {
     let (fs, mut log) = new_log();
     three_segments(&mut log);
     log.flush(log.end_offset()).expect("flushed");
-    // Every stop of a swap, and then every stop of the recovery from it.
+    // Crash at every step of a swap, and for each of those at every step of the recovery.
     let new = ["2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     let old = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     for changes in 0.. {
@@ -247,7 +248,7 @@ fn a_stop_within_a_recovery_is_like_the_one_before_it() {
 }
 
 #[test]
-fn of_a_group_of_many_no_later_segment_goes_while_an_earlier_one_comes_back() {
+fn a_crash_during_a_swap_never_restores_a_segment_without_the_later_ones() {
     let prepare = |log: &mut Log| {
         for key in ["a", "b", "c", "d"] {
             put(log, key, Some("1"));
@@ -267,7 +268,7 @@ fn of_a_group_of_many_no_later_segment_goes_while_an_earlier_one_comes_back() {
 }
 
 #[test]
-fn a_stop_while_deleting_old_segments_leaves_a_suffix() {
+fn a_crash_while_deleting_old_segments_leaves_a_suffix() {
     let all = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];
     at_each_stop(
         |log| {
@@ -290,7 +291,7 @@ fn a_stop_while_deleting_old_segments_leaves_a_suffix() {
 }
 
 #[test]
-fn a_stop_while_a_checkpoint_is_written_leaves_the_old_one_or_the_new_one() {
+fn a_crash_while_writing_a_checkpoint_leaves_the_old_or_the_new_one() {
     use fencepost_reference::storage::checkpoint::{CheckpointFile, CheckpointKind, TopicPartition};
     let offsets = |offset| std::collections::BTreeMap::from([(TopicPartition::new("t", 0), Offset(offset))]);
     let checkpoint = CheckpointFile::new(std::path::Path::new("/logs"), CheckpointKind::Cleaner);

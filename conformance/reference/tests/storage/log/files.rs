@@ -1,4 +1,4 @@
-//! Each file format, by bytes written down from Kafka's definition of it.
+//! Checks each file format against bytes derived from Kafka's definition of it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -25,7 +25,7 @@ fn fs_with(path: &Path, bytes: &[u8]) -> MemoryFs {
 }
 
 #[test]
-fn an_offset_index_entry_is_four_bytes_of_offset_from_the_base_and_four_of_position() {
+fn an_offset_index_entry_is_a_four_byte_relative_offset_and_a_four_byte_position() {
     let (fs, path) = (MemoryFs::new(), Path::new("/i"));
     let mut index = OffsetIndex::create(&fs, path, Offset(100), 1024).expect("created");
     index.append(&fs, Offset(103), 78).expect("appended");
@@ -39,7 +39,7 @@ fn an_offset_index_entry_is_four_bytes_of_offset_from_the_base_and_four_of_posit
 }
 
 #[test]
-fn a_full_offset_index_takes_no_entry_and_is_no_error() {
+fn a_full_offset_index_silently_omits_new_entries() {
     let (fs, path) = (MemoryFs::new(), Path::new("/i"));
     let mut index = OffsetIndex::create(&fs, path, Offset(0), 17).expect("created");
     for nth in 1..5 {
@@ -49,7 +49,7 @@ fn a_full_offset_index_takes_no_entry_and_is_no_error() {
 }
 
 #[test]
-fn an_index_that_cannot_have_been_written_is_an_error_with_its_position() {
+fn a_corrupt_offset_index_is_an_error_with_its_position() {
     let path = Path::new("/i");
     let cases: [(&[u8], u64); 4] = [
         (&[0, 0, 0, 3, 0, 0, 0], 0),
@@ -64,7 +64,7 @@ fn an_index_that_cannot_have_been_written_is_an_error_with_its_position() {
 }
 
 #[test]
-fn a_time_index_entry_is_eight_bytes_of_time_and_four_of_offset_and_only_later_times_get_one() {
+fn a_time_index_has_twelve_byte_entries_with_increasing_timestamps() {
     let (fs, path) = (MemoryFs::new(), Path::new("/t"));
     let mut index = TimeIndex::create(&fs, path, Offset(100), 1024).expect("created");
     for (timestamp, offset) in [(1000, 101), (1000, 102), (999, 103), (1001, 104)] {
@@ -95,7 +95,7 @@ fn an_aborted_transaction_takes_34_bytes() {
 }
 
 #[test]
-fn a_transaction_search_takes_what_overlaps_and_ends_where_nothing_can_follow() {
+fn a_transaction_index_search_finds_overlaps_and_reports_when_it_is_complete() {
     let (fs, path) = (MemoryFs::new(), Path::new("/x"));
     let mut index = TransactionIndex::create(&fs, path).expect("created");
     for (producer, first, last, stable) in [(1, 0, 10, 2), (2, 2, 20, 21), (3, 30, 40, 41)] {
@@ -118,7 +118,8 @@ fn a_transaction_search_takes_what_overlaps_and_ends_where_nothing_can_follow() 
     assert_eq!(found(0, 2), (vec![1], true));
 }
 
-/// Version 1, CRC-32C of the rest, one producer: `ProducerSnapshot.json`. The CRC was computed apart from the code.
+/// The expected bytes follow `ProducerSnapshot.json`: version 1, a CRC-32C of the rest, and one producer. The test
+/// computes the CRC independently.
 #[test]
 fn a_producer_snapshot_has_the_bytes_of_its_schema() {
     let entry = ProducerEntry {
@@ -189,7 +190,7 @@ fn a_leader_epoch_checkpoint_has_a_line_for_each_leader() {
 }
 
 #[test]
-fn a_file_name_has_twenty_digits_and_one_of_the_known_endings() {
+fn a_file_name_has_twenty_digits_and_a_known_extension() {
     let name = FileName::new(Offset(42), FileKind::TransactionIndex).at(FileStage::Swap);
     assert_eq!(name.path(Path::new("/d")), Path::new("/d/00000000000000000042.txnindex.swap"));
     assert_eq!(FileName::parse("00000000000000000042.txnindex.swap"), Some(name));
@@ -201,7 +202,7 @@ fn a_file_name_has_twenty_digits_and_one_of_the_known_endings() {
 }
 
 #[test]
-fn a_real_directory_does_what_the_one_in_memory_does() {
+fn the_real_and_in_memory_file_systems_behave_alike() {
     let real_dir = tempfile::tempdir().expect("a directory");
     let memory = MemoryFs::new();
     let mut seen = Vec::new();
@@ -238,7 +239,7 @@ fn hex_of(bytes: &[u8]) -> String {
     })
 }
 
-/// CRC-32C bit by bit, from its polynomial (reflected 0x82f63b78), so that it owes nothing to the crate in use.
+/// Computes CRC-32C bit by bit from its reflected polynomial 0x82f63b78, independently of the `crc32c` crate.
 fn castagnoli(bytes: &[u8]) -> u32 {
     let mut crc = !0_u32;
     for byte in bytes {

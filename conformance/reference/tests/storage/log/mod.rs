@@ -1,4 +1,4 @@
-//! The log on disk: each file in Kafka's bytes, appending, rolling, reading, cutting, and what is left after a stop.
+//! Tests of the log on disk: file formats, appending, rolling, reading, truncation and crash recovery.
 
 mod append;
 mod crash;

@@ -1,4 +1,4 @@
-//! Reading at the isolation levels, the last stable offset, cutting and deleting.
+//! Tests of isolation levels, the last stable offset, truncation and segment deletion.
 
 use fencepost_reference::storage::log_error::LogError;
 use fencepost_reference::storage::log_read::Isolation::{Committed, LogEnd, Uncommitted};
@@ -8,7 +8,7 @@ use fencepost_reference::storage::names::{Millis, Offset};
 use super::support::{NOW, Producer, all_batches, config, end, new_log, put, put_in_transaction, read, texts};
 
 #[test]
-fn nobody_but_a_follower_reads_above_the_high_watermark() {
+fn only_a_follower_reads_above_the_high_watermark() {
     let (_, mut log) = new_log();
     put(&mut log, "a", Some("1"));
     put(&mut log, "b", Some("2"));
@@ -55,7 +55,7 @@ fn read_committed_hides_aborted_records_and_nothing_else() {
 }
 
 #[test]
-fn the_abort_is_known_though_its_marker_is_segments_away() {
+fn aborted_data_is_hidden_even_if_its_marker_is_in_a_later_segment() {
     let (_, mut log) = new_log();
     let mut p = Producer::new(7);
     put_in_transaction(&mut log, &mut p, "a", Some("aborted"));
@@ -68,7 +68,7 @@ fn the_abort_is_known_though_its_marker_is_segments_away() {
 }
 
 #[test]
-fn a_reader_goes_on_after_the_last_batch_of_a_response_and_skips_gaps() {
+fn a_consumer_continues_after_the_last_batch_of_a_response_and_skips_gaps() {
     let (_, mut log) = new_log();
     log.append_as_follower(&super::support::batch_at(0, None, &[("a", Some("1"))]), NOW).expect("appended");
     log.append_as_follower(&super::support::batch_at(7, None, &[("b", Some("2"))]), NOW).expect("appended");
@@ -81,7 +81,7 @@ fn a_reader_goes_on_after_the_last_batch_of_a_response_and_skips_gaps() {
 }
 
 #[test]
-fn a_truncation_cuts_whole_batches_and_forgets_their_producers() {
+fn truncation_removes_batches_and_rolls_back_the_producer_state() {
     let (_, mut log) = new_log();
     let mut p = Producer::new(7);
     put(&mut log, "a", Some("1"));
@@ -102,7 +102,7 @@ fn a_truncation_cuts_whole_batches_and_forgets_their_producers() {
 }
 
 #[test]
-fn a_batch_that_spans_the_cut_goes_as_a_whole() {
+fn a_batch_that_spans_the_truncation_offset_is_removed_whole() {
     let (_, mut log) = new_log();
     put(&mut log, "a", Some("1"));
     super::support::try_append(&mut log, &super::support::batch(None, &[("b", None), ("c", None)])).expect("appended");
@@ -112,7 +112,7 @@ fn a_batch_that_spans_the_cut_goes_as_a_whole() {
 }
 
 #[test]
-fn retention_takes_a_prefix_below_the_high_watermark_and_only_with_delete_in_the_policy() {
+fn retention_deletes_a_prefix_below_the_high_watermark_only_under_the_delete_policy() {
     let (_, mut log) = new_log();
     for key in ["a", "b", "c", "d"] {
         put(&mut log, key, Some("1"));
@@ -130,7 +130,7 @@ fn retention_takes_a_prefix_below_the_high_watermark_and_only_with_delete_in_the
 }
 
 #[test]
-fn segments_below_the_logs_start_go_whatever_the_policy_and_their_files_after_a_delay() {
+fn segments_below_the_log_start_are_deleted_under_any_policy_and_unlinked_after_a_delay() {
     let (fs, mut log) = new_log();
     log.set_config(LogConfig { delete: true, ..config() });
     for key in ["a", "b"] {

@@ -1,4 +1,5 @@
-//! Opening what is not whole (docs/compaction.md 2.8): torn tails, damaged and missing indexes, files of other sorts.
+//! Tests of opening a damaged log (docs/compaction.md 2.8): partial writes, corrupt or missing indexes, and unrelated
+//! files.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use super::support::{
 };
 
 #[test]
-fn a_torn_last_batch_is_cut_and_so_is_what_follows_a_wrong_one() {
+fn recovery_truncates_at_the_first_incomplete_or_corrupt_batch() {
     let (fs, mut log) = new_log();
     for key in ["a", "b", "c"] {
         put(&mut log, key, Some("1"));
@@ -36,7 +37,7 @@ fn a_torn_last_batch_is_cut_and_so_is_what_follows_a_wrong_one() {
         flipped.damage(&path, |bytes| bytes[bit / 8] ^= 1 << (bit % 8));
         let left = read(&open(&flipped), 0, LogEnd).records;
         let whole = bit / 8 / one;
-        // Base offset and leader epoch are outside of the checksum.
+        // The CRC does not cover the base offset or the leader epoch.
         let outside = (bit / 8 % one) < 16;
         assert!(left.len() == whole || (outside && left.len() > whole), "bit {bit}: {}", left.len());
         assert_eq!(left.iter().take(whole).map(text).collect::<Vec<_>>(), ["0 a=1", "1 b=1", "2 c=1"][..whole]);
@@ -44,7 +45,7 @@ fn a_torn_last_batch_is_cut_and_so_is_what_follows_a_wrong_one() {
 }
 
 #[test]
-fn a_missing_or_damaged_index_is_rebuilt_and_costs_no_record() {
+fn a_missing_or_corrupt_index_is_rebuilt_without_losing_records() {
     let (fs, mut log) = new_log();
     let mut p = Producer::new(7);
     put_in_transaction(&mut log, &mut p, "a", Some("1"));
@@ -76,9 +77,10 @@ fn a_missing_or_damaged_index_is_rebuilt_and_costs_no_record() {
     }
 }
 
-/// An index that is being rebuilt looks like a sparse one, and an empty transaction index like one without entries.
+/// A partly rebuilt index looks like a valid sparse index, and an empty transaction index looks like a segment without
+/// aborts.
 #[test]
-fn a_stop_while_an_index_is_rebuilt_costs_no_aborted_transaction() {
+fn a_crash_during_an_index_rebuild_loses_no_aborted_transaction() {
     let (fs, mut log) = new_log();
     let mut p = Producer::new(7);
     put_in_transaction(&mut log, &mut p, "a", Some("1"));
@@ -94,7 +96,7 @@ fn a_stop_while_an_index_is_rebuilt_costs_no_aborted_transaction() {
             let stopped = Arc::new(fs.after_power_cut(Loss::Nothing));
             stopped.damage(&file(&format!("00000000000000000000.{damaged}")), |bytes| bytes.truncate(7));
             stopped.power_off_after(changes);
-            // The segment lies below the recovery point: nothing but its indexes tells that it needs a repair.
+            // The segment is below the recovery point, so only the state of its indexes can trigger a rebuild.
             let recovered = Log::open(stopped.clone(), &directory(), &opening(false, 3)).is_ok();
             for loss in losses() {
                 let left = Arc::new(stopped.after_power_cut(loss));
@@ -110,7 +112,7 @@ fn a_stop_while_an_index_is_rebuilt_costs_no_aborted_transaction() {
 }
 
 #[test]
-fn strangers_in_the_directory_are_left_alone_and_orphans_are_removed() {
+fn unrelated_files_are_ignored_and_orphaned_log_files_are_removed() {
     let (fs, mut log) = new_log();
     put(&mut log, "a", Some("1"));
     drop(log);
@@ -132,7 +134,7 @@ fn strangers_in_the_directory_are_left_alone_and_orphans_are_removed() {
 }
 
 #[test]
-fn a_swap_above_the_smallest_cleaned_file_is_dropped_with_it() {
+fn a_swap_file_above_the_lowest_cleaned_file_is_removed_with_it() {
     let (fs, mut log) = new_log();
     three_segments(&mut log);
     drop(log);
@@ -144,7 +146,7 @@ fn a_swap_above_the_smallest_cleaned_file_is_dropped_with_it() {
 }
 
 #[test]
-fn a_clean_stop_leaves_nothing_to_recover() {
+fn a_clean_shutdown_leaves_nothing_to_recover() {
     let (fs, mut log) = new_log();
     let mut p = Producer::new(7);
     put_in_transaction(&mut log, &mut p, "a", Some("1"));
@@ -159,12 +161,12 @@ fn a_clean_stop_leaves_nothing_to_recover() {
 }
 
 #[test]
-fn a_stop_within_a_recovery_that_cuts_leaves_no_gap() {
+fn a_crash_during_a_recovery_that_truncates_leaves_no_gap() {
     let (fs, mut log) = new_log();
     three_segments(&mut log);
     log.flush(log.end_offset()).expect("flushed");
     drop(log);
-    // The second record of the second segment is damaged.
+    // Corrupt the second record of the second segment.
     fs.damage(&file("00000000000000000002.log"), |bytes| *bytes.last_mut().expect("bytes") ^= 1);
     for changes in 0.. {
         let stopped = Arc::new(fs.after_power_cut(Loss::Nothing));

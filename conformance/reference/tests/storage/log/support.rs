@@ -1,4 +1,4 @@
-//! Logs in memory, and batches to put into them.
+//! Builds in-memory logs and batches for the tests.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -51,7 +51,7 @@ pub(crate) fn new_log() -> (Arc<MemoryFs>, Log) {
     (fs, log)
 }
 
-/// A producer and where it stands.
+/// A producer's id, epoch and next sequence number.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Producer {
     pub(crate) id: i64,
@@ -65,12 +65,12 @@ impl Producer {
     }
 }
 
-/// A batch as a client sends it: its offsets from 0.
+/// Encodes a batch as a client sends it, with base offset 0. The flag in `producer` makes it transactional.
 pub(crate) fn batch(producer: Option<(Producer, bool)>, records: &[(&str, Option<&str>)]) -> Vec<u8> {
     batch_at(0, producer, records)
 }
 
-/// A batch as a leader has it.
+/// Encodes a batch as a leader stores it, with base offset `base`.
 pub(crate) fn batch_at(base: i64, producer: Option<(Producer, bool)>, records: &[(&str, Option<&str>)]) -> Vec<u8> {
     let mut header = BatchHeader::plain(Offset(base));
     if let Some((producer, transactional)) = producer {
@@ -118,7 +118,7 @@ pub(crate) fn read(log: &Log, from: i64, isolation: Isolation) -> Handed {
     }
 }
 
-/// `offset key=value` for each record that a reader gets.
+/// Reads the log, and formats each record as `offset key=value`.
 pub(crate) fn texts(log: &Log, from: i64, isolation: Isolation) -> Vec<String> {
     read(log, from, isolation).records.iter().map(text).collect()
 }
@@ -130,7 +130,7 @@ pub(crate) fn text(record: &Record) -> String {
     format!("{} {}={}", record.offset, part(&record.key), part(&record.value))
 }
 
-/// All bytes of the log's files, segment after segment.
+/// The base offset and last offset of every batch in the log.
 pub(crate) fn all_batches(log: &Log) -> Vec<(i64, i64)> {
     let mut found = Vec::new();
     for segment in log.segments() {

@@ -1,4 +1,5 @@
-//! Whatever happens to a file: an error or a repair, never a panic, and no valid record before the damage is lost.
+//! Damages each file of a partition. The result must be an error or a repair, never a panic, and valid records before
+//! the damage must survive.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,7 +15,7 @@ use proptest::prelude::*;
 
 use super::support::{Driven, LOG_DIR, NOW, Producer, setup, text};
 
-/// A partition with every sort of file, stopped in or out of order.
+/// Builds a partition with every kind of file. It is shut down cleanly if `close` is true, and crashes otherwise.
 fn stopped(close: bool) -> Arc<MemoryFs> {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
     let mut p = Producer::new(7, One);
@@ -43,11 +44,12 @@ fn files(fs: &MemoryFs) -> Vec<PathBuf> {
         .collect()
 }
 
-/// Opens, reads, appends, cleans, reads again. The records, if all went well.
+/// Opens, reads, cleans, truncates and closes the partition. Returns the records of the first read, or `None` after an
+/// error.
 fn use_it(fs: &Arc<MemoryFs>) -> Option<Vec<String>> {
     let mut partition = Partition::open(fs.clone(), Path::new(LOG_DIR), setup(LogRules::kafka_4_4(), 100), NOW).ok()?;
     let read = |partition: &Partition| {
-        // From each offset, so that every index entry is used.
+        // Read from each offset, so that every index entry is used.
         let (start, end) = (partition.log().log_start().0, partition.log().end_offset().0);
         let mut lines = Vec::new();
         for from in start..end.min(start + 100) {
@@ -72,7 +74,7 @@ fn use_it(fs: &Arc<MemoryFs>) -> Option<Vec<String>> {
 }
 
 #[test]
-fn any_file_may_be_missing_or_empty() {
+fn a_missing_or_empty_file_causes_no_panic() {
     for close in [true, false] {
         let fs = stopped(close);
         let whole = use_it(&Arc::new(fs.after_power_cut(Loss::Nothing))).expect("whole");
@@ -92,7 +94,7 @@ fn any_file_may_be_missing_or_empty() {
 
 proptest! {
     #[test]
-    fn any_bit_may_be_flipped_and_any_file_cut(
+    fn a_flipped_bit_or_truncation_in_a_rebuildable_file_changes_no_record(
         close: bool,
         file in any::<prop::sample::Index>(),
         at in any::<prop::sample::Index>(),
@@ -112,8 +114,8 @@ proptest! {
         });
         let left = use_it(&fs);
         let name = path.display().to_string();
-        // The log file is what it is (its base offsets lie outside of the checksum), and the log's start is a number without
-        // a checksum. Everything else can be made anew.
+        // A log file cannot be rebuilt, and its CRCs do not cover base offsets. The log start offset checkpoint has no
+        // checksum. Every other file can be rebuilt.
         let is_truth = name.contains("log-start") || path.extension().is_some_and(|extension| extension == "log");
         if let Some(left) = left && !is_truth {
             prop_assert_eq!(&left, &whole, "{}", name);
@@ -121,7 +123,7 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_may_be_in_any_file(
+    fn arbitrary_bytes_in_any_file_cause_no_panic(
         file in any::<prop::sample::Index>(),
         bytes in prop::collection::vec(any::<u8>(), 0..200),
         close: bool,

@@ -1,4 +1,4 @@
-//! The same on the files of this machine.
+//! Runs a partition on the real file system.
 
 use std::path::Path;
 use std::sync::Arc;

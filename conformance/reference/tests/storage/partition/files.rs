@@ -1,5 +1,6 @@
-//! The files under a life: in memory, where a power cut loses what was not durable; or of this machine, where a process is
-//! killed between two file operations and loses nothing that it has written.
+//! The file systems for a [`Life`](super::life::Life). In memory, a crash is a power cut that can lose unsynced
+//! changes. On the real file system, a crash simulates killing the process between two file operations, which loses no
+//! completed write.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use tempfile::TempDir;
 
 use super::support::LOG_DIR;
 
-/// Where a life keeps its log.
+/// The file system that stores a test's log.
 #[derive(Debug)]
 pub(crate) enum Files {
     Memory(Arc<MemoryFs>),
@@ -28,7 +29,7 @@ impl Files {
         Self::Machine(Arc::default(), tempfile::tempdir().expect("a directory"))
     }
 
-    /// Empty ones of the same kind.
+    /// Creates an empty file system of the same kind.
     pub(crate) fn others(&self) -> Self {
         match self {
             Self::Memory(_) => Self::in_memory(),
@@ -50,7 +51,7 @@ impl Files {
         }
     }
 
-    /// Lets so many changes succeed, and nothing after them.
+    /// Makes every change fail after `changes` more have succeeded.
     pub(crate) fn stop_after(&self, changes: u64) {
         match self {
             Self::Memory(fs) => fs.power_off_after(changes),
@@ -65,7 +66,7 @@ impl Files {
         }
     }
 
-    /// What is there at the next start.
+    /// Restarts after a crash. `loss` applies only in memory.
     pub(crate) fn start_again(&mut self, loss: Loss) {
         match self {
             Self::Memory(fs) => *fs = Arc::new(fs.after_power_cut(loss)),
@@ -74,10 +75,10 @@ impl Files {
     }
 }
 
-/// The files of this machine, until the process is killed: every change after that fails without effect.
+/// The real file system with a simulated process kill, after which every change fails and has no effect.
 #[derive(Debug)]
 pub(crate) struct Killable {
-    /// How many changes still succeed.
+    /// The number of changes that will still succeed.
     left: AtomicU64,
 }
 
@@ -136,8 +137,8 @@ impl FileSystem for Killable {
         RealFs.remove(path)
     }
 
-    // A killed process leaves the page cache behind: nothing has to reach the disk for a test, and thousands of lives are
-    // slow enough without.
+    // Skip the real sync. The page cache survives a killed process, and syncing would slow down thousands of test
+    // cases.
     fn sync(&self, path: &Path) -> Result<(), FsError> {
         self.change("sync", path)
     }

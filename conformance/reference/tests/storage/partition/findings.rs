@@ -1,4 +1,5 @@
-//! N1, N2, N3, N5, N6, N8 of docs/compaction.md 5.3, each as it was seen on Kafka 4.4.0, and without it under the repair.
+//! Reproduces the bugs N1, N2, N3, N5, N6 and N8 of docs/compaction.md 5.3 as observed on Kafka 4.4.0, and checks their
+//! fixes.
 
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::log::Log;
@@ -16,7 +17,7 @@ use super::support::{Driven, Producer, config, record};
 const RULES: [LogRules; 2] = [LogRules::kafka_4_4(), LogRules::repaired()];
 
 #[test]
-fn n1_a_tombstone_above_what_is_mapped_starts_its_clock_while_the_value_is_readable() {
+fn n1_an_unmapped_tombstone_gets_its_horizon_while_the_old_value_is_readable() {
     for (rules, told) in RULES.into_iter().zip([false, true]) {
         let mut driven = Driven::new(rules, 1);
         driven.put("k", Some("v"));
@@ -57,7 +58,7 @@ fn n2(rules: LogRules, protocol: TransactionProtocol, config: LogConfig) -> Vec<
 }
 
 #[test]
-fn n2_a_stale_abort_entry_brings_a_deleted_key_back_for_good() {
+fn n2_a_stale_abort_entry_permanently_restores_a_deleted_key() {
     for protocol in [TransactionProtocol::One, TransactionProtocol::Two] {
         assert_eq!(n2(LogRules::kafka_4_4(), protocol, config()), ["0:k=v"], "{protocol:?}");
         let repaired = n2(LogRules::repaired(), protocol, config());
@@ -72,15 +73,16 @@ fn n2_needs_an_index_entry_between_the_marker_and_the_first_dirty_offset() {
     assert!(!left.contains(&"0:k=v".to_owned()), "{left:?}");
 }
 
-/// How the round after the first one ends early, with its first group swapped and F as it was.
+/// How the second round ends early. In both cases its first group is swapped in and the checkpoint is unchanged.
 #[derive(Debug, Clone, Copy)]
 enum Ending {
     CrashBeforeTheCheckpoint,
     AbortInTheSecondGroup,
 }
 
-/// An aborted transaction of P, whose emptied data batch is kept because it is P's last (protocol 1), and its index entry with
-/// it. Then a round that swaps and does not get to its checkpoint: F lies inside of a segment that holds the entry.
+/// Producer `p` aborts a transaction. Under protocol 1, its emptied data batch stays as the producer's last, and so
+/// does the transaction index entry. A later round swaps segments but does not write its checkpoint, so the first dirty
+/// offset ends up inside a segment that has this entry.
 fn n2_without_a_full_map(rules: LogRules, protocol: TransactionProtocol, ending: Ending) -> Vec<String> {
     let mut driven = Driven::new(rules, 1000);
     driven.partition.set_config(LogConfig { segment_bytes: 1000, ..config() });
@@ -122,7 +124,7 @@ fn n2_without_a_full_map(rules: LogRules, protocol: TransactionProtocol, ending:
     driven.committed().into_iter().filter(|line| line.contains(":k=")).collect()
 }
 
-/// Found by the random walks, without a map that ever fills: it is N2 whenever a round swaps without its checkpoint.
+/// N2 also occurs with an offset map that never fills up, if a round swaps segments but does not write its checkpoint.
 #[test]
 fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
     for ending in [Ending::CrashBeforeTheCheckpoint, Ending::AbortInTheSecondGroup] {
@@ -135,9 +137,9 @@ fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
     }
 }
 
-/// The horizon counts from the start of the round, and the value is readable until its group is swapped.
+/// The delete horizon counts from the start of the round, but the old value stays readable until its group is swapped.
 #[test]
-fn n3_a_long_round_takes_its_length_from_the_reader() {
+fn n3_a_slow_round_shortens_the_time_that_a_consumer_has_to_see_a_tombstone() {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
     driven.put("k", Some("v"));
     driven.put("k", None);
@@ -146,7 +148,7 @@ fn n3_a_long_round_takes_its_length_from_the_reader() {
     let mut seen = Vec::new();
     let mut hook = |log: &mut Log, progress: Progress| {
         if matches!(progress, Progress::RecopyChunk(..)) {
-            // The clock is at 5099 by now: the caller's, not the round's.
+            // This read stands for a consumer at time 5099. The round still uses its start time of 5000.
             seen = log.read(Offset(0), usize::MAX, Uncommitted)?.batches;
         }
         Ok(())
@@ -163,7 +165,7 @@ fn n3_a_long_round_takes_its_length_from_the_reader() {
 }
 
 #[test]
-fn n5_the_epoch_of_an_emptied_marker_is_lost_to_a_replay() {
+fn n5_a_replay_loses_the_producer_epoch_of_an_emptied_marker() {
     for (rules, fenced) in RULES.into_iter().zip([false, true]) {
         let mut driven = Driven::new(rules, 10);
         let mut p = Producer { epoch: 3, ..Producer::new(7, TransactionProtocol::Two) };
@@ -213,8 +215,8 @@ fn n6_a_client_sends_a_tombstone_that_has_expired_already() {
 }
 
 #[test]
-fn n8_what_is_written_below_the_checkpoint_after_a_truncation_is_never_mapped() {
-    // The repair of N8 alone: that of N3 would stamp the tombstone one round later.
+fn n8_records_appended_below_the_checkpoint_after_a_truncation_are_never_mapped() {
+    // Enable only the fix for N8. The fix for N3 would stamp the tombstone one round later.
     let kafka = LogRules::kafka_4_4();
     let clamped = Rules { checkpoint_clamp: CheckpointClamp::Always, ..kafka.cleaner };
     for (rules, back) in [(kafka, true), (LogRules { cleaner: clamped, ..kafka }, false)] {

@@ -1,13 +1,14 @@
-//! A life of a partition: its steps, each of which is taken on files and then held against an oracle that forgets nothing
-//! (docs/compaction.md 7.1, 7.2).
+//! Runs a *life*: a sequence of operations on a partition. After each operation, the log is checked against an
+//! [`Oracle`], which has the full history of appended records. The properties are defined in docs/compaction.md 7.1 and
+//! 7.2.
 //!
-//! | What | Where |
+//! | Properties | Checked by |
 //! | --- | --- |
-//! | S1, S2, S4, S5, S7 to S11, S14, S17 | [`Oracle::check`], after every step |
-//! | S6, S13, L3 | [`Oracle::check_round`], after every whole round |
-//! | S12, S15, S18, L5, and S3 by a consumer that lags | [`promises`](super::promises) |
-//! | S16 | `Op::ReplayProducers` |
-//! | L1, L2, L4 | [`Life::end`] |
+//! | the log's contents are valid (S1, S2, S4, S5, S7 to S11, S14, S17) | [`Oracle::check`], after every step |
+//! | a round cleans its range (S6, S13, L3) | [`Oracle::check_round`], after every complete round |
+//! | rounds and lagging consumers behave correctly (S3, S12, S15, S18, L5) | [`promises`](super::promises) |
+//! | a replay restores producers' sequences (S16) | `Op::ReplayProducers` |
+//! | obsolete records are eventually removed (L1, L2, L4) | [`Life::end`] |
 
 use fencepost_reference::storage::batch_builder::BatchHeader;
 use fencepost_reference::storage::cleaner::{CleaningHook, NoHook};
@@ -52,7 +53,7 @@ pub(crate) enum Op {
     Clean {
         map: usize,
     },
-    /// The same, after everything was made cleanable.
+    /// Rolls the log and advances the high watermark, so that everything is cleanable, and then runs a round.
     RollAndClean {
         map: usize,
     },
@@ -63,12 +64,12 @@ pub(crate) enum Op {
         map: usize,
         at: u32,
     },
-    /// The same, while the high watermark is behind: these records are not replicated yet.
+    /// Appends records without advancing the high watermark, and then runs a round.
     CleanBehind {
         keys: Vec<(u8, bool)>,
         map: usize,
     },
-    /// The same, then the checkpoint is lost, and a round has everything to map once more (S18).
+    /// Rolls and cleans, deletes the checkpoint, and cleans again. The second round must change nothing (S18).
     CleanTwice {
         map: usize,
     },
@@ -76,7 +77,7 @@ pub(crate) enum Op {
     ConsumerReads {
         bytes: usize,
     },
-    /// A start without the snapshots of producers (S16).
+    /// Restarts without producer snapshots. The replay must restore each producer's last sequence (S16).
     ReplayProducers,
     Expire,
     Checkpoint,
@@ -84,7 +85,7 @@ pub(crate) enum Op {
     Stop {
         loss: Loss,
     },
-    /// The power goes off during the next operation.
+    /// Cuts the power after `after` more file changes.
     PowerOff {
         after: u64,
         loss: Loss,
@@ -102,13 +103,13 @@ impl Op {
         )
     }
 
-    /// Whether a round may swap a group and leave F where it was.
+    /// True if this operation can make a round swap a group without writing its checkpoint.
     pub(crate) fn may_end_a_round_early(&self) -> bool {
         matches!(self, Self::CleanWithoutCheckpoint { .. } | Self::CleanAborted { .. } | Self::PowerOff { .. })
     }
 }
 
-/// How a life is run.
+/// The rules, transaction protocol and offset map size for a life.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Mode {
     pub(crate) rules: LogRules,
@@ -127,15 +128,16 @@ pub(crate) struct Life {
     values: u32,
     now: Millis,
     pub(crate) power_off: Option<Loss>,
-    /// E of the round that was just run.
+    /// The offset up to which the latest operation's round cleaned, if it completed one.
     cleaned_to: Option<Offset>,
     consumer: Option<Consumer>,
-    /// What was done, to do it once more without the crash (S15).
+    /// The operations so far, for repeating them without the crash (S15).
     past: Vec<Op>,
-    /// Where among it a stop was ordered since the last start, and where before that one.
+    /// The indices in `past` of the `PowerOff` operations since the last restart. `carried_out` has those of the run
+    /// before it.
     orders: Vec<usize>,
     carried_out: Vec<usize>,
-    /// Whether this life is such a repetition.
+    /// True if this life repeats another one without its crash.
     repeats: bool,
 }
 
@@ -170,7 +172,7 @@ impl Life {
         }
     }
 
-    /// The files, of a life in memory.
+    /// The in-memory file system. Panics if the life uses real files.
     pub(crate) fn memory(&self) -> &MemoryFs {
         match &self.files {
             Files::Memory(fs) => fs,
@@ -178,7 +180,7 @@ impl Life {
         }
     }
 
-    /// Opens what is on the disk after a loss.
+    /// Crashes with this loss, and reopens the partition.
     fn reopen(&mut self, loss: Loss) -> Result<(), String> {
         let durable = self.partition.take().map_or(Offset(0), |partition| partition.log().recovery_point());
         self.files.start_again(loss);
@@ -199,7 +201,7 @@ impl Life {
         self.settle()
     }
 
-    /// Everything is durable and replicated: the high watermark is the end.
+    /// Flushes the log, advances the high watermark to the log end offset, and checks the properties.
     fn settle(&mut self) -> Result<(), String> {
         let Some(partition) = &mut self.partition else { return Ok(()) };
         partition.flush().map_err(|e| e.to_string())?;
@@ -261,7 +263,7 @@ impl Life {
         }
     }
 
-    /// What the log would be if nothing had stopped the last operation.
+    /// Returns the batches that the log would have if `op` had not crashed.
     fn without_the_crash(&self, op: &Op) -> Result<Vec<Vec<u8>>, String> {
         let mut other = Self { repeats: true, ..Self::on(self.mode, self.files.others()) };
         for (_, past) in self.past.iter().enumerate().filter(|(at, _)| !self.carried_out.contains(at)) {
@@ -279,7 +281,7 @@ impl Life {
         Ok(segments.into_iter().flat_map(|segment| segment.batches).map(|batch| batch.bytes).collect())
     }
 
-    /// S16: a start that has no snapshot learns the sequences from the log.
+    /// Checks that a restart without snapshots restores each producer's last sequence from the log (S16).
     fn replay_producers(&mut self) -> Result<(), String> {
         let sequences = |life: &Self| {
             let producers = life.partition.iter().flat_map(|partition| partition.log().producers().producers());
@@ -307,8 +309,8 @@ impl Life {
         }
     }
 
-    /// Ends all transactions and cleans for longer than anything may wait, then without producers. What is left is the newest
-    /// value of each key with its transaction's marker, and nothing of what is deleted (L1, L2, L4).
+    /// Aborts all open transactions, and cleans until every retention period has passed and all producers have expired.
+    /// Only each undeleted key's newest value and that value's marker may remain (L1, L2, L4).
     pub(crate) fn end(mut self) -> Result<(), String> {
         self.reopen(Loss::Nothing)?;
         for producer in 0..2 {
@@ -317,7 +319,7 @@ impl Life {
             }
         }
         for round in 0..9 {
-            // Headers and emptied markers wait for their producers.
+            // Empty batches and emptied markers stay until their producers expire.
             if round == 4 {
                 self.run(&Op::Clock { add: 1 + self.setup.config.producer_id_expiration_ms.0 })?;
                 self.run(&Op::Expire)?;
@@ -354,7 +356,7 @@ impl Life {
                 let of = usize::from(*producer);
                 let (key, value) = (format!("k{key}"), (!tombstone).then(|| self.values.to_string()));
                 let id = ProducerId(i64::from(*producer));
-                // A producer goes on where the partition has it, as it would after an error.
+                // Continue from the partition's last sequence, as a producer would after an error.
                 let known = partition.log().producers().producers().get(&id);
                 let last = known.filter(|entry| entry.epoch.0 == self.epochs[of]).map(|entry| entry.last_sequence().0);
                 self.sequences[of] = last.map_or(0, |last| last + 1);
@@ -372,7 +374,7 @@ impl Life {
             Op::End { producer, commit } => {
                 let (of, id) = (usize::from(*producer), i64::from(*producer));
                 if !self.oracle.is_open(id) && *commit {
-                    // Half of the markers without data, to have some.
+                    // Skip commits of empty transactions. The aborts still provide markers without data.
                     return Ok(());
                 }
                 if self.mode.protocol == TransactionProtocol::Two {
@@ -441,7 +443,7 @@ impl Life {
                 let fs = self.files.shared();
                 remove_if_exists(&*fs, &self.files.log_dir().join("cleaner-offset-checkpoint"))?;
                 fs.sync_dir(&self.files.log_dir())?;
-                // Later, so that a horizon that is counted anew is another one.
+                // Advance the clock, so that a wrongly recomputed horizon differs from the old one.
                 self.now = Millis(self.now.0 + 1);
                 partition.set_clock(self.now)?;
                 round(&self.oracle, partition, &mut NoHook, RoundEnd::Checkpointed)?;
@@ -475,7 +477,8 @@ impl Life {
     }
 }
 
-/// A round, held to its bound (S12) and to its progress (L5). E, if it was a whole one.
+/// Runs a round, and checks that it respects its upper bound (S12) and makes progress (L5). Returns the next first
+/// dirty offset if the round completed.
 fn round(
     oracle: &Oracle,
     partition: &mut Partition,
@@ -490,12 +493,12 @@ fn round(
     Ok(cleaned_to)
 }
 
-/// A promise that was broken, as the error that ends an operation.
+/// Converts a property violation into an error that ends the operation.
 fn breach(kept: Result<(), String>) -> Result<(), LogError> {
     kept.map_err(|fault| LogError::Corrupt { file: "promise".into(), position: 0, fault })
 }
 
-/// E of a whole round. One may be aborted or lose its power, and nothing else.
+/// Returns a completed round's next first dirty offset, `None` for an aborted round, or the round's error.
 fn finished(round: &Round) -> Result<Option<Offset>, LogError> {
     match &round.outcome {
         Err(RoundError::Storage(LogError::CleaningAborted)) => Ok(None),
@@ -505,12 +508,12 @@ fn finished(round: &Round) -> Result<Option<Offset>, LogError> {
     }
 }
 
-/// A whole life.
+/// Runs a whole life in memory, including its final checks.
 pub(crate) fn live(mode: Mode, ops: &[Op]) -> Result<(), String> {
     live_on(mode, Files::in_memory(), ops)
 }
 
-/// The same, on these files.
+/// Runs a whole life on `files`, including its final checks.
 pub(crate) fn live_on(mode: Mode, files: Files, ops: &[Op]) -> Result<(), String> {
     let mut life = Life::on(mode, files);
     for (step, op) in ops.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The lives of tombstones and markers (docs/compaction.md 2.6, 3.2, 3.4), pass by pass.
+//! Follows tombstones and markers from round to round until they are removed (docs/compaction.md 2.6, 3.2, 3.4).
 
 use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::Millis;
@@ -8,7 +8,7 @@ use fencepost_reference::storage::rules::Rules;
 use super::support::{Driven, Producer};
 
 #[test]
-fn a_tombstone_is_stamped_in_its_first_pass_and_goes_in_the_first_one_at_its_horizon() {
+fn a_tombstone_is_stamped_by_its_first_round_and_removed_at_its_horizon() {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
     driven.put("k", Some("v"));
     driven.put("k", None);
@@ -26,7 +26,7 @@ fn a_tombstone_is_stamped_in_its_first_pass_and_goes_in_the_first_one_at_its_hor
 }
 
 #[test]
-fn with_no_retention_at_all_a_tombstone_still_outlives_the_pass_that_stamps_it() {
+fn a_tombstone_survives_the_round_that_stamps_it_even_with_zero_retention() {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
     let mut config = super::support::config();
     config.delete_retention_ms = Some(Millis(0));
@@ -38,7 +38,7 @@ fn with_no_retention_at_all_a_tombstone_still_outlives_the_pass_that_stamps_it()
 }
 
 #[test]
-fn the_topics_retention_wins_over_the_brokers() {
+fn the_topic_retention_overrides_the_broker_retention() {
     for (topic, horizon) in [(Some(Millis(7)), 5007), (None, 5030)] {
         let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
         let mut config = super::support::config();
@@ -51,7 +51,8 @@ fn the_topics_retention_wins_over_the_brokers() {
     }
 }
 
-/// Three passes after the data have become removable (3.2), then the empty header that keeps the producer (3.4).
+/// One round removes the data, the next stamps the marker, and a round at the horizon removes it (docs/compaction.md
+/// 3.2).
 #[test]
 fn a_marker_outlives_the_data_of_its_transaction() {
     for commit in [true, false] {
@@ -60,7 +61,7 @@ fn a_marker_outlives_the_data_of_its_transaction() {
         driven.put_as(&mut p, "k", Some("1")).expect("appended");
         driven.end(&mut p, commit);
         driven.put("k", Some("2"));
-        // Another transaction of the producer, so that nothing of the first one is its last.
+        // A second transaction keeps the first one's batches from being retained as the producer's last.
         driven.put_as(&mut p, "other", Some("1")).expect("appended");
         driven.end(&mut p, true);
         driven.clean_all();
@@ -86,7 +87,7 @@ fn a_marker_outlives_the_data_of_its_transaction() {
 }
 
 #[test]
-fn what_is_retained_of_a_producer_is_its_last_data_with_protocol_1_and_its_marker_with_protocol_2() {
+fn a_producer_keeps_its_last_data_batch_under_protocol_1_and_its_marker_under_protocol_2() {
     for (protocol, left) in [(One, "0-0 empty"), (Two, "1-1 empty marker")] {
         let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
         let mut p = Producer::new(7, protocol);
@@ -113,7 +114,7 @@ fn what_is_retained_of_a_producer_is_its_last_data_with_protocol_1_and_its_marke
 }
 
 #[test]
-fn aborted_data_go_at_once_and_nothing_of_a_later_transaction_with_them() {
+fn aborted_data_is_removed_at_once_without_affecting_a_later_transaction() {
     for protocol in [One, Two] {
         let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
         let mut p = Producer::new(7, protocol);
@@ -127,9 +128,9 @@ fn aborted_data_go_at_once_and_nothing_of_a_later_transaction_with_them() {
     }
 }
 
-/// The rule before KIP-534 by the times of files (docs/compaction.md 4.2).
+/// Before KIP-534, expiry by modification time kept tombstones forever in a small log (docs/compaction.md 4.2).
 #[test]
-fn kafka_8522_by_the_times_of_files_a_tombstone_in_a_small_log_never_goes() {
+fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forever() {
     for (rules, stays) in [(before_kip_534(), true), (LogRules::kafka_4_4(), false)] {
         let mut driven = Driven::new(rules, 10);
         driven.put("k", None);
@@ -144,9 +145,10 @@ fn kafka_8522_by_the_times_of_files_a_tombstone_in_a_small_log_never_goes() {
     }
 }
 
-/// The same rule in the other direction (docs/compaction.md 4.3), with hours for milliseconds.
+/// Before KIP-534, expiry by modification time could also remove tombstones too early (docs/compaction.md 4.3). In this
+/// test, 100 ms stand for one hour.
 #[test]
-fn kafka_4545_by_the_times_of_files_a_tombstone_goes_before_its_reader_has_had_time() {
+fn kafka_4545_expiry_by_modification_time_removes_a_tombstone_before_a_consumer_sees_it() {
     for (rules, told) in [(before_kip_534(), false), (LogRules::kafka_4_4(), true)] {
         let mut driven = Driven::new(rules, 10);
         let hour = |hour: i64| 5000 + 100 * hour;

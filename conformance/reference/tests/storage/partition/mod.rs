@@ -1,5 +1,5 @@
-//! A partition on disk, driven operation by operation: rounds, what readers get, what is left of a marker, and each finding
-//! of docs/compaction.md 5.3 under Kafka's rule and under its repair.
+//! Tests of a whole partition, one operation at a time: cleaning rounds, consumer reads and marker removal. They also
+//! reproduce the bugs in docs/compaction.md 5.3, and check their fixes.
 
 mod damage;
 mod disk;

@@ -1,7 +1,8 @@
-//! A log that forgets nothing: what was appended, and what follows from it for the log that is cleaned.
+//! A test oracle that keeps every appended record, and derives from them what the cleaned log must contain.
 //!
-//! It holds for whatever the cleaner, a stop or a loss did in between (docs/compaction.md 7.1): S1 and S2 as the state that a
-//! reader computes, S4 to S11, S13, S14, S17; and L1 to L4.
+//! Its checks must pass after any sequence of rounds and crashes. They cover the properties S1, S2, S4 to S11, S13,
+//! S14, S17 and L1 to L4 of docs/compaction.md 7.1 and 7.2. The key-value state that a consumer computes is used to
+//! check that no value is lost (S1) and no deleted key returns (S2).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::partition::{DumpedBatch, Partition};
 use fencepost_reference::storage::record::Record;
 
-/// One record that was appended; its place in the history is its offset.
+/// An appended record. Its index in the history is its offset.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Event {
     Data { producer: Option<i64>, key: String, value: Option<String> },
@@ -25,16 +26,16 @@ enum Fate {
     Open,
 }
 
-/// See the module.
+/// The full history of a partition, against which its log is checked.
 #[derive(Debug, Default)]
 pub(crate) struct Oracle {
     pub(crate) history: Vec<Event>,
-    /// The horizon that each batch was seen with.
+    /// The last observed delete horizon of each batch, by base offset.
     horizons: BTreeMap<Offset, Millis>,
 }
 
 impl Oracle {
-    /// The records of this offset and above are lost, or were never written.
+    /// Truncates the history to `end`, because later records were lost or never written.
     pub(crate) fn cut(&mut self, end: Offset) {
         self.history.truncate(usize::try_from(end.0).expect("an offset"));
     }
@@ -47,7 +48,7 @@ impl Oracle {
         }) == Some(true)
     }
 
-    /// The offset and the verdict of the marker that ends the transaction with this record.
+    /// Finds the marker for the record at `offset`. Returns the marker's offset, and true if it is a COMMIT.
     fn marker_of(&self, offset: usize) -> Option<(usize, bool)> {
         let Some(Event::Data { producer: Some(producer), .. }) = self.history.get(offset) else { return None };
         self.history.iter().enumerate().skip(offset).find_map(|(at, event)| match event {
@@ -77,12 +78,12 @@ impl Oracle {
         }
     }
 
-    /// The last stable offset, if the high watermark is not below it.
+    /// The last stable offset, assuming that the high watermark is not below it.
     pub(crate) fn last_stable(&self) -> Offset {
         Offset(i64::try_from(self.first_open()).unwrap_or(i64::MAX))
     }
 
-    /// The keys that are deleted, each with the offset of the tombstone.
+    /// The deleted keys, each with its tombstone's offset.
     pub(crate) fn deleted(&self) -> impl Iterator<Item = (&str, usize)> {
         let newest = self.newest().into_iter();
         newest.filter(|(_, (_, value))| value.is_none()).map(|(key, (offset, _))| (key, offset))
@@ -105,7 +106,7 @@ impl Oracle {
         newest
     }
 
-    /// Holds the partition against the history. Its high watermark is its end.
+    /// Checks the partition against the history. Its high watermark must be at the log end offset.
     pub(crate) fn check(&mut self, partition: &Partition) -> Result<(), String> {
         let end = usize::try_from(partition.log().end_offset().0).map_err(|e| e.to_string())?;
         ensure(end == self.history.len(), || format!("the log ends at {end}, the history at {}", self.history.len()))?;
@@ -138,15 +139,15 @@ impl Oracle {
             });
             ensure(!aborted || known, || format!("S9: aborted data at {} without an index entry", batch.first))?;
         }
-        // S17: who copies the log batch by batch gets as far as it goes.
+        // A replica that copies the batches must reach the log end offset (S17).
         ensure(next == partition.log().end_offset(), || format!("S17: the batches end at {next}, the log at {end}"))?;
         self.check_prefix(&batches)?;
         self.check_tombstones(&batches, partition.now())?;
         self.check_reader(partition)
     }
 
-    /// After a round to E: S13, each key has at most one committed record below E; and S6, no horizon that the round gave
-    /// stands at or above it. `before` is what the log was.
+    /// Checks a completed round. Below `cleaned_to`, each key has at most one committed record (S13) and no aborted
+    /// record remains (L3). No batch at or above it was stamped (S6). `before` has the horizons from before the round.
     pub(crate) fn check_round(
         &self,
         partition: &Partition,
@@ -178,13 +179,13 @@ impl Oracle {
         Ok(())
     }
 
-    /// The horizons that the batches were last seen with.
+    /// The last observed delete horizon of each batch, by base offset.
     pub(crate) fn horizons(&self) -> BTreeMap<Offset, Millis> {
         self.horizons.clone()
     }
 
-    /// S14: when a stamped batch is there for the first time, everything below it was cleaned with the same map or a later
-    /// one, so that each key has one committed record up to there.
+    /// Checks that the log below a newly stamped batch is already clean, with at most one committed record per key
+    /// (S14).
     fn check_prefix(&self, batches: &[&DumpedBatch]) -> Result<(), String> {
         let is_new = |batch: &&&DumpedBatch| {
             !batch.control && batch.delete_horizon.is_some() && !self.horizons.contains_key(&batch.first)
@@ -201,12 +202,12 @@ impl Oracle {
         Ok(())
     }
 
-    /// L1, L2, L4: what is left when nothing may wait any longer.
+    /// Checks that only the newest values and their markers remain once all retention periods have passed (L1, L2, L4).
     pub(crate) fn check_rest(&self, partition: &Partition) -> Result<(), String> {
         let newest = self.newest();
         let values: BTreeSet<_> =
             newest.values().filter(|(_, value)| value.is_some()).map(|(offset, _)| *offset).collect();
-        // A marker stays as long as data of its transaction do.
+        // A marker stays as long as its transaction has data.
         let markers = values.iter().filter_map(|offset| self.marker_of(*offset)).map(|(marker, _)| marker);
         let expected: BTreeSet<_> = values.iter().copied().chain(markers).collect();
         let segments = partition.dump().map_err(|e| e.to_string())?;

@@ -1,5 +1,5 @@
-//! What a life is held to beside what its log must be at any moment: the bound of a round, what a crash may leave of one, what
-//! a round does that has nothing to do, and what a consumer that lags may rely on (docs/compaction.md 6.4, 7.1, 7.2).
+//! The properties that compare a log over time: a round's bound and progress, the result of a crash during a round,
+//! idle rounds, and the guarantee for a lagging consumer (docs/compaction.md 6.4, 7.1, 7.2).
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,14 @@ use fencepost_reference::storage::partition::{DumpedBatch, DumpedSegment, Partit
 
 use super::oracle::Oracle;
 
-/// `delete.retention.ms` of every life.
+/// The `delete.retention.ms` that these tests use.
 const RETENTION: i64 = 100;
 
 fn batches(log: &[DumpedSegment]) -> impl Iterator<Item = &DumpedBatch> {
     log.iter().flat_map(|segment| &segment.batches)
 }
 
-/// S12: the bound of a round is at most the last stable offset, and nothing at the bound or above is touched.
+/// Checks that the round's bound is at most the last stable offset, and that nothing at or above it changed (S12).
 pub(crate) fn s12(
     before: &[DumpedSegment],
     after: &[DumpedSegment],
@@ -32,7 +32,7 @@ pub(crate) fn s12(
     if above(before) == above(after) { Ok(()) } else { Err(format!("S12: the log at {bound} or above has changed")) }
 }
 
-/// L5: a round moves F, or reaches its bound.
+/// Checks that the round advanced the first dirty offset or reached its bound (L5).
 pub(crate) fn l5(round: &Round, cleaned_to: Offset) -> Result<(), String> {
     let chosen = &round.chosen;
     if cleaned_to > chosen.first_dirty || cleaned_to == chosen.upper_bound {
@@ -41,8 +41,9 @@ pub(crate) fn l5(round: &Round, cleaned_to: Offset) -> Result<(), String> {
     Err(format!("L5: a round from {} to {} ends at {cleaned_to}", chosen.first_dirty, chosen.upper_bound))
 }
 
-/// S15: after a crash in a round the log is what the whole round makes of it up to some offset, and from there on what it
-/// was: each group is the old one, or the new one, or the new one and a suffix of the old segments.
+/// Checks the log after a crash during a round (S15). It must equal the complete round's result (`whole`) below some
+/// offset, and the log from `before` at and above it. Each group is then the old segments, the new one, or the new one
+/// plus a suffix of the old ones.
 pub(crate) fn s15(before: &[Vec<u8>], crashed: &[Vec<u8>], whole: &[Vec<u8>]) -> Result<(), String> {
     let offset = |batch: &[u8]| batch.first_chunk().map_or(0, |bytes| i64::from_be_bytes(*bytes));
     let ends = before.iter().chain(whole).map(|batch| offset(batch)).chain([i64::MAX]);
@@ -70,8 +71,8 @@ pub(crate) fn without_forgotten_markers(partition: &Partition) -> Result<Vec<Dum
     Ok(segments)
 }
 
-/// S18: a round that has nothing new to map, before any horizon, changes nothing; but what the round before had still to see
-/// clean or without data is stamped by now.
+/// Checks that a round changes nothing if there is nothing new to map and no horizon has expired (S18). It may still
+/// stamp a tombstone that has just become clean, or a marker that has just lost its data.
 pub(crate) fn s18(before: &[DumpedSegment], after: &[DumpedSegment], now: Millis) -> Result<(), String> {
     if batches(before).any(|batch| batch.delete_horizon.is_some_and(|horizon| horizon <= now)) {
         return Ok(());
@@ -85,11 +86,11 @@ pub(crate) fn s18(before: &[DumpedSegment], after: &[DumpedSegment], now: Millis
     if same { Ok(()) } else { Err(format!("S18: {old:?} became {new:?}")) }
 }
 
-/// A consumer that reads what is committed, a little at a time.
+/// A `read_committed` consumer that reads in small steps.
 #[derive(Debug, Default)]
 pub(crate) struct Consumer {
     position: i64,
-    /// What it read last of each key, and when.
+    /// The last record that it read for each key, and the time of that read.
     seen: BTreeMap<String, Seen>,
 }
 
@@ -105,8 +106,9 @@ impl Consumer {
         Offset(self.position)
     }
 
-    /// One fetch. S3: who passes a deletion less than `delete.retention.ms` after it has read the value sees it, or something
-    /// newer. (Rounds take no time here.)
+    /// Fetches once, and checks the consumer's guarantee (S3). If it reaches a tombstone's offset within
+    /// `delete.retention.ms` of reading the old value, it must see the tombstone or a newer record. Rounds take no time
+    /// in these tests.
     pub(crate) fn read(
         &mut self,
         partition: &Partition,

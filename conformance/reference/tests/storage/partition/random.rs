@@ -1,8 +1,9 @@
-//! Random lives of a partition: appends, transactions, rounds that end well, are aborted or lose their checkpoint, stops with
-//! and without loss in the middle of anything. After each step the log is held against an oracle that forgets nothing.
+//! Random operations on a partition: appends, transactions, rounds that complete, abort or lose their checkpoint, and
+//! crashes at any point. After each step, the log is checked against the full history of appended records.
 //!
-//! Under Kafka's rules the offset map is ample, since a small one leads to N1 and N2, and under protocol 1 each round gets to
-//! its checkpoint, since N2 arises without that too; under the repairs anything goes.
+//! Under Kafka's rules, the tests avoid known bugs. The offset map is large, because a small one causes N1 and N2.
+//! Under transaction protocol 1, every round writes its checkpoint, because a lost one also causes N2. The fixed
+//! variant has no such restrictions.
 
 use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::Loss;
@@ -67,9 +68,10 @@ proptest! {
         holds_for_kafka(&live(mode, &ops))?;
     }
 
-    /// Under protocol 1 they do not if a round swaps and loses its checkpoint: see N2 in `findings`.
+    /// Rounds must complete here. Under protocol 1, a round that swaps segments but loses its checkpoint causes N2 (see
+    /// `findings`).
     #[test]
-    fn kafkas_rules_hold_with_an_ample_map_if_every_round_ends_well(
+    fn kafkas_rules_hold_with_an_ample_map_if_every_round_completes(
         ops in prop::collection::vec(op().prop_filter("ends early", |op| !op.may_end_a_round_early()), 1..60),
         protocol in protocol(),
     ) {
@@ -78,7 +80,7 @@ proptest! {
     }
 
     #[test]
-    fn the_repaired_rules_hold_with_a_small_map(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
+    fn the_fixed_variant_holds_with_a_small_map(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
         let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
         prop_assert_eq!(live(mode, &ops), Ok(()));
     }
@@ -88,19 +90,19 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
 
     #[test]
-    fn the_repaired_rules_hold_on_files_of_this_machine(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
+    fn the_fixed_variant_holds_on_real_files(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
         let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
         prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
     }
 
     #[test]
-    fn kafkas_rules_hold_on_files_of_this_machine(ops in prop::collection::vec(op(), 1..60)) {
+    fn kafkas_rules_hold_on_real_files(ops in prop::collection::vec(op(), 1..60)) {
         let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
         holds_for_kafka(&live_on(mode, Files::of_this_machine(), &ops))?;
     }
 }
 
-/// What the first of many lives breaks, if one does.
+/// Runs up to `cases` random lives, and returns the first property violation.
 fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> {
     let config = ProptestConfig { cases, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
@@ -115,9 +117,9 @@ fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> 
     breach.into_inner()
 }
 
-/// The walks and the oracle are worth nothing unless they find what is known to be wrong.
+/// The random tests are useful only if they can find the known bugs.
 #[test]
-fn n1_and_n2_are_found_by_walking_with_a_small_map() {
+fn random_operations_with_a_small_map_find_n1_and_n2() {
     let n1 = first_breach(LogRules::kafka_4_4(), false, 2000).expect("N1 is found");
     assert!(n1.contains("S6"), "{n1}");
     let mut without_n1 = LogRules::kafka_4_4();
@@ -126,7 +128,7 @@ fn n1_and_n2_are_found_by_walking_with_a_small_map() {
     assert!(n2.contains("S13") || n2.contains("S1, S2"), "{n2}");
 }
 
-/// Whether one of so many lives breaks this property, be it the first that it breaks or not.
+/// True if any of 400 random lives violates `property`. A life continues after violating another property.
 fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
@@ -140,14 +142,15 @@ fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
 }
 
 #[test]
-fn every_property_of_a_life_is_broken_by_some_slip_or_finding() {
+fn some_mutant_or_known_bug_violates_each_of_these_properties() {
     let slip = |mutation| LogRules { cleaner: Rules::repaired().with(mutation), ..LogRules::repaired() };
     let files = LogRules { cleaner: Rules::kafka_3_0(), ..LogRules::kafka_4_4() };
     for (rules, ample_map, property) in [
         (slip(Mutation::CleansAboveHighWatermark), false, "S12:"),
         (LogRules::kafka_4_4(), false, "S14:"),
         (slip(Mutation::LastDataOfProducerDropped), false, "S16:"),
-        // What is clean by a lost checkpoint is not stamped anew under the repair of N3.
+        // Use Kafka's rules. After a lost checkpoint nothing counts as clean, so the fix for N3 would prevent
+        // restamping.
         (
             LogRules { cleaner: Rules::kafka_4_4().with(Mutation::HorizonRenewed), ..LogRules::kafka_4_4() },
             true,
@@ -161,9 +164,9 @@ fn every_property_of_a_life_is_broken_by_some_slip_or_finding() {
     }
 }
 
-/// N1, as a consumer meets it: it reads the value, and the value and its deletion are gone together.
+/// N1 as a consumer sees it: it reads a value, and one round then removes both the value and its tombstone.
 #[test]
-fn a_consumer_that_lags_misses_a_deletion_under_kafkas_rules_alone() {
+fn a_lagging_consumer_misses_a_deletion_only_under_kafkas_rules() {
     let put = |key, tombstone| Op::Put { key, tombstone };
     let life = [
         put(0, false),
@@ -223,14 +226,14 @@ fn an_idle_round_may_remove_the_emptied_marker_of_a_forgotten_epoch() {
     assert_eq!(live(mode, &life), Ok(()));
 }
 
-/// KAFKA-17076: the tombstone at the end goes, and nothing is left that tells how long the log was.
+/// When the last record is an expired tombstone, removing its batch loses the log end offset (KAFKA-17076).
 #[test]
-fn the_end_of_the_log_is_lost_with_its_last_batch_if_no_header_stays() {
+fn the_log_end_offset_is_lost_if_the_last_batch_leaves_no_header() {
     let life = [
         Op::Put { key: 0, tombstone: true },
         Op::RollAndClean { map: 1 },
         Op::Clock { add: 100 },
-        // There is nothing to do but for a round whose checkpoint was lost.
+        // Nothing is dirty, so only a lost checkpoint triggers another round.
         Op::CleanTwice { map: 1 },
     ];
     let slip = LogRules { cleaner: Rules::kafka_4_4().with(Mutation::LastBatchNotKept), ..LogRules::kafka_4_4() };

@@ -1,4 +1,5 @@
-//! Which log is cleaned and how far (docs/compaction.md 2.1, 2.2), and how a round can end (2.7).
+//! Tests of selecting the log and range to clean (docs/compaction.md 2.1, 2.2), and of the ways a round can end
+//! (docs/compaction.md 2.7).
 
 use fencepost_reference::storage::cleaner_manager::first_dirty;
 use fencepost_reference::storage::fs::FileSystem;
@@ -31,7 +32,7 @@ fn a_checkpoint_outside_of_the_log_means_that_everything_is_dirty() {
 }
 
 #[test]
-fn neither_the_active_segment_nor_that_of_the_last_stable_offset_is_cleaned() {
+fn the_active_segment_and_the_segment_with_the_last_stable_offset_are_not_cleaned() {
     let mut driven = driven();
     driven.put("a", Some("1"));
     assert!(driven.round().is_none(), "all of it is active");
@@ -67,7 +68,7 @@ fn the_dirty_ratio_must_be_above_its_limit_not_at_it() {
 }
 
 #[test]
-fn a_record_that_is_younger_than_the_minimum_lag_holds_its_segment_and_all_after_it() {
+fn a_segment_is_not_cleaned_within_the_min_compaction_lag() {
     let mut driven = driven();
     driven.partition.set_config(LogConfig { min_compaction_lag_ms: Millis(1000), ..config() });
     driven.put("a", Some("1"));
@@ -79,7 +80,7 @@ fn a_record_that_is_younger_than_the_minimum_lag_holds_its_segment_and_all_after
 }
 
 #[test]
-fn a_record_that_is_older_than_the_maximum_lag_makes_a_clean_enough_log_eligible() {
+fn the_max_compaction_lag_makes_a_log_eligible_despite_its_dirty_ratio() {
     let mut driven = driven();
     let lazy = LogConfig { min_cleanable_dirty_ratio: 1.0, max_compaction_lag_ms: Millis(1000), ..config() };
     driven.partition.set_config(lazy);
@@ -101,7 +102,7 @@ fn a_topic_that_is_not_compacted_is_not_cleaned() {
 }
 
 #[test]
-fn an_impossible_checkpoint_is_corrected_at_once() {
+fn an_invalid_checkpoint_is_rewritten_immediately() {
     let mut driven = driven();
     driven.put("a", Some("1"));
     driven.partition.set_config(LogConfig { min_cleanable_dirty_ratio: 1.0, ..config() });
@@ -114,7 +115,7 @@ fn an_impossible_checkpoint_is_corrected_at_once() {
 }
 
 #[test]
-fn an_aborted_round_leaves_what_was_swapped_and_the_checkpoint() {
+fn an_aborted_round_keeps_its_swapped_groups_and_does_not_advance_the_checkpoint() {
     let mut driven = driven();
     let small = LogConfig { segment_bytes: 80, ..config() };
     driven.partition.set_config(small);
@@ -139,7 +140,7 @@ fn an_aborted_round_leaves_what_was_swapped_and_the_checkpoint() {
 }
 
 #[test]
-fn a_partition_whose_bytes_are_corrupt_is_not_tried_again_and_loses_nothing() {
+fn a_corrupt_partition_is_marked_uncleanable_and_left_unchanged() {
     let mut driven = driven();
     driven.put("a", Some("1"));
     driven.put("a", Some("2"));
@@ -168,7 +169,7 @@ fn a_round_without_anything_new_to_map_changes_no_byte() {
 }
 
 #[test]
-fn segments_are_merged_and_the_old_files_wait_for_their_removal() {
+fn segments_are_merged_and_the_old_files_are_unlinked_after_a_delay() {
     let mut driven = driven();
     for key in ["a", "b", "c"] {
         driven.put(key, Some("1"));
@@ -188,7 +189,7 @@ fn segments_are_merged_and_the_old_files_wait_for_their_removal() {
 }
 
 #[test]
-fn a_second_pass_over_what_a_first_one_left_unsaid_leads_to_the_same_log() {
+fn repeating_a_round_that_lost_its_checkpoint_gives_the_same_log() {
     for protocol in [One, fencepost_reference::storage::producer_append::TransactionProtocol::Two] {
         let mut driven = driven();
         let mut p = Producer::new(7, protocol);
@@ -221,7 +222,7 @@ fn a_second_pass_over_what_a_first_one_left_unsaid_leads_to_the_same_log() {
 }
 
 #[test]
-fn of_several_logs_the_one_with_the_highest_ratio_is_taken_and_one_that_is_held_up_is_not() {
+fn the_cleaner_selects_the_dirtiest_log_that_is_not_in_progress_or_paused() {
     use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
     use fencepost_reference::storage::checkpoint::TopicPartition;
     use fencepost_reference::storage::cleaner_manager::{CleanerManager, CleaningState};

@@ -1,4 +1,5 @@
-//! Each slip that the choice of a log and the end of a round can have (docs/compaction.md 5.1) shows.
+//! Checks that the mutants in log selection and in finishing a round have an observable effect (docs/compaction.md
+//! 5.1).
 
 use fencepost_reference::storage::fs::{FileSystem, read_all};
 use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
@@ -20,7 +21,7 @@ fn write_checkpoint(driven: &Driven, offset: i64) {
     driven.fs.append(path, format!("0\n1\nt 0 {offset}\n").as_bytes()).expect("written");
 }
 
-/// What can be seen of a log in the situation that the slip is about.
+/// Runs the scenario for the mutant `slip` with `mutation` enabled, and describes the result.
 fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
     let mut driven = with(mutation);
     driven.put("a", Some("1"));
@@ -30,7 +31,7 @@ fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
             format!("{}", driven.round().is_some())
         }
         Mutation::BoundBelowFirstDirty => {
-            // KAFKA-9826: F lies in the active segment, above everything that may be cleaned.
+            // The first dirty offset is in the active segment, above the last stable offset (KAFKA-9826).
             driven.settle();
             driven.put("b", Some("1"));
             driven.settle();
@@ -70,12 +71,12 @@ fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
             driven.clock(9000);
             format!("{}", driven.round().is_some())
         }
-        other => panic!("{other} is a slip of a pass"),
+        other => panic!("no scenario for the mutant {other}"),
     }
 }
 
 #[test]
-fn each_slip_of_the_choice_or_of_the_end_of_a_round_shows() {
+fn each_mutant_in_selecting_a_log_or_finishing_a_round_is_observable() {
     for slip in [
         Mutation::CleansAboveHighWatermark,
         Mutation::BoundBelowFirstDirty,

@@ -1,4 +1,4 @@
-//! A round that is stopped at each of its file operations, and life after it.
+//! Crashes a round at each of its file operations, and checks that the log keeps working.
 
 use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::Loss;
@@ -8,9 +8,10 @@ use fencepost_reference::storage::rules::Rules;
 
 use super::life::{Life, Mode, Op};
 
-/// Every stop of a round that merges segments, swaps several groups and writes its checkpoint; then life goes on.
+/// The round merges segments, swaps several groups and writes its checkpoint. More appends and rounds follow each
+/// crash.
 #[test]
-fn a_stop_at_each_operation_of_a_round_leaves_a_log_that_lives_on() {
+fn the_log_keeps_working_after_a_crash_at_any_operation_of_a_round() {
     let put = |key, tombstone| Op::Put { key, tombstone };
     let in_transaction = |producer, key, tombstone| Op::PutInTransaction { producer, key, tombstone };
     let end = |producer, commit| Op::End { producer, commit };
@@ -69,16 +70,16 @@ fn a_stop_at_each_operation_of_a_round_leaves_a_log_that_lives_on() {
     }
 }
 
-/// The data of an aborted transaction are dropped, their emptied batch and the index entry stay: whatever part of the swap
-/// is lost, no entry is missing of data that are there.
+/// The round removes an aborted transaction's records, but keeps their empty batch and the index entry. No matter which
+/// renames a crash loses, aborted data must still have its index entry.
 #[test]
-fn whatever_names_a_stop_takes_no_aborted_record_is_handed_out() {
+fn a_crash_that_loses_any_renames_never_exposes_aborted_records() {
     let before = [
         Op::PutInTransaction { producer: 0, key: 0, tombstone: false },
         Op::End { producer: 0, commit: false },
         Op::Put { key: 1, tombstone: false },
         Op::Roll,
-        // So that nothing but its own indexes is asked of the segment.
+        // Checkpoint the recovery point, so that recovery trusts the segment's indexes instead of rebuilding them.
         Op::Checkpoint,
     ];
     let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::One, ample_map: true };
@@ -97,7 +98,7 @@ fn whatever_names_a_stop_takes_no_aborted_record_is_handed_out() {
     let mut life = prepared();
     let start = life.memory().changes();
     life.run(&clean).expect("nothing stops it");
-    // In this pass the data were seen, so the entry is kept (docs/compaction.md 3.2).
+    // This round saw the aborted data, so it keeps the index entry (docs/compaction.md 3.2).
     assert_eq!(entries(&life), 1);
     let history = life.memory().history();
     let renames = (1..).zip(&history).filter(|(_, change)| change.starts_with("rename /logs/t-0"));
@@ -111,10 +112,10 @@ fn whatever_names_a_stop_takes_no_aborted_record_is_handed_out() {
     }
 }
 
-/// S15 by a group whose later segments leave nothing: files that are renamed from the last one on would let a stop bring one
-/// in the middle back, without the one after it.
+/// The later segments of this group are cleaned away completely. If they were deleted last to first, a crash could
+/// restore a middle segment without the one after it, which violates S15.
 #[test]
-fn old_segments_that_a_stop_brings_back_are_a_suffix() {
+fn the_old_segments_that_survive_a_crash_are_a_suffix_of_their_group() {
     let in_transaction = |key| Op::PutInTransaction { producer: 0, key, tombstone: false };
     let before = [
         Op::Put { key: 0, tombstone: false },

@@ -1,4 +1,4 @@
-//! A small partition in memory and short ways to drive it.
+//! A small in-memory partition, with shortcuts for driving it.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -20,7 +20,7 @@ use fencepost_reference::storage::round::RoundOutcome;
 pub(crate) const LOG_DIR: &str = "/logs";
 pub(crate) const NOW: Millis = Millis(5000);
 
-/// Small and eager: every dirty byte makes the log worth cleaning, D is 100.
+/// A configuration in which any dirty byte makes the log eligible, and `delete.retention.ms` is 100.
 pub(crate) fn config() -> LogConfig {
     LogConfig {
         index_interval_bytes: 0,
@@ -41,7 +41,7 @@ pub(crate) struct Driven {
     pub(crate) partition: Partition,
 }
 
-/// A producer that ends its transactions by a protocol.
+/// A transactional producer, and the transaction protocol that it uses.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Producer {
     pub(crate) id: i64,
@@ -101,7 +101,7 @@ impl Driven {
         self.partition.end_transaction(id, epoch, marker, producer.protocol).expect("ended");
     }
 
-    /// Makes everything so far cleanable.
+    /// Rolls the log and advances the high watermark, so that all records so far are cleanable.
     pub(crate) fn settle(&mut self) {
         self.partition.roll().expect("rolled");
         self.partition.set_high_watermark(self.partition.log().end_offset());
@@ -119,7 +119,7 @@ impl Driven {
         self.round().expect("there is something to clean").outcome.expect("a whole round")
     }
 
-    /// Settles, cleans, and answers (F, E, entries of the map).
+    /// Calls `settle` and runs a round. Returns the old and new first dirty offsets, and the number of mapped keys.
     pub(crate) fn clean_all(&mut self) -> (i64, i64, usize) {
         self.settle();
         let round = self.round().expect("there is something to clean");
@@ -135,7 +135,7 @@ impl Driven {
         self.texts(0, Isolation::Committed)
     }
 
-    /// A line for each batch: `first-last[ h=horizon][ marker|data of an empty batch] records`.
+    /// Formats each batch as `first-last[ h=horizon][ empty][ marker][ records]`.
     pub(crate) fn batches(&self) -> Vec<String> {
         let mut lines = Vec::new();
         for batch in self.partition.dump().expect("it reads").iter().flat_map(|segment| &segment.batches) {
@@ -168,7 +168,7 @@ impl Driven {
             .collect()
     }
 
-    /// Stops without closing, and opens again.
+    /// Drops the partition without a clean shutdown, and reopens it.
     pub(crate) fn crash(self) -> Self {
         let now = self.partition.now();
         drop(self.partition);

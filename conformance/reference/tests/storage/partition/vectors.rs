@@ -1,5 +1,6 @@
-//! Rounds over a log that was fed given bytes, against the bytes that Kafka 4.4.0's own classes wrote
-//! (docs/compaction.md 1.9: time 5000, D 100, records at offsets 10 to 12, a marker at 23).
+//! Cleans given batches on disk, and compares the result with the bytes that Kafka 4.4.0's classes wrote
+//! (docs/compaction.md 1.9). The time is 5000 and `delete.retention.ms` is 100. The records are at offsets 10 to 12,
+//! and the marker is at 23.
 
 use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::log_rules::LogRules;
@@ -12,7 +13,7 @@ fn bytes(hex: &str) -> Vec<u8> {
     (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hex")).collect()
 }
 
-/// Feeds the bytes, runs a round at 5000, and gives the first batch that is left.
+/// Appends the hex-encoded batch, runs a round at time 5000, and returns the first remaining batch in hex.
 fn after_a_round(input: &str) -> String {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
     driven.partition.append_as_follower(&bytes(input)).expect("appended");
@@ -32,7 +33,7 @@ const MAGIC_1: &str = "000000000000000a00000018702c156c010000000000000003e800000
 const MAGIC_1_CONVERTED: &str = "000000000000000a0000003bffffffff02d3f84b5200400000000000000000000013ec00000000000003e8ffffffffffffffffffffffffffff000000011200874000046b320100";
 
 #[test]
-fn a_round_on_disk_stamps_to_the_bytes_that_kafka_wrote() {
+fn a_round_on_disk_writes_the_same_stamped_bytes_as_kafka() {
     assert_eq!(after_a_round(A0), A1);
     assert_eq!(after_a_round(A1), A1, "and copies what is stamped");
     assert_eq!(after_a_round(B0), B1);
@@ -40,12 +41,12 @@ fn a_round_on_disk_stamps_to_the_bytes_that_kafka_wrote() {
 }
 
 #[test]
-fn a_tombstone_of_format_1_is_converted_and_stamped_in_the_same_pass() {
+fn a_v1_tombstone_is_converted_and_stamped_in_the_same_round() {
     assert_eq!(after_a_round(MAGIC_1), MAGIC_1_CONVERTED);
 }
 
 #[test]
-fn a_log_of_format_1_reads_and_recovers() {
+fn a_v1_log_can_be_recovered_and_read() {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
     driven.partition.append_as_follower(&bytes(MAGIC_1)).expect("appended");
     driven.settle();

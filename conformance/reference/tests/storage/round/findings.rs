@@ -1,4 +1,4 @@
-//! The findings of docs/compaction.md 5.3: there under the rules of Kafka 4.4.0, gone under the repair.
+//! Reproduces bugs from docs/compaction.md 5.3 under the rules of Kafka 4.4.0, and checks their fixes.
 
 use fencepost_reference::storage::names::Millis;
 use fencepost_reference::storage::round::Progress;
@@ -6,7 +6,7 @@ use fencepost_reference::storage::rules::{IndexFilter, Removal, Rules, Stamping}
 
 use super::log::Log;
 
-/// N1: a map of one key, a value and its tombstone, and two rounds `delete.retention.ms` apart.
+/// Sets up N1. The offset map holds one key, so the first round maps a value but not the tombstone after it.
 fn early_stamp(rules: Rules) -> Log {
     let mut log = Log::new(rules);
     log.map = 1;
@@ -19,7 +19,7 @@ fn early_stamp(rules: Rules) -> Log {
 }
 
 #[test]
-fn n1_a_tombstone_above_the_mapped_offsets_is_stamped_while_its_value_is_there() {
+fn n1_an_unmapped_tombstone_is_stamped_while_the_old_value_remains() {
     let mut log = early_stamp(Rules::kafka_4_4());
     assert_eq!((log.has(0), log.horizon(1)), (true, Some(5100)));
     assert_eq!(log.clean_at(5100), 2);
@@ -27,7 +27,7 @@ fn n1_a_tombstone_above_the_mapped_offsets_is_stamped_while_its_value_is_there()
 }
 
 #[test]
-fn n1_is_gone_if_only_what_is_mapped_is_stamped() {
+fn n1_is_fixed_by_stamping_only_mapped_batches() {
     let mut log = early_stamp(Rules { stamping: Stamping::OnlyIfMapped, ..Rules::kafka_4_4() });
     assert_eq!((log.has(0), log.horizon(1)), (true, None));
     assert_eq!(log.clean_at(5100), 2);
@@ -41,7 +41,7 @@ fn n1_is_gone_if_only_what_is_mapped_is_stamped() {
 }
 
 #[test]
-fn n1_in_one_batch_and_with_the_hooks_that_a_small_round_has() {
+fn n1_also_occurs_within_one_batch_and_the_round_reports_its_progress() {
     let mut log = Log::kafka();
     log.map = 1;
     log.append(&[("k", Some("v")), ("k", None)]);
@@ -53,7 +53,7 @@ fn n1_in_one_batch_and_with_the_hooks_that_a_small_round_has() {
     assert_eq!(log.checks, all);
 }
 
-/// N2: a map of one key; the first round ends right after the marker of an aborted transaction.
+/// Sets up N2. The offset map holds one key, so the first round ends just after an ABORT marker.
 fn stale_abort_entry(rules: Rules, second_epoch: i16, indexed: bool) -> Log {
     let mut log = Log::new(rules);
     log.map = 1;
@@ -70,7 +70,7 @@ fn stale_abort_entry(rules: Rules, second_epoch: i16, indexed: bool) -> Log {
 
 #[test]
 fn n2_a_committed_tombstone_counts_as_aborted_and_the_deleted_key_comes_back() {
-    // Transaction protocol 1: one epoch. Protocol 2: each marker raises it.
+    // Under transaction protocol 1 the epoch stays the same. Under protocol 2 each marker bumps it.
     for raised in [0, 1] {
         let mut log = stale_abort_entry(Rules::kafka_4_4(), raised, true);
         assert_eq!(log.horizon(3), Some(5100), "N1 starts the clock in the first round");
@@ -87,7 +87,7 @@ fn n2_a_committed_tombstone_counts_as_aborted_and_the_deleted_key_comes_back() {
 }
 
 #[test]
-fn n2_is_gone_if_entries_below_the_first_dirty_offset_are_not_known_to_the_map() {
+fn n2_is_fixed_by_ignoring_aborts_below_the_first_dirty_offset_while_mapping() {
     let repaired = Rules { index_filter: IndexFilter::FirstDirty, ..Rules::kafka_4_4() };
     for raised in [0, 1] {
         let mut log = stale_abort_entry(repaired, raised, true);
@@ -98,14 +98,14 @@ fn n2_is_gone_if_entries_below_the_first_dirty_offset_are_not_known_to_the_map()
 }
 
 #[test]
-fn n2_needs_a_position_above_the_marker_to_begin_at() {
+fn n2_does_not_occur_if_mapping_starts_reading_before_the_marker() {
     let mut log = stale_abort_entry(Rules::kafka_4_4(), 0, false);
     assert_eq!(log.clean_at(5100), 5);
     assert!(!log.has(0), "from the first byte of the segment the marker is read, and ends the transaction");
 }
 
 #[test]
-fn n2_is_there_under_the_repair_of_n1_too_a_round_later() {
+fn n2_still_occurs_one_round_later_if_only_n1_is_fixed() {
     let mut log = stale_abort_entry(Rules { stamping: Stamping::OnlyIfMapped, ..Rules::kafka_4_4() }, 0, true);
     assert_eq!((log.clean_at(5100), log.horizon(3)), (5, Some(5200)));
     log.value("y", "1");
@@ -114,9 +114,8 @@ fn n2_is_there_under_the_repair_of_n1_too_a_round_later() {
     assert_eq!((log.has(0), log.has(3)), (true, false));
 }
 
-// N9
 #[test]
-fn n9_a_horizon_beyond_the_largest_time_is_never_set_and_the_tombstone_never_goes() {
+fn n9_a_horizon_that_overflows_is_never_set_so_the_tombstone_stays() {
     let mut log = Log::kafka();
     log.delete_retention = Millis(i64::MAX);
     log.tombstone("k");
@@ -130,7 +129,8 @@ fn n9_a_horizon_beyond_the_largest_time_is_never_set_and_the_tombstone_never_goe
     }
 }
 
-/// Before KIP-534: a small partition, whose one clean segment takes in each new one, a day later each.
+/// Cleans a small partition nine times, merging each new segment into its only clean one. Returns true if the tombstone
+/// survives.
 fn small_partition(rules: Rules) -> bool {
     let mut log = Log::new(rules);
     log.tombstone("k");
@@ -144,12 +144,13 @@ fn small_partition(rules: Rules) -> bool {
 }
 
 #[test]
-fn kafka_8522_by_the_time_of_files_a_tombstone_of_a_small_partition_stays_for_ever() {
+fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forever() {
     assert!(small_partition(Rules::kafka_3_0()));
     assert!(!small_partition(Rules::kafka_4_4()));
 }
 
-/// Before KIP-534: the tombstone is old when it is cleaned for the first time, and the next round is right after.
+/// Cleans an old tombstone for the first time at 200,000, and then runs a round every 100 ms. Returns the time of its
+/// removal.
 fn removed_after(rules: Rules) -> Option<i64> {
     let mut log = Log::new(rules);
     log.delete_retention = Millis(24_000);
@@ -174,13 +175,13 @@ fn removed_after(rules: Rules) -> Option<i64> {
 }
 
 #[test]
-fn kafka_4545_by_the_time_of_files_a_tombstone_may_go_right_after_its_first_round() {
+fn kafka_4545_expiry_by_modification_time_can_remove_a_tombstone_right_after_its_first_round() {
     assert_eq!(removed_after(Rules::kafka_3_0()), Some(200_100));
     assert_eq!(removed_after(Rules::kafka_4_4()), Some(224_000));
 }
 
 #[test]
-fn a_rule_that_is_for_tombstones_alone_leaves_markers_to_the_time_of_files() {
+fn with_horizons_only_for_tombstones_markers_still_expire_by_modification_time() {
     let rules = Rules { removal: Removal::DeleteHorizonOfTombstones, ..Rules::kafka_4_4() };
     let mut log = Log::new(rules);
     log.end((7, 0), true);

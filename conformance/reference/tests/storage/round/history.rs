@@ -1,4 +1,4 @@
-//! A random life of a log: its steps, and a history of everything that was ever appended.
+//! Random sequences of operations on an in-memory log, with the full history of appended records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ pub(crate) enum Step {
     Tick(i64),
     Expire(i64),
     Clean,
-    /// A round that is stopped at its n-th check.
+    /// A round that is aborted at its n-th progress report.
     Stopped(usize),
 }
 
@@ -56,7 +56,7 @@ pub(crate) struct Transaction {
     pub(crate) producer: i64,
     pub(crate) outcome: Outcome,
     pub(crate) marker: Option<i64>,
-    /// The first offsets of its batches.
+    /// The base offsets of the transaction's data batches.
     pub(crate) batches: Vec<i64>,
 }
 
@@ -64,7 +64,7 @@ pub(crate) struct Transaction {
 pub(crate) struct Setting {
     pub(crate) rules: Rules,
     pub(crate) map: usize,
-    /// Whether a marker raises the epoch (KIP-890).
+    /// True if each marker bumps the producer epoch (KIP-890).
     pub(crate) raises_epoch: bool,
     pub(crate) transactions: bool,
 }
@@ -206,14 +206,14 @@ impl Walk {
         Ok(())
     }
 
-    /// Ends all transactions and cleans for longer than anything may wait, first with the producers, then without. What is left is the
-    /// newest value of each key with its transaction's marker, and nothing of what is deleted.
+    /// Aborts all open transactions, and cleans until every retention period has passed and all producers have expired.
+    /// Only each undeleted key's newest value and that value's marker may remain.
     pub(crate) fn end_of_walk(mut self) -> Result<(), String> {
         for producer in self.open.keys().copied().collect::<Vec<_>>() {
             self.end(producer, false);
         }
         for round in 0..9 {
-            // Headers and emptied markers wait for their producers.
+            // Empty batches and emptied markers stay until their producers expire.
             if round == 4 {
                 self.log.producers.clear();
             }
@@ -228,7 +228,7 @@ impl Walk {
             .filter_map(|key| self.newest(key, i64::MAX))
             .filter_map(|(offset, past)| past.is_value.then_some(offset))
             .collect();
-        // A marker stays as long as data of its transaction do.
+        // A marker stays as long as its transaction has data.
         let markers = newest.iter().filter_map(|offset| {
             let transaction = self.records.get(offset)?.transaction?;
             self.transactions[transaction].marker

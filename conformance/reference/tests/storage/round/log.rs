@@ -1,5 +1,5 @@
-//! A partition in memory, with just enough of a log around it that rounds can be run: offsets, segments, transaction
-//! indexes, active producers, and a cleaner's first dirty offset.
+//! A minimal in-memory log for running cleaning rounds. It has offsets, segments, transaction indexes, active producers
+//! and a first dirty offset.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub(crate) struct Segment {
     pub(crate) mtime: Millis,
 }
 
-/// What stops a round from outside.
+/// The error with which a test aborts a round.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Aborted;
 
@@ -40,11 +40,11 @@ pub(crate) struct Log {
     pub(crate) map: usize,
     pub(crate) chunk_bytes: usize,
     pub(crate) segment_bytes: u64,
-    /// Whether each batch but the first of a segment has an entry in its offset index.
+    /// True to simulate an offset index entry for every batch except the first in a segment.
     pub(crate) indexed: bool,
     pub(crate) producers: ActiveProducers,
     pub(crate) checks: Vec<Progress>,
-    /// The most bytes that a round asked for at a time.
+    /// The size in bytes of the largest read that a round requested.
     pub(crate) largest_read: usize,
     pub(crate) abort_at: Option<usize>,
     pub(crate) outcome: Option<RoundOutcome>,
@@ -52,7 +52,7 @@ pub(crate) struct Log {
     writing: Option<Segment>,
 }
 
-/// A batch as a test sees it.
+/// A decoded batch, for assertions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Seen {
     pub(crate) first: i64,
@@ -100,7 +100,7 @@ impl Log {
         first.0
     }
 
-    /// Appends a batch of these keys and values; no value is a tombstone.
+    /// Appends one batch of keys and values. A `None` value is a tombstone.
     pub(crate) fn append(&mut self, records: &[(&str, Option<&str>)]) -> i64 {
         self.append_as(None, records)
     }
@@ -113,7 +113,7 @@ impl Log {
         self.append(&[(key, None)])
     }
 
-    /// The same in a transaction of this producer and epoch.
+    /// Appends one transactional batch for this producer id and epoch.
     pub(crate) fn append_in(&mut self, producer: (i64, i16), records: &[(&str, Option<&str>)]) -> i64 {
         self.append_as(Some(producer), records)
     }
@@ -142,7 +142,7 @@ impl Log {
         self.take(&bytes)
     }
 
-    /// Ends a transaction with this epoch, which under the newer protocol is one above that of its data.
+    /// Appends a marker for this producer id and epoch. Under transaction protocol 2, pass the data's epoch plus one.
     pub(crate) fn end(&mut self, producer: (i64, i16), commit: bool) -> i64 {
         let (id, epoch) = (ProducerId(producer.0), ProducerEpoch(producer.1));
         let marker = Marker { commit, coordinator_epoch: 0 };
@@ -168,18 +168,18 @@ impl Log {
         self.take(bytes);
     }
 
-    /// Closes the active segment, and raises the high watermark to the end.
+    /// Rolls the active segment, and advances the high watermark to the log end offset.
     pub(crate) fn roll(&mut self) {
         self.segments.push(Segment { base: self.next, mtime: self.now, ..Segment::default() });
         self.high_watermark = self.next;
     }
 
-    /// The last stable offset, if everything is below the high watermark.
+    /// The last stable offset, assuming that the whole log is below the high watermark.
     pub(crate) fn last_stable(&self) -> Offset {
         self.open.values().min().copied().unwrap_or(self.next)
     }
 
-    /// The base of the segment that holds the last stable offset.
+    /// A round's upper bound: the base offset of the segment that contains the last stable offset.
     pub(crate) fn bound(&self) -> Offset {
         let stable = self.last_stable();
         self.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable).unwrap_or_default()
@@ -204,7 +204,7 @@ impl Log {
         Ok(outcome)
     }
 
-    /// A round at this time, which must end.
+    /// Runs a round at time `now`, and returns the new first dirty offset. Panics if the round fails.
     pub(crate) fn clean_at(&mut self, now: i64) -> i64 {
         self.now = Millis(now);
         self.clean().expect("the round ends").cleaned_to.0
@@ -345,7 +345,7 @@ impl RoundStorage for Log {
     }
 }
 
-/// A batch of one record in this codec.
+/// Encodes a batch with one record, compressed with `codec`.
 pub(crate) fn compressed(offset: i64, codec: Compression, key: &str, value: Option<&str>) -> Vec<u8> {
     let header = BatchHeader { compression: codec, ..BatchHeader::plain(Offset(offset)) };
     let record = Record::new(Offset(offset), Millis(1000), Some(key.as_bytes()), value.map(str::as_bytes));

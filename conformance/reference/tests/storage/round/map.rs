@@ -1,11 +1,11 @@
-//! Building the offset map, and what of the log it covers (docs/compaction.md 2.4).
+//! Tests of building the offset map, and of the range that it covers (docs/compaction.md 2.4).
 
 use fencepost_reference::storage::round::{Progress, RoundError};
 
 use super::log::{Aborted, Log};
 
 #[test]
-fn a_full_map_takes_no_record_be_its_key_there_or_not() {
+fn a_full_map_accepts_no_record_even_for_a_known_key() {
     let mut log = Log::kafka();
     log.map = 1;
     log.value("a", "1");
@@ -18,7 +18,7 @@ fn a_full_map_takes_no_record_be_its_key_there_or_not() {
 }
 
 #[test]
-fn a_map_that_fills_up_inside_of_a_batch_covers_the_records_before() {
+fn a_map_that_fills_up_inside_a_batch_covers_only_the_earlier_records() {
     let mut log = Log::kafka();
     log.map = 2;
     log.append(&[("a", Some("1")), ("b", Some("1")), ("c", Some("1")), ("a", Some("2"))]);
@@ -29,9 +29,9 @@ fn a_map_that_fills_up_inside_of_a_batch_covers_the_records_before() {
     assert_eq!(log.records().iter().map(|(offset, _)| *offset).collect::<Vec<_>>(), [1, 2, 3]);
 }
 
-// KAFKA-8764
+// Regression test for KAFKA-8764.
 #[test]
-fn a_gap_at_the_end_of_a_segment_is_passed() {
+fn the_first_dirty_offset_skips_a_gap_at_the_end_of_a_segment() {
     let mut log = Log::kafka();
     log.value("a", "1");
     log.next.0 = 10;
@@ -69,7 +69,7 @@ fn a_batch_larger_than_the_buffer_is_read_whole() {
 }
 
 #[test]
-fn a_buffer_grows_no_further_than_its_largest_batch_makes_it() {
+fn the_read_buffer_grows_only_to_fit_the_largest_batch() {
     let mut log = Log::kafka();
     log.chunk_bytes = 100;
     for index in 0..200 {
@@ -85,7 +85,7 @@ fn a_buffer_grows_no_further_than_its_largest_batch_makes_it() {
 }
 
 #[test]
-fn a_segment_that_ends_inside_of_a_batch_fails_the_round_and_stays() {
+fn a_segment_with_an_incomplete_batch_fails_the_round_and_is_unchanged() {
     for cut in [1, 20, 60] {
         let mut log = Log::kafka();
         log.value("k", "1");
@@ -100,7 +100,7 @@ fn a_segment_that_ends_inside_of_a_batch_fails_the_round_and_stays() {
 }
 
 #[test]
-fn a_round_can_be_stopped_at_each_of_its_checks_and_the_next_one_does_it_all() {
+fn the_next_round_completes_a_round_that_was_aborted_at_any_point() {
     let whole = three_segments();
     let mut done = three_segments();
     done.clean_at(5000);
@@ -116,7 +116,8 @@ fn a_round_can_be_stopped_at_each_of_its_checks_and_the_next_one_does_it_all() {
         }
         log.abort_at = None;
         log.clean_at(5000);
-        // A group that was replaced before the stop has had this pass; a marker in it may be one pass ahead.
+        // Compare only the records. A group replaced before the abort was cleaned twice, so its markers may already be
+        // stamped.
         assert_eq!(log.records(), done.records());
     }
 }

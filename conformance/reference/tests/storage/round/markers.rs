@@ -1,4 +1,4 @@
-//! The life of a marker, pass by pass (docs/compaction.md 3.2).
+//! Follows a transaction marker from round to round until it is removed (docs/compaction.md 3.2).
 
 use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch};
 
@@ -6,7 +6,8 @@ use super::log::Log;
 
 const P: (i64, i16) = (7, 0);
 
-/// A transaction of one record, and a later record of its key; the producer moves on, so that no header stays.
+/// Writes a one-record transaction and a newer record with the same key. The producer then expires, so no empty batch
+/// is kept.
 fn superseded(commit: bool) -> Log {
     let mut log = Log::kafka();
     log.append_in(P, &[("k", Some("old"))]);
@@ -18,30 +19,30 @@ fn superseded(commit: bool) -> Log {
     log
 }
 
-/// Something new to map, without which no round does anything.
+/// Appends and rolls a new record, because a round does nothing without dirty data.
 fn more(log: &mut Log) {
     log.value("more", "1");
     log.roll();
 }
 
 #[test]
-fn a_marker_outlives_the_data_of_its_transaction_by_two_passes() {
+fn a_marker_outlives_the_data_of_its_transaction_by_two_rounds() {
     for commit in [true, false] {
         let mut log = superseded(commit);
-        // p0: the data go, the marker stays and its clock does not run.
+        // The first round removes the data. The marker stays, without a delete horizon.
         log.clean_at(5000);
         assert_eq!((log.has(0), log.has(1), log.horizon(1)), (false, true, None));
         assert_eq!(log.aborted().len(), usize::from(!commit), "the entry stays as long as this pass saw data");
-        // p1: no data; the clock starts. The entry goes, the marker does not.
+        // The second round finds no data, so it sets the horizon and removes the index entry.
         more(&mut log);
         log.clean_at(6000);
         assert_eq!((log.has(1), log.horizon(1)), (true, Some(6100)));
         assert!(log.aborted().is_empty());
-        // Before the horizon.
+        // A round before the horizon keeps the marker.
         more(&mut log);
         log.clean_at(6099);
         assert_eq!((log.has(1), log.horizon(1)), (true, Some(6100)));
-        // At the horizon.
+        // A round at the horizon removes it.
         more(&mut log);
         log.clean_at(6100);
         assert!(!log.has(1) && !log.batches_at().contains(&1));
@@ -49,7 +50,7 @@ fn a_marker_outlives_the_data_of_its_transaction_by_two_passes() {
 }
 
 #[test]
-fn the_marker_of_an_empty_transaction_goes_a_pass_earlier() {
+fn the_marker_of_an_empty_transaction_is_removed_one_round_earlier() {
     let mut log = Log::kafka();
     log.end(P, true);
     log.expire(P.0);
@@ -63,7 +64,7 @@ fn the_marker_of_an_empty_transaction_goes_a_pass_earlier() {
 }
 
 #[test]
-fn data_whose_header_is_kept_for_their_producer_keep_the_marker() {
+fn an_empty_batch_kept_for_its_producer_also_keeps_the_marker() {
     let mut log = Log::kafka();
     log.append_in(P, &[("k", Some("old"))]);
     log.end(P, true);
@@ -75,7 +76,8 @@ fn data_whose_header_is_kept_for_their_producer_keep_the_marker() {
         assert_eq!((log.has(1), log.horizon(1)), (true, None));
         more(&mut log);
     }
-    // The producer goes: this pass drops the header, and has seen it. The next one has not.
+    // After the producer expires, one round removes the empty batch but still counts it as data. The next round stamps
+    // the marker.
     log.expire(P.0);
     log.clean_at(8000);
     assert_eq!((log.batches_at().contains(&0), log.horizon(1)), (false, None));
@@ -84,9 +86,9 @@ fn data_whose_header_is_kept_for_their_producer_keep_the_marker() {
     assert_eq!(log.horizon(1), Some(9100));
 }
 
-// Transaction protocol 2 (KIP-890): the marker has the next epoch, and it is the marker that is kept.
+// Under transaction protocol 2 (KIP-890), the marker has the bumped epoch, so it is kept instead of the data batch.
 #[test]
-fn a_marker_of_a_raised_epoch_is_emptied_and_stays_as_long_as_its_producer() {
+fn a_marker_with_a_bumped_epoch_is_emptied_and_kept_while_that_epoch_is_current() {
     let mut log = Log::kafka();
     log.append_in(P, &[("k", Some("old"))]);
     log.end((7, 1), true);
@@ -104,7 +106,7 @@ fn a_marker_of_a_raised_epoch_is_emptied_and_stays_as_long_as_its_producer() {
     more(&mut log);
     log.clean_at(9000);
     assert_eq!(emptied(&log), Some(0));
-    // An epoch that is not the producer's any more does not keep it.
+    // Once the producer has a newer epoch, the emptied marker is removed.
     for last in log.producers.values_mut() {
         last.producer_epoch = ProducerEpoch(2);
     }
@@ -113,7 +115,7 @@ fn a_marker_of_a_raised_epoch_is_emptied_and_stays_as_long_as_its_producer() {
     assert_eq!(emptied(&log), None);
 }
 
-// KAFKA-17076, KAFKA-20452.
+// Regression test for KAFKA-17076 and KAFKA-20452.
 #[test]
 fn the_batch_that_ends_at_the_high_watermark_leaves_its_header() {
     let mut log = Log::kafka();
@@ -125,14 +127,14 @@ fn the_batch_that_ends_at_the_high_watermark_leaves_its_header() {
     log.clean_at(5100);
     assert_eq!(log.batches_at(), [1]);
     assert!(log.records().is_empty());
-    // Once the high watermark is elsewhere, the header goes.
+    // Once the high watermark advances, the empty batch is removed.
     more(&mut log);
     log.clean_at(5100);
     assert_eq!(log.batches_at(), [2]);
 }
 
 #[test]
-fn retention_of_no_time_still_gives_a_marker_the_pass_that_stamps_it() {
+fn a_marker_survives_the_round_that_stamps_it_even_with_zero_retention() {
     let mut log = superseded(true);
     log.delete_retention = Millis(0);
     log.clean_at(5000);

@@ -1,4 +1,4 @@
-//! Every slip of a round is seen by a claim that holds without it.
+//! Checks that each mutant of a cleaning round falsifies a claim that is true without the mutant.
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
@@ -16,7 +16,7 @@ type Claim = fn(Rules) -> bool;
 const P: (i64, i16) = (7, 0);
 const FAR: i64 = 1 << 31;
 
-/// The slips of what chooses a log and remembers how far it came; a round does not know of them.
+/// The mutants in log selection, checkpointing and swapping. An in-memory round does not run that code.
 const OF_THE_DISK_SIDE: &[Mutation] = &[
     Mutation::CleansAboveHighWatermark,
     Mutation::BoundBelowFirstDirty,
@@ -29,7 +29,7 @@ const OF_THE_DISK_SIDE: &[Mutation] = &[
     Mutation::OldFilesDeletedLastFirst,
 ];
 
-/// The wider slips: the traces of the model that have their names catch them.
+/// The mutants that are caught by the model's traces of the same name.
 const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::LastBatchNotKept,
     Mutation::ProducerNotKept,
@@ -44,7 +44,7 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
 ];
 
 #[test]
-fn every_slip_of_a_round_is_caught_by_a_claim_that_holds_without_it() {
+fn every_mutant_of_a_round_is_caught_by_a_claim_that_holds_without_it() {
     for mutation in Mutation::ALL {
         if let Some(claim) = claim(*mutation) {
             let rules = Rules::kafka_4_4();
@@ -64,7 +64,7 @@ fn claim(mutation: Mutation) -> Option<Claim> {
         .or_else(|| of_records(mutation))
 }
 
-/// A log of these batches of one record, rolled. The names are keys; `None` is a tombstone.
+/// Builds and rolls a log with one batch per key and value. A `None` value is a tombstone.
 fn log(rules: Rules, records: &[(&str, Option<&str>)]) -> Log {
     let mut log = Log::new(rules);
     for record in records {
@@ -74,7 +74,7 @@ fn log(rules: Rules, records: &[(&str, Option<&str>)]) -> Log {
     log
 }
 
-/// Something new to map, and a round.
+/// Appends a new dirty record, and runs a round at time `now`.
 fn another_round(log: &mut Log, now: i64) {
     log.value("more", "1");
     log.roll();
@@ -218,7 +218,7 @@ fn aborted(rules: Rules) -> Log {
     log
 }
 
-/// The marker of an empty transaction, stamped 5100.
+/// A log with the marker of an empty transaction, whose delete horizon is 5100.
 fn stamped_marker(rules: Rules) -> Log {
     let mut log = Log::new(rules);
     log.end(P, true);
@@ -228,7 +228,7 @@ fn stamped_marker(rules: Rules) -> Log {
     log
 }
 
-/// A transaction under protocol 2 whose marker is empty.
+/// A log whose marker has been emptied, and is kept only for its producer's epoch.
 fn emptied_marker(rules: Rules) -> Log {
     let mut log = stamped_marker(rules);
     another_round(&mut log, 5100);
@@ -287,7 +287,7 @@ fn of_batches(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-/// Two tombstones and a value in one batch, stamped 5100.
+/// A log with two tombstones and an empty value in one batch, whose delete horizon is 5100.
 fn stamped(rules: Rules) -> Log {
     let mut log = Log::new(rules);
     log.now = Millis(1000);
@@ -298,7 +298,7 @@ fn stamped(rules: Rules) -> Log {
     log
 }
 
-/// The same, when one of them has been superseded before the horizon.
+/// The log from `stamped`, after one tombstone was superseded and removed before the horizon.
 fn rebuilt(rules: Rules) -> Log {
     let mut log = stamped(rules);
     log.value("a", "1");
@@ -307,7 +307,7 @@ fn rebuilt(rules: Rules) -> Log {
     log
 }
 
-/// A batch of two records, with times 1000 and 2000, the second of which goes.
+/// Cleans a batch with timestamps 1000 and 2000 whose second record is superseded. Returns the segment's bytes.
 fn shortened(rules: Rules) -> Vec<u8> {
     let mut log = Log::new(rules);
     let record = |offset: i64, key: &str| {
@@ -328,7 +328,7 @@ fn first(bytes: &[u8]) -> RecordBatch<'_> {
     }
 }
 
-/// A wrapper of format 1 around a record of format 0.
+/// A v1 wrapper around a v0 record.
 fn mixed() -> Vec<u8> {
     let mut inner = Vec::new();
     let record = Record::new(Offset(0), Millis::NONE, Some(b"k"), Some(b"v"));

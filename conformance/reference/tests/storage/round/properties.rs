@@ -1,4 +1,4 @@
-//! What must be true of a log after a round, by the history of everything that was ever appended to it
+//! The properties that a log must satisfy after a round, checked against the full history of appended records
 //! (docs/compaction.md 7.1 and 7.2).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -133,7 +133,7 @@ impl Walk {
         Ok(())
     }
 
-    /// The last batch of a producer that has not expired is there, with records or without.
+    /// Checks that each active producer's last data batch remains, even if it is empty.
     pub(crate) fn s16_producers(&self, after: &[Seen]) -> Result<(), String> {
         for (producer, last) in &self.log.producers {
             let Some(offset) = last.last_data_offset else { continue };
@@ -144,7 +144,7 @@ impl Walk {
         Ok(())
     }
 
-    /// Aborted data are gone from the segments that a round has read.
+    /// Checks that no aborted record remains below the first dirty offset.
     pub(crate) fn l3_aborted(&self, after: &[Seen]) -> Result<(), String> {
         let read = self.log.first_dirty.0;
         let there = offsets(after);

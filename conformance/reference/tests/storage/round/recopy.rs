@@ -1,5 +1,5 @@
-//! Recopy: which segments are read, how they are grouped, and how their records' formats survive (docs/compaction.md 2.5
-//! and 2.6).
+//! Tests of a round's copy phase: the segments that it reads, their grouping, and the handling of codecs and message
+//! formats (docs/compaction.md 2.5 and 2.6).
 
 use fencepost_reference::storage::compression::Compression;
 use fencepost_reference::storage::grouping::{GroupLimits, SourceSegment, group_segments};
@@ -31,9 +31,9 @@ fn a_group_is_as_long_as_sizes_allow() {
     assert!(groups(&[], 0, 100, 100).is_empty());
 }
 
-// KAFKA-5413, KAFKA-12889
+// Regression test for KAFKA-5413 and KAFKA-12889.
 #[test]
-fn a_group_spans_no_more_offsets_than_an_index_tells_unless_the_segment_is_empty() {
+fn a_group_spans_at_most_the_index_offset_range_unless_the_added_segment_is_empty() {
     let far = i64::from(i32::MAX);
     let last = |bytes| [segment(0, 1), segment(10, bytes)];
     assert_eq!(groups(&last(1), far + 1, 100, 100), [[0, 10]]);
@@ -44,7 +44,7 @@ fn a_group_spans_no_more_offsets_than_an_index_tells_unless_the_segment_is_empty
 }
 
 #[test]
-fn a_merged_segment_counts_as_modified_when_the_last_of_its_group_was() {
+fn a_merged_segment_inherits_the_modification_time_of_its_last_source() {
     let mut log = Log::kafka();
     for time in [1000, 2000, 3000] {
         log.now = Millis(time);
@@ -57,7 +57,7 @@ fn a_merged_segment_counts_as_modified_when_the_last_of_its_group_was() {
 }
 
 #[test]
-fn every_round_looks_at_the_horizons_of_the_whole_clean_section() {
+fn a_round_also_removes_expired_tombstones_from_the_clean_section() {
     let mut log = Log::kafka();
     log.segment_bytes = 1;
     log.tombstone("k");
@@ -73,7 +73,7 @@ fn every_round_looks_at_the_horizons_of_the_whole_clean_section() {
 }
 
 #[test]
-fn a_batch_of_several_tombstones_has_one_horizon_that_outlives_them() {
+fn a_batch_has_one_horizon_for_all_its_tombstones_and_keeps_it_after_their_removal() {
     let mut log = Log::kafka();
     log.append(&[("a", None), ("b", None), ("c", Some("1"))]);
     log.value("z", "1");
@@ -91,7 +91,7 @@ fn a_batch_of_several_tombstones_has_one_horizon_that_outlives_them() {
 }
 
 #[test]
-fn a_superseded_tombstone_goes_without_waiting() {
+fn a_superseded_tombstone_is_removed_immediately() {
     let mut log = Log::kafka();
     log.tombstone("k");
     log.value("k", "v");
@@ -101,7 +101,7 @@ fn a_superseded_tombstone_goes_without_waiting() {
 }
 
 #[test]
-fn a_change_of_retention_moves_no_horizon() {
+fn changing_the_retention_does_not_move_an_existing_horizon() {
     let mut log = Log::kafka();
     log.tombstone("k");
     log.value("z", "1");
@@ -141,7 +141,7 @@ fn wrapped(magic: i8, codec: Compression) -> Vec<u8> {
 }
 
 #[test]
-fn wrappers_of_old_formats_are_converted_and_stamped_in_the_pass_that_copies_them() {
+fn v0_and_v1_wrappers_are_converted_and_stamped_in_one_round() {
     for magic in [0, 1] {
         for codec in [Compression::Gzip, Compression::Snappy, Compression::Lz4] {
             let mut log = Log::kafka();
@@ -157,7 +157,7 @@ fn wrappers_of_old_formats_are_converted_and_stamped_in_the_pass_that_copies_the
 }
 
 #[test]
-fn old_formats_pass_through_where_they_are_not_converted() {
+fn v0_and_v1_batches_keep_their_format_if_conversion_is_off() {
     for magic in [0, 1] {
         let mut log = Log::new(Rules::kafka_4_0());
         let bytes = wrapped(magic, Compression::Gzip);

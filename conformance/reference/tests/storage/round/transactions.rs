@@ -1,5 +1,5 @@
-//! Transactions in partial rounds and across segments: the public cases of Kafka's `LogCleanerTest`
-//! (docs/compaction.md 2.4, 3.1 and 7.4; KAFKA-8351, KAFKA-13727).
+//! Tests of transactions in partial rounds and across segments, using scenarios from Kafka's `LogCleanerTest`
+//! (docs/compaction.md 2.4 and 3.1; KAFKA-8351, KAFKA-13727).
 
 use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
@@ -33,9 +33,9 @@ fn entry(producer: i64, first: i64, last: i64, stable: i64) -> AbortedTxn {
     }
 }
 
-// testMultiPassSegmentCleaningWithAbortedTransactions: a map of four slots, three of them used.
+// Kafka's `testMultiPassSegmentCleaningWithAbortedTransactions`. Its map has four slots, of which it uses three.
 #[test]
-fn aborted_transactions_are_known_to_the_end_of_a_segment_that_is_cleaned_in_three_rounds() {
+fn partial_rounds_handle_aborted_transactions_up_to_the_end_of_the_segment() {
     let mut log = Log::kafka();
     log.delete_retention = Millis(50_000);
     log.map = 3;
@@ -72,9 +72,9 @@ fn aborted_transactions_are_known_to_the_end_of_a_segment_that_is_cleaned_in_thr
     assert_eq!(log.aborted(), []);
 }
 
-// testBasicTransactionAwareCleaning
+// Kafka's `testBasicTransactionAwareCleaning`.
 #[test]
-fn the_records_of_an_aborted_transaction_supersede_nothing_and_go_at_once() {
+fn aborted_records_supersede_nothing_and_are_removed_immediately() {
     let mut log = Log::kafka();
     write(&mut log, P1, &[1, 2]);
     write(&mut log, P2, &[2, 3]);
@@ -91,9 +91,10 @@ fn the_records_of_an_aborted_transaction_supersede_nothing_and_go_at_once() {
     assert_eq!(log.aborted(), before);
 }
 
-// testCleanWithTransactionsSpanningSegments: the first segment alone is below the bound, and the markers are above it.
+// Kafka's `testCleanWithTransactionsSpanningSegments`. Only the first segment is below the upper bound, and the markers
+// are above it.
 #[test]
-fn aborted_records_go_though_the_marker_is_in_a_later_segment() {
+fn aborted_records_are_removed_even_if_their_marker_is_in_a_later_segment() {
     let mut log = Log::kafka();
     write(&mut log, P1, &[1, 2]);
     write(&mut log, P3, &[2, 3]);
@@ -116,9 +117,9 @@ fn aborted_records_go_though_the_marker_is_in_a_later_segment() {
     assert_eq!(keys(&log), [2, 3, 6, 7, 8, 9, 11, 12]);
 }
 
-// KAFKA-8351: the data are in one group, the marker in the next.
+// The data is in one group and its marker is in a later one (KAFKA-8351).
 #[test]
-fn a_transaction_is_one_over_all_groups_of_a_round() {
+fn a_transaction_is_tracked_across_the_groups_of_a_round() {
     for commit in [true, false] {
         let mut log = Log::kafka();
         log.segment_bytes = 1;
@@ -136,9 +137,9 @@ fn a_transaction_is_one_over_all_groups_of_a_round() {
     }
 }
 
-// testCommitMarkerRetentionWithEmptyBatch, the first half.
+// The first half of Kafka's `testCommitMarkerRetentionWithEmptyBatch`.
 #[test]
-fn an_empty_batch_is_data_of_its_transaction() {
+fn an_empty_batch_counts_as_data_of_its_transaction() {
     let mut log = Log::kafka();
     write(&mut log, P1, &[2, 3]);
     log.roll();

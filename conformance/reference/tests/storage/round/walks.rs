@@ -1,8 +1,8 @@
-//! Random lives of a log, each round of which is held to what must be true of it (docs/compaction.md 7.1), by a history
-//! of everything that was ever appended.
+//! Random walks over an in-memory log. After each round, the log is checked against the full history of appended
+//! records (docs/compaction.md 7.1).
 //!
-//! Under the repairs of N1 and N2 all of it holds. Under the rules of Kafka 4.4.0 it holds as far as those findings do not
-//! reach: with a map that takes all keys, and without transactions for all but the stamping (S6).
+//! With the fixes for N1 and N2, all properties hold. Under the rules of Kafka 4.4.0, they hold if the offset map fits
+//! all keys. With a small map and no transactions, only S6 fails, because a tombstone is stamped before it is mapped.
 
 use std::collections::BTreeSet;
 
@@ -24,26 +24,27 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 500, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn under_the_repairs_all_of_it_holds(steps in steps(), map in 1..4_usize, raises_epoch in any::<bool>()) {
+    fn all_properties_hold_for_the_fixed_variant(steps in steps(), map in 1..4_usize, raises_epoch in any::<bool>()) {
         let setting = Setting { rules: Rules::repaired(), map, raises_epoch, transactions: true };
         prop_assert_eq!(walk(setting, &steps), Ok(()));
     }
 
     #[test]
-    fn with_a_map_for_all_keys_all_of_it_holds_under_kafkas_rules(steps in steps(), raises_epoch in any::<bool>()) {
+    fn all_properties_hold_for_kafka_if_the_map_fits_all_keys(steps in steps(), raises_epoch in any::<bool>()) {
         let setting = Setting { rules: Rules::kafka_4_4(), map: 100, raises_epoch, transactions: true };
         prop_assert_eq!(walk(setting, &steps), Ok(()));
     }
 
     #[test]
-    fn without_transactions_all_but_the_stamping_holds_under_kafkas_rules(steps in steps(), map in 1..4_usize) {
+    fn without_transactions_kafka_violates_only_the_stamping_property(steps in steps(), map in 1..4_usize) {
         let setting = Setting { rules: Rules::kafka_4_4(), map, raises_epoch: false, transactions: false };
         let broken = walk(setting, &steps).err();
         prop_assert!(broken.as_ref().is_none_or(|broken| broken.starts_with("S6")), "{broken:?}");
     }
 }
 
-/// Which properties break in so many walks under Kafka's rules with a small map.
+/// Returns the properties violated in `walks` random walks with a one-key map, under Kafka's rules with and without the
+/// stamping fix.
 fn broken(walks: u32, transactions: bool) -> BTreeSet<String> {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
@@ -69,9 +70,9 @@ fn the_walks_find_n1_and_with_transactions_n2() {
     assert!(with_transactions.contains("S6") && with_transactions.contains("S13"), "{with_transactions:?}");
 }
 
-/// Which property of the walks each slip breaks first: a property that nothing breaks would prove nothing.
+/// Each mutant must violate the listed property first in some walk. A check that can never fail would prove nothing.
 #[test]
-fn every_property_of_the_walks_is_broken_by_some_slip() {
+fn some_mutant_violates_each_of_these_properties() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     for (mutation, property) in [
@@ -101,8 +102,8 @@ fn every_property_of_the_walks_is_broken_by_some_slip() {
         });
         assert!(seen, "{mutation} does not break {property}");
     }
-    // KAFKA-17076: without the header at its end the log forgets how long it was.
-    // (Stamped by the first round that keeps it: the repair of N3 would take one more.)
+    // Without an empty batch at its end, the log loses its end offset (KAFKA-17076). Use the fix for N1 here, because
+    // the fix for N3 would need one more round to stamp the tombstone.
     let stamping = Stamping::OnlyIfMapped;
     let forgets = Rules { last_of_round: LastOfRound::Off, stamping, ..Rules::repaired() };
     let setting = Setting { rules: forgets, map: 100, raises_epoch: false, transactions: false };

@@ -1,5 +1,5 @@
-//! Batches in Kafka's own bytes: read, written again equal, and what a pass makes of them (docs/compaction.md 1.9; the
-//! bytes are those of the record classes of Kafka 4.4.0).
+//! Decodes, re-encodes and cleans batches, and compares the results with bytes from the record classes of Kafka 4.4.0
+//! (docs/compaction.md 1.9).
 
 mod bytes;
 
@@ -60,7 +60,8 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
     })
 }
 
-/// A pass at 5000 with `delete.retention.ms` 100, in which everything is mapped and no producer is active.
+/// The inputs for cleaning one batch. By default the time is 5000, `delete.retention.ms` is 100, everything is mapped
+/// and no producer is active.
 struct Setting {
     rules: Rules,
     now: i64,
@@ -121,7 +122,7 @@ fn only(bytes: &[u8]) -> LogBatch<'_> {
     batch
 }
 
-/// Header and records, without the sizes and checksums that depend on the codec.
+/// Formats a batch's header and records, without the sizes and CRCs that depend on the codec's output.
 fn meaning(text: &str) -> String {
     let bytes = unhex(text);
     let batch = RecordBatch::new(&bytes).expect("a batch of format 2");
@@ -146,12 +147,13 @@ fn every_checksum_is_the_one_that_kafka_computed() {
 }
 
 #[test]
-fn what_is_read_is_written_in_the_same_bytes() {
+fn decoding_and_encoding_reproduces_kafkas_bytes() {
     for text in ALL_V2 {
         let bytes = unhex(text);
         let batch = RecordBatch::new(&bytes).expect("a batch");
         let records = batch.records().expect("records");
-        // The log append time hides the records' own times, which are those of A0.
+        // Under `LogAppendTime`, decoding replaces the stored timestamps. A0 has the same records with their original
+        // ones.
         let records = if text == B0 { RecordBatch::new(&unhex(A0)).unwrap().records().unwrap() } else { records };
         let written = BatchBuilder::new(batch.header().expect("a codec"))
             .delete_horizon(batch.delete_horizon())
@@ -169,7 +171,7 @@ fn what_is_read_is_written_in_the_same_bytes() {
 }
 
 #[test]
-fn the_first_tombstone_that_a_pass_keeps_starts_the_clock_of_its_batch() {
+fn retaining_a_tombstone_sets_the_delete_horizon_of_its_batch() {
     assert_eq!(Setting::default().pass(A0), A1);
     assert_eq!(Setting::default().pass(C0), C1);
 }
@@ -182,18 +184,18 @@ fn a_second_pass_before_the_horizon_changes_no_byte() {
 }
 
 #[test]
-fn a_tombstone_goes_when_the_clock_shows_its_horizon() {
+fn a_tombstone_is_removed_exactly_at_its_horizon() {
     assert_eq!(Setting { now: 5099, ..Setting::default() }.pass(A1), A1);
     assert_eq!(Setting { now: 5100, ..Setting::default() }.pass(A1), A3);
 }
 
 #[test]
-fn a_horizon_stays_as_it_is_when_records_go_and_the_tombstone_does_not() {
+fn a_rebuilt_batch_keeps_its_horizon() {
     assert_eq!(Setting { now: 5050, superseded: &["k1"], ..Setting::default() }.pass(A1), A4);
 }
 
 #[test]
-fn no_tombstone_left_no_horizon_and_the_base_timestamp_is_the_first_records() {
+fn a_batch_without_retained_tombstones_gets_no_horizon_and_a_new_base_timestamp() {
     assert_eq!(Setting { superseded: &["k1", "k2"], ..Setting::default() }.pass(A0), A5);
     assert_eq!(Setting { superseded: &["k1", "k2"], ..Setting::default() }.pass(B0), B2);
 }
@@ -207,19 +209,19 @@ fn an_empty_batch_loses_its_horizon_and_keeps_its_max_timestamp() {
 }
 
 #[test]
-fn a_horizon_beyond_the_largest_time_is_none_and_the_batch_is_written_as_it_was() {
+fn a_horizon_that_overflows_leaves_the_batch_unchanged() {
     assert_eq!(Setting { delete_retention: i64::MAX, ..Setting::default() }.pass(A0), A0);
 }
 
 #[test]
-fn a_record_without_a_time_has_none_after_stamping() {
+fn a_record_without_a_timestamp_has_none_after_stamping() {
     assert_eq!(Setting::default().pass(A9), A10);
     let records = RecordBatch::new(&unhex(A10)).unwrap().records().unwrap();
     assert!(records.iter().all(|record| record.timestamp == Millis::NONE));
 }
 
 #[test]
-fn under_log_append_time_every_record_has_the_batchs_time_before_and_after_stamping() {
+fn under_log_append_time_records_have_the_batch_timestamp_before_and_after_stamping() {
     assert_eq!(Setting::default().pass(B0), B1);
     for text in [B0, B1] {
         let bytes = unhex(text);
@@ -237,7 +239,7 @@ fn the_last_batch_of_an_active_producer_leaves_its_header() {
         Setting { now: 6000, superseded: &["k1", "k2", "k3"], producers: active.clone(), ..Setting::default() };
     assert_eq!(superseded.pass(C0), C2);
     assert_eq!(superseded.pass(C1), C2);
-    // An aborted transaction's records go at once, whatever their keys.
+    // Aborted records are removed immediately, even if their keys are not superseded.
     assert_eq!(Setting { can_discard: true, producers: active, ..Setting::default() }.pass(C0), C2);
     assert_eq!(Setting { can_discard: true, ..Setting::default() }.pass(C0), "");
 }
@@ -254,7 +256,7 @@ fn markers_have_kafkas_bytes() {
 }
 
 #[test]
-fn a_marker_without_data_is_stamped_waits_and_leaves_a_header_if_it_is_its_producers_last() {
+fn a_marker_without_data_is_stamped_and_then_removed_or_emptied_at_its_horizon() {
     let marker = |now| Setting { can_discard: true, now, ..Setting::default() };
     assert_eq!(marker(5000).pass(D0), D2);
     assert_eq!(marker(5099).pass(D2), D2);
@@ -262,18 +264,18 @@ fn a_marker_without_data_is_stamped_waits_and_leaves_a_header_if_it_is_its_produ
     let last = LastRecord { last_data_offset: None, producer_epoch: ProducerEpoch(3) };
     let producers = ActiveProducers::from([(ProducerId(42), last)]);
     assert_eq!(Setting { producers: producers.clone(), ..marker(5100) }.pass(D2), D4);
-    // The empty control batch stays only as long as its producer does.
+    // The empty control batch stays only while its producer is active.
     assert_eq!(Setting { producers, ..marker(5100) }.pass(D4), D4);
     assert_eq!(marker(5000).pass(D4), "");
 }
 
 #[test]
-fn a_marker_whose_data_were_seen_stays_as_it_is() {
+fn a_marker_whose_transaction_has_data_is_unchanged() {
     assert_eq!(Setting { now: 9000, ..Setting::default() }.pass(D0), D0);
 }
 
 #[test]
-fn stamping_reaches_the_records_of_every_codec() {
+fn stamping_works_with_every_codec() {
     for (original, stamped) in [
         (GZIP_ORIGINAL, GZIP_STAMPED),
         (LZ4_ORIGINAL, LZ4_STAMPED),
@@ -285,7 +287,7 @@ fn stamping_reaches_the_records_of_every_codec() {
 }
 
 #[test]
-fn stamping_changes_no_records_time_and_no_max_timestamp() {
+fn stamping_preserves_record_timestamps_and_the_max_timestamp() {
     for text in [A0, A9, B0, C0, GZIP_ORIGINAL] {
         let (before, after) = (unhex(text), unhex(&Setting::default().pass(text)));
         let (before, after) = (RecordBatch::new(&before).unwrap(), RecordBatch::new(&after).unwrap());
@@ -296,34 +298,35 @@ fn stamping_changes_no_records_time_and_no_max_timestamp() {
 }
 
 #[test]
-fn a_tombstone_of_format_1_is_converted_and_stamped_in_one_pass() {
+fn a_v1_tombstone_is_converted_and_stamped_in_one_round() {
     assert_eq!(Setting::default().pass(M1), M1_CONVERTED);
     let passed = Rules { legacy: LegacyBatches::PassThrough, ..Rules::kafka_4_4() };
     assert_eq!(Setting { rules: passed, ..Setting::default() }.pass(M1), M1);
     assert_eq!(Setting { young_file: false, ..Setting::default() }.pass(M1), "");
 }
 
-// An older broker, or a client, that does not know of bit 6 leaves such batches.
+// An older broker or a client that drops attribute bit 6 produces a batch whose base timestamp matches none of its
+// records.
 #[test]
-fn a_base_timestamp_that_is_no_records_time_moves_no_record() {
+fn clearing_the_horizon_bit_preserves_record_timestamps() {
     let mut bytes = unhex(A1);
     clear_delete_horizon(&mut bytes).unwrap();
     let unstamped = hex(&bytes);
     assert_eq!(RecordBatch::new(&bytes).unwrap().records(), RecordBatch::new(&unhex(A0)).unwrap().records());
-    // A horizon of its own, and the times as they were: 6000 + 100 for 5000 + 100.
+    // The batch gets a new horizon of 6100 instead of 5100, and its record timestamps are unchanged.
     let stamped = Setting { now: 6000, ..Setting::default() }.pass(&unstamped);
     let times = |text: &str| -> Vec<i64> {
         RecordBatch::new(&unhex(text)).unwrap().records().unwrap().iter().map(|record| record.timestamp.0).collect()
     };
     assert_eq!(times(&stamped), [1000, 1005, 1003]);
     assert_eq!(RecordBatch::new(&unhex(&stamped)).unwrap().delete_horizon(), Some(Millis(6100)));
-    // Without the tombstone it is built anew on the first record's time.
+    // Without its tombstone, the batch is rebuilt with the first record's timestamp as its base.
     assert_eq!(Setting { superseded: &["k1", "k2"], ..Setting::default() }.pass(&unstamped), A5);
 }
 
-// Format 0 wrote the header checksum of LZ4 over the frame's magic too: 0x1a for 0x82.
+// Format v0 wrongly included the frame's magic in the LZ4 header checksum, which gives 0x1a instead of 0x82.
 #[test]
-fn a_wrapper_of_format_0_is_read_whatever_its_lz4_header_checksum() {
+fn the_lz4_header_checksum_is_ignored_only_in_v0() {
     let record = Record::new(Offset(5), Millis::NONE, Some(b"k"), Some(b"v"));
     for (magic, sound) in [(0, true), (1, false)] {
         let mut bytes = Vec::new();
@@ -335,7 +338,7 @@ fn a_wrapper_of_format_0_is_read_whatever_its_lz4_header_checksum() {
 }
 
 #[test]
-fn retention_of_no_time_still_gives_a_tombstone_the_pass_that_stamps_it() {
+fn a_tombstone_survives_the_round_that_stamps_it_even_with_zero_retention() {
     let none = Setting { delete_retention: 0, ..Setting::default() };
     let stamped = none.pass(A0);
     assert_eq!(RecordBatch::new(&unhex(&stamped)).unwrap().delete_horizon(), Some(Millis(5000)));

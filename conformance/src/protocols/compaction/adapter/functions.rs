@@ -1,4 +1,4 @@
-//! The reference cleaner's pure decisions, as function traces call them.
+//! Runs compaction function traces: each one calls a single decision of the reference's cleaner.
 
 use std::collections::BTreeMap;
 
@@ -23,15 +23,16 @@ use fencepost_reference::storage::rules::{Removal, Rules};
 use crate::protocols::hex;
 use crate::targets::{Decision, Fault};
 
-/// The producer of the batches that are made up here.
+/// The producer id of the marker batches that this module builds.
 const PRODUCER: ProducerId = ProducerId(42);
 
-/// A decision that rests on the age of a file, or on another one, of which a function trace says nothing.
-const BY_FILE: &str = "under these rules it is told elsewhere how long something is clean";
+/// The reason for skipping a call that depends on a segment's age or on a checkpoint file. Function traces have
+/// neither.
+const BY_FILE: &str = "this variant needs a segment's age or a checkpoint file, which a function trace does not have";
 
-/// Asks the reference for one decision.
+/// Evaluates `call` with the reference's cleaner.
 pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Compaction>, Fault> {
-    let broken = |error: BatchError| Fault::broken(format!("a batch of the call: {error}"));
+    let broken = |error: BatchError| Fault::broken(format!("the call has an invalid batch: {error}"));
     match call {
         Call::RetainRecord { offset, key, tombstone, horizon_ms } => {
             retain_record(rules, given, *offset, key.as_ref(), *tombstone, *horizon_ms).map_err(broken)
@@ -60,7 +61,7 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
     }
 }
 
-/// What a pass decides with, where all is clean and nobody is waited for.
+/// The inputs of a cleaning pass over a log that is entirely below the first dirty offset and fully replicated.
 fn pass<'a>(rules: Rules, given: &Given, mapped: i64, producers: &'a ActiveProducers) -> Pass<'a> {
     Pass {
         rules,
@@ -136,7 +137,7 @@ fn retain_marker(
         .delete_horizon(horizon.map(Millis))
         .records(records.clone())
         .build()?;
-    // A header is kept for the producer's sake: the marker is all that is known of its epoch.
+    // The cleaner keeps the header if the marker is the only batch that records an active producer's epoch.
     let last = LastRecord { last_data_offset: None, producer_epoch: epoch };
     let producers = if keep_header { ActiveProducers::from([(PRODUCER, last)]) } else { ActiveProducers::new() };
     let young = pass(rules, given, i64::MAX - 1, &producers);
@@ -168,14 +169,14 @@ fn rebuilt(
     (keep_header, discardable_marker): (bool, bool),
 ) -> Result<Decision<Compaction>, BatchError> {
     let Some(batch) = BatchReader::new(bytes).next().transpose()? else {
-        return Ok(Decision::Skipped("the bytes end inside of a batch".to_owned()));
+        return Ok(Decision::Skipped("the bytes end in the middle of a batch".to_owned()));
     };
     if batch.is_control() && discardable_marker && rules.removal != Removal::DeleteHorizon {
         return Ok(Decision::Skipped(BY_FILE.to_owned()));
     }
     let last_data_offset = if batch.is_control() { None } else { Some(batch.last_offset()) };
     let last = LastRecord { last_data_offset, producer_epoch: batch.producer_epoch() };
-    // Which rule keeps the header is not the question; the producer's is at hand, or the one of the log's end.
+    // The trace does not say why the header is kept, so make the batch both its producer's last and the log's last.
     let producers =
         if keep_header { ActiveProducers::from([(batch.producer_id(), last)]) } else { ActiveProducers::new() };
     let mut pass = pass(rules, given, i64::MAX - 1, &producers);
@@ -194,7 +195,7 @@ fn rebuilt(
     let all = kept.len() == count;
     let mut output = judge_output(&batch, verdict, &kept, all, &pass);
     if keep_header && output == Output::Nothing {
-        // A batch without a producer, under rules that keep none for the log's end.
+        // Neither reason applied: the batch has no producer, and this variant does not keep the log's last batch.
         output = Output::Header;
     }
     let mut written = Vec::new();

@@ -1,5 +1,5 @@
-//! One replica of the partition: the reference's partition on files in memory, the round that goes on, and what happens to
-//! the process.
+//! One replica in a compaction trace: the reference's partition on an in-memory file system, with its cleaning rounds,
+//! restarts and crashes.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -24,18 +24,18 @@ use fencepost_reference::storage::record::Record;
 use super::stopping_fs::StoppingFs;
 use crate::targets::Fault;
 
-/// Where the files are.
+/// The log directory in the in-memory file system.
 const DIRECTORY: &str = "/log";
 
-/// What came of an operation: its answer if it has one, or the name of an error.
+/// The result of an operation: its response, if it has one, or the reason that it failed.
 pub(super) type Done = Result<Option<Answer>, Refused>;
 
-/// Why an operation did not happen.
+/// The reason that an operation failed.
 #[derive(Debug)]
 pub(super) enum Refused {
-    /// An error of Kafka's.
+    /// The log rejected the operation with the Kafka error of this name.
     Error(&'static str),
-    /// The log is not what it should be: the reference's own fault.
+    /// The reference itself failed, or does not support the operation.
     Fault(String),
 }
 
@@ -60,7 +60,7 @@ impl From<LogError> for Refused {
     }
 }
 
-/// The codec of a trace.
+/// Converts a trace's compression type to the reference's.
 pub(super) fn codec(compression: Compression) -> Codec {
     match compression {
         Compression::None => Codec::None,
@@ -71,23 +71,23 @@ pub(super) fn codec(compression: Compression) -> Codec {
     }
 }
 
-/// One replica.
+/// A partition with its files and its current cleaning round.
 #[derive(Debug)]
 pub(super) struct Replica {
     files: Arc<StoppingFs>,
     setup: PartitionSetup,
-    /// Absent only while the process is down, within one operation.
+    /// `None` only during a restart or crash, or if the log could not be reopened.
     partition: Option<Partition>,
     round: Option<OpenRound>,
 }
 
 impl Replica {
-    /// An empty one.
+    /// Creates a replica with an empty log.
     pub(super) fn new(configure: &Configure, rules: LogRules) -> Result<Self, Fault> {
         let config = LogConfig {
             segment_bytes: configure.segment_bytes.map_or(1 << 30, u64::from),
             index_interval_bytes: u64::from(configure.index_interval_bytes),
-            // Only what the trace says rolls a segment.
+            // Disable time-based rolling, so that the trace controls where segments end.
             segment_ms: Millis(i64::MAX),
             retention_ms: configure.retention_ms.map(Millis),
             delete_retention_ms: Some(Millis(configure.delete_retention_ms)),
@@ -118,7 +118,7 @@ impl Replica {
         Ok(())
     }
 
-    /// The partition. It is there between two operations, unless the log could not be opened.
+    /// Returns the partition, or an error if the log could not be reopened after a restart or crash.
     pub(super) fn partition(&mut self) -> Result<&mut Partition, Refused> {
         self.partition.as_mut().ok_or_else(|| Refused::Fault("the log could not be opened".to_owned()))
     }
@@ -141,7 +141,7 @@ impl Replica {
         Ok(())
     }
 
-    /// A whole round. One that fails answers nothing, as one that is not worth it.
+    /// Runs a whole cleaning round. There is no response if the round fails or the log does not need cleaning.
     pub(super) fn clean(&mut self) -> Done {
         let Some(started) = self.start_round()? else { return Ok(None) };
         let built = match self.build_map() {
@@ -184,7 +184,7 @@ impl Replica {
         }))
     }
 
-    /// The next group; false if there is none.
+    /// Cleans the next group of segments. Returns false if no group is left.
     pub(super) fn group(&mut self) -> Result<bool, Refused> {
         let Some(mut round) = self.round.take() else { return Ok(false) };
         let cleaned = self.partition()?.clean_group(&mut round);
@@ -208,10 +208,10 @@ impl Replica {
         Ok(self.open(now)?)
     }
 
-    /// The cleaner's checkpoint goes, and the file of a rejected design beside it.
+    /// Deletes the cleaner checkpoint, and the clean-times checkpoint that one of KIP-534's rejected designs keeps.
     pub(super) fn lose_checkpoint(&mut self) -> Result<(), Refused> {
         if self.round.is_some() {
-            return Err(Refused::Fault("a round goes on, and would write the checkpoint again".to_owned()));
+            return Err(Refused::Fault("a round is in progress and would rewrite the checkpoint".to_owned()));
         }
         let root = Path::new(DIRECTORY);
         for path in [root.join(CheckpointKind::Cleaner.file_name()), CleanTimes::path(&root.join("t-0"))] {
@@ -222,14 +222,14 @@ impl Replica {
 
     pub(super) fn crash(&mut self, crash: &Crash) -> Result<(), Refused> {
         let now = self.partition()?.now();
-        // What was flushed is known to be: what lies below the recovery point is not looked through again.
+        // Checkpoint the recovery point, so that recovery does not rescan the flushed segments.
         self.partition()?.checkpoint()?;
         if let Some(step) = crash.during_swap {
             if self.round.is_none() {
-                return Err(Refused::Fault("no round goes on in which the process could die".to_owned()));
+                return Err(Refused::Fault("`during_swap` needs a cleaning round in progress".to_owned()));
             }
             self.files.stop_after(step);
-            // It ends by the power cut, or, after the last step, by itself.
+            // The simulated power loss makes this fail, unless the crash comes after the swap's last step.
             let _ = self.group();
         }
         let lost = crash.loses_from.map(|from| self.places_from(from)).transpose()?.unwrap_or_default();
@@ -252,8 +252,8 @@ impl Replica {
         Ok(self.open(now)?)
     }
 
-    /// To what length each segment's file is cut where the log is lost from `from` on; none for a segment that goes. One
-    /// that begins at `from` stays, empty.
+    /// Returns each segment file's remaining length if the log is lost from offset `from`, or `None` if the file is
+    /// deleted. A segment whose base offset is `from` remains as an empty file.
     fn places_from(&mut self, from: i64) -> Result<Vec<(String, Option<u64>)>, Refused> {
         let mut places = Vec::new();
         for segment in self.partition()?.dump()? {
@@ -305,19 +305,20 @@ impl Replica {
         }))
     }
 
-    /// The batches from an offset on, in bytes.
+    /// Returns the bytes of each batch whose last offset is at least `from`.
     pub(super) fn batches_from(&mut self, from: Offset) -> Result<Vec<Vec<u8>>, Refused> {
         let segments = self.partition()?.dump()?;
         let batches = segments.into_iter().flat_map(|segment| segment.batches);
         Ok(batches.filter(|batch| batch.last >= from).map(|batch| batch.bytes).collect())
     }
 
-    /// Takes what a leader has from this replica's end on.
+    /// Appends the batches that this replica fetched from the leader.
     pub(super) fn follow(&mut self, batches: &[Vec<u8>], leader_start: Offset) -> Done {
         let partition = self.partition()?;
         if partition.log().end_offset() < leader_start {
             return Err(Refused::Fault(
-                "a follower below its leader's start begins anew; the reference does not".to_owned(),
+                "the reference does not support a follower whose log ends below the leader's log start offset"
+                    .to_owned(),
             ));
         }
         let bytes = batches.concat();
@@ -338,7 +339,8 @@ fn with_policy(mut config: LogConfig, policy: Option<&[CleanupPolicy]>) -> LogCo
     config
 }
 
-/// A record as a trace shows it. Bytes that are no name are shown as digits, which no trace expects.
+/// Converts a record to the trace's form. A key or value that is not a valid name becomes hexadecimal, which no trace
+/// expects.
 pub(super) fn record(record: &Record) -> Result<LogRecord, Refused> {
     let name = |bytes: Option<&[u8]>| bytes.map(name).transpose();
     Ok(LogRecord(record.offset.0, name(record.key.as_deref())?, name(record.value.as_deref())?))
@@ -350,7 +352,6 @@ fn name(bytes: &[u8]) -> Result<RecordName, Refused> {
     text.parse().or_else(|_| digits().parse()).map_err(Refused::Fault)
 }
 
-/// Records as a trace shows them.
 fn records(handed: &[Record]) -> Result<Vec<LogRecord>, Refused> {
     handed.iter().map(record).collect()
 }

@@ -1,4 +1,4 @@
-//! A variant's name, as the rules of the reference log.
+//! Converts a variant's name to the rules of the reference's log.
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{
@@ -11,7 +11,7 @@ use fencepost_reference::storage::rules as reference;
 
 use crate::protocols::adapter::{Unavailable, mutant};
 
-/// The rule set of a trace where none is named.
+/// The variant to use if none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
 
 /// The rules of `variant`, with the mutant `slip`.
@@ -58,8 +58,8 @@ fn cleaner(rules: &CompactionRules) -> reference::Rules {
             StampRule::Clean => reference::Stamping::OnlyIfClean,
         },
         last_of_round,
-        // What came with 4.0 beside the rule of the last batch (docs/compaction.md 0.1). The designs that KIP-534 rejected are
-        // older.
+        // Kafka 4.0 started both to keep a round's last batch and to convert old message formats (docs/compaction.md
+        // 0.1). The designs that KIP-534 rejected are older, so they never convert.
         legacy: match (last_of_round, removal.has_horizons()) {
             (reference::LastOfRound::Off, _) | (_, false) => reference::LegacyBatches::PassThrough,
             (_, true) => reference::LegacyBatches::Convert,
@@ -80,7 +80,7 @@ fn cleaner(rules: &CompactionRules) -> reference::Rules {
     }
 }
 
-/// Whether a removal waits until every replica has what is to be removed (6.2).
+/// True if the variant removes tombstones and markers only after every replica has them (docs/compaction.md 6.2).
 pub(super) fn waits_for_replicas(variant: Option<&str>) -> bool {
     let known = variants::find(Protocol::Compaction, variant.unwrap_or(DEFAULT)).map(|variant| variant.rules);
     matches!(known, Some(variants::Rules::Compaction(rules)) if rules.removal == RemovalRule::Replicated)

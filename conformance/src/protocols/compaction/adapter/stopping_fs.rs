@@ -1,4 +1,4 @@
-//! A file system that goes off at one step of a swap, so that a trace can say where the process dies.
+//! A file system that loses power at a chosen step of a segment swap, so that a trace can crash the broker there.
 
 use std::fmt;
 use std::path::Path;
@@ -9,37 +9,36 @@ use fencepost_reference::storage::fs::{FileSystem, FsError};
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
 use fencepost_reference::storage::names::Millis;
 
-/// Files in memory, and where they go off.
+/// An in-memory file system that can fail in the middle of a swap.
 pub(super) struct StoppingFs {
     files: MemoryFs,
     stop: Mutex<Option<Stop>>,
 }
 
-/// Where a swap stops.
+/// The point at which the next swap stops.
 #[derive(Clone, Debug)]
 struct Stop {
     after: SwapStep,
-    /// The name without its extension of the first file that was called `.deleted`.
+    /// The base name of the first file that was renamed to `.deleted`. It identifies the first old segment.
     first_deleted: Option<String>,
 }
 
 impl StoppingFs {
-    /// Without files.
     pub(super) fn new() -> Arc<Self> {
         Arc::new(Self { files: MemoryFs::new(), stop: Mutex::new(None) })
     }
 
-    /// The files as a process finds them that comes back after the last one died: nothing that was written is lost.
+    /// Returns the files as the restarted process finds them. No written data is lost.
     pub(super) fn reopened(&self) -> Arc<Self> {
         Arc::new(Self { files: self.files.after_power_cut(Loss::Nothing), stop: Mutex::new(None) })
     }
 
-    /// The next swap stops when this step is done.
+    /// Makes the next swap stop once `step` is complete.
     pub(super) fn stop_after(&self, step: SwapStep) {
         *self.stop.lock().unwrap_or_else(PoisonError::into_inner) = Some(Stop { after: step, first_deleted: None });
     }
 
-    /// Whether the renaming is beyond the step after which the swap stops.
+    /// True if this rename belongs to a step after the stopping point.
     fn is_beyond(&self, from: &Path, to: &Path) -> bool {
         let mut stop = self.stop.lock().unwrap_or_else(PoisonError::into_inner);
         let Some(stop) = stop.as_mut() else { return false };
@@ -59,7 +58,7 @@ impl StoppingFs {
                 SwapStep::AllDeleted | SwapStep::Renamed => false,
             };
         }
-        // To the final name.
+        // The swap's last step renames the `.swap` files to their final names.
         ends_with(from, ".swap") && stop.after != SwapStep::Renamed
     }
 }

@@ -1,4 +1,4 @@
-//! The partition with its replicas and its clients, as a behaviour meets them.
+//! Runs the steps of a compaction trace on the reference's replicas, and acts as their producers.
 
 use fencepost_fixtures::compaction::{
     AbortedTransaction, Answer, Append, AppendBytes, Batch, BytesOrigin, Compaction, Configure, EndTransaction,
@@ -20,18 +20,18 @@ use super::replica::{Done, Refused, Replica, codec, record};
 use crate::protocols::hex;
 use crate::targets::{Answered, Fault, Reply};
 
-/// The id of the first producer that is not called by a number.
+/// The id of the first producer whose name is not a number.
 const FIRST_PRODUCER: i64 = 1000;
 
-/// A partition.
+/// The replicas and producers of one partition.
 #[derive(Debug)]
 pub(crate) struct System {
-    /// By name; the first is the leader. The one replica of a partition without followers has no name.
+    /// The replicas with their names, leader first. If there is only one, its name may be `None`.
     replicas: Vec<(Option<BrokerName>, Replica)>,
     protocol: TransactionProtocol,
-    /// Whether a removal waits until every replica has what is to be removed.
+    /// True if tombstones and markers are removed only after every replica has them.
     waits_for_replicas: bool,
-    /// In the order in which they came up.
+    /// The producers whose names are not numbers, in order of first use.
     producers: Vec<ProducerName>,
 }
 
@@ -54,12 +54,12 @@ impl System {
         })
     }
 
-    /// Does one operation.
+    /// Applies an operation to the replica `at`, or to the leader if `at` is `None`.
     pub(super) fn apply(&mut self, at: Option<&BrokerName>, operation: &Operation) -> Result<Reply<Compaction>, Fault> {
         let place = self.place(at)?;
-        self.tell_what_is_replicated()?;
+        self.update_replicated_offset()?;
         let done = match operation {
-            // The clock is that of all replicas.
+            // All replicas share one clock.
             Operation::ClockMs(now) => {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.clock(*now)).map(|()| None)
             }
@@ -80,8 +80,8 @@ impl System {
         }
     }
 
-    /// Up to where every replica has the log: what a broker would learn from its followers' fetches.
-    fn tell_what_is_replicated(&mut self) -> Result<(), Fault> {
+    /// Gives each replica the lowest log end offset of all replicas. A real leader would learn it from fetch requests.
+    fn update_replicated_offset(&mut self) -> Result<(), Fault> {
         if !self.waits_for_replicas {
             return Ok(());
         }
@@ -153,7 +153,8 @@ impl System {
         Ok(None)
     }
 
-    /// What the replica at `place` does not have of the one that it follows.
+    /// Copies the missing batches to the replica at index `place`. Replica 0 fetches from replica 1, and the others
+    /// from replica 0.
     fn fetch(&mut self, place: usize) -> Done {
         let leader = usize::from(place == 0);
         let from = self.replica(place)?.partition()?.log().end_offset();
@@ -163,7 +164,7 @@ impl System {
         self.replica(place)?.follow(&batches, start)
     }
 
-    /// The id of a producer. A number is its own.
+    /// Returns a producer's id. A numeric name is used as the id.
     fn producer_id(&mut self, name: &ProducerName) -> ProducerId {
         if let Ok(id) = name.as_str().parse::<i64>() {
             return ProducerId(id);
@@ -201,7 +202,7 @@ impl System {
             Record::new(Offset(offset), record.timestamp_ms.map_or(now, Millis), key, value)
         });
         let batch = BatchBuilder::new(header).delete_horizon(append.horizon_ms.map(Millis)).records(numbered).build();
-        let batch = batch.map_err(|error| Refused::Fault(format!("the batch of the trace: {error}")))?;
+        let batch = batch.map_err(|error| Refused::Fault(format!("cannot build the trace's batch: {error}")))?;
         Ok(Some(appended(partition.append_batches(&batch, AppendOrigin::Client)?)))
     }
 
@@ -218,7 +219,7 @@ impl System {
         Ok(Some(appended(partition.end_transaction(producer, epoch, marker, protocol)?)))
     }
 
-    /// The whole state of a replica.
+    /// Returns the whole state of the replica `at`.
     pub(super) fn state(&mut self, at: Option<&BrokerName>) -> Result<State, Fault> {
         let place = self.place(at)?;
         self.observe(place).map_err(fault)
@@ -271,7 +272,7 @@ impl System {
     }
 }
 
-/// What no trace expects.
+/// Converts an error that no trace can expect to a failure of the target.
 fn fault(refused: Refused) -> Fault {
     match refused {
         Refused::Error(name) => Fault::broken(name.to_owned()),
@@ -279,7 +280,7 @@ fn fault(refused: Refused) -> Fault {
     }
 }
 
-/// The newest epoch that the log knows of a producer; a new one's is 0.
+/// The producer's latest epoch in the log's producer state, or 0 for a new producer.
 fn known_epoch(partition: &Partition, producer: ProducerId) -> ProducerEpoch {
     let entry = partition.log().producers().producers().get(&producer);
     entry.map_or(ProducerEpoch(0), |entry| entry.epoch.max(ProducerEpoch(0)))

@@ -1,4 +1,4 @@
-//! A behaviour's operations on the reference's client and the brokers that it sees, and what is seen of them.
+//! Runs the steps of a consumer trace on the reference's client and brokers, and reports their state.
 
 use std::collections::BTreeMap;
 
@@ -19,24 +19,24 @@ use super::{functions, rules};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
-/// How often a client may ask in a setup until it is where it shall be.
+/// The most requests that the client may send during a setup's `read`.
 const ROUNDS: usize = 10_000;
 
-/// A request that was sent, or its answer.
+/// A request or response that was sent.
 #[derive(Clone, Debug)]
 enum Sent {
     Request(Request),
     Answer(Replied),
 }
 
-/// The client, the brokers, and what the trace's names stand for.
+/// The client, the brokers and the messages between them.
 #[derive(Debug)]
 pub(crate) struct Cluster {
     rules: Rules,
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
     client: Client,
-    /// What was sent, by the label that the replayer knows it by.
+    /// Every message sent so far, by the label that was reported to the replayer.
     sent: BTreeMap<MessageName, Sent>,
 }
 
@@ -103,7 +103,7 @@ impl Adapter<Consumer> for Cluster {
 }
 
 impl Cluster {
-    /// The client hears who leads, and reads up to a position.
+    /// Gives the client metadata in which `read.from` is the leader, then lets it consume up to `read.up_to`.
     fn read(&mut self, read: &Read) -> Result<(), Fault> {
         let from = self.names.id(&read.from)?;
         let view = self.broker(from)?.view();
@@ -124,7 +124,7 @@ impl Cluster {
             let reply = Replied { from: request.to, correlation: request.correlation, answer };
             requests.extend(self.client.handle(Input::Deliver(reply)).requests);
         }
-        Err(Fault::broken(format!("the consumer of the setup does not come to {up_to} by reading from {}", read.from)))
+        Err(Fault::broken(format!("setup: the consumer does not reach offset {up_to} by reading from {}", read.from)))
     }
 
     fn broker(&mut self, id: BrokerId) -> Result<&mut Broker, Fault> {
@@ -154,7 +154,7 @@ impl Cluster {
         let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
         let (correlation, question) = match delivery.label.and_then(|label| self.sent.get(label)) {
             Some(Sent::Request(request)) => (request.correlation, request.question),
-            // Of a client that is not driven: nobody waits for the answer.
+            // The request comes from the trace, not from our client, so no client waits for the response.
             _ => (Correlation(u64::MAX), convert::question(&delivery.content.content, says_topic)?),
         };
         let answer = self.broker(id)?.answer(&question);
@@ -177,7 +177,7 @@ impl Cluster {
         operation: &Operation,
         delivery: Option<&Delivery<'_, Consumer>>,
     ) -> Result<Reply<Consumer>, Fault> {
-        if let Some(reason) = self.unknown(operation) {
+        if let Some(reason) = self.unsupported(operation) {
             return Ok(Reply::new(Answered::Skipped(reason.to_owned())));
         }
         let input = match operation {
@@ -214,26 +214,26 @@ impl Cluster {
                     Answered::Answer(Answer { position: Some(position), ..Answer::default() })
                 })));
             }
-            other => return Err(Fault::broken(format!("{} does not go to the consumer", other.name()))),
+            other => return Err(Fault::broken(format!("{} is not a consumer operation", other.name()))),
         };
         let effects = self.client.handle(input);
         self.reply(effects)
     }
 
-    /// Why these rules have no such call, if they have none.
-    fn unknown(&self, operation: &Operation) -> Option<&'static str> {
+    /// Returns the reason for skipping `operation`, if this variant's client does not have the call.
+    fn unsupported(&self, operation: &Operation) -> Option<&'static str> {
         match operation {
             Operation::FindOffset(_) if self.rules.lookup != Lookup::FindThenSeek => {
-                Some("no offset is looked up under these rules")
+                Some("this variant does not have `find_offset`")
             }
             Operation::SeekToNearest(_) if self.rules.lookup != Lookup::SeekToNearest => {
-                Some("there is no seek to the nearest place under these rules")
+                Some("this variant does not have `seek_to_nearest`")
             }
             _ => None,
         }
     }
 
-    /// An answer that arrives: one that was sent, or the trace's to a request that was.
+    /// Returns the response to deliver: the one that our broker sent, or the trace's if the broker is not driven.
     fn answer(&self, delivery: Option<&Delivery<'_, Consumer>>) -> Result<Replied, Fault> {
         let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
         if let Some(Sent::Answer(answer)) = delivery.label.and_then(|label| self.sent.get(label)) {
@@ -251,7 +251,7 @@ impl Cluster {
         let label = delivery.and_then(|delivery| delivery.label);
         match label.and_then(|label| self.sent.get(label)) {
             Some(Sent::Request(request)) => Ok(request.correlation),
-            _ => Err(Fault::broken("what failed is no request of the consumer")),
+            _ => Err(Fault::broken("`fail` does not name a request that the consumer sent")),
         }
     }
 
@@ -310,7 +310,7 @@ pub(crate) fn change_broker(broker: &mut Broker, operation: &Operation) -> Resul
         Operation::EndTransaction(end) => {
             return answered(broker.append(vec![Entry::Marker { committed: end.commit }], Some(end.producer.as_str())));
         }
-        other => return Err(Fault::broken(format!("{} does not go to a broker", other.name()))),
+        other => return Err(Fault::broken(format!("{} is not a broker operation", other.name()))),
     }
     Ok(Reply::new(Answered::Nothing))
 }

@@ -21,7 +21,7 @@ pub(crate) use crate::protocols::epochs::{
 };
 use crate::targets::Fault;
 
-/// The ids of markers.
+/// The record ids that stand for transaction markers in a trace.
 const COMMIT: &str = "commit";
 const ABORT: &str = "abort";
 
@@ -71,7 +71,7 @@ impl Brokers {
                     |told: sent::OffsetReply| FoundOffset { offset: Offset(told.offset), epoch: known(told.epoch) };
                 Answer::Offset(reply.map(found).map_err(code))
             }
-            request => return Err(Fault::broken(format!("{} is no answer", request.name()))),
+            request => return Err(Fault::broken(format!("{} is not a response", request.name()))),
         })
     }
 
@@ -107,7 +107,7 @@ pub(super) fn told_question(question: &Question) -> Content {
     }
 }
 
-/// A request, as the trace has it. Whether a fetch says its topic is not told by the trace: `says_topic` does.
+/// Converts a trace's request. A trace does not show if a fetch carries a topic id, so `says_topic` decides that.
 pub(super) fn question(content: &Content, says_topic: bool) -> Result<Question, Fault> {
     Ok(match content {
         Content::Fetch(fetch) => Question::Fetch(Fetch {
@@ -124,7 +124,7 @@ pub(super) fn question(content: &Content, says_topic: bool) -> Result<Question, 
             spec: spec(asked.timestamp),
             current_leader_epoch: known(asked.current_leader_epoch),
         }),
-        answer => return Err(Fault::broken(format!("{} is no request", answer.name()))),
+        answer => return Err(Fault::broken(format!("{} is not a request", answer.name()))),
     })
 }
 
@@ -179,7 +179,7 @@ pub(super) fn error_name(error: ReadError) -> Result<KafkaError, Fault> {
         ReadError::ReplicaNotAvailable => Ok(KafkaError::ReplicaNotAvailable),
         ReadError::LeaderNotAvailable => Ok(KafkaError::LeaderNotAvailable),
         ReadError::Kafka(code) => code.name().parse().map_err(Fault::broken),
-        ReadError::Other => Err(Fault::broken("the reference's brokers answer no such error")),
+        ReadError::Other => Err(Fault::broken("the reference's brokers never return this error")),
     }
 }
 

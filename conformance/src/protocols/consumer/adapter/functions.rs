@@ -1,4 +1,4 @@
-//! The decisions of the reference's client, one call each.
+//! Runs consumer function traces: each one calls a single decision of the reference's client.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +21,7 @@ use fencepost_reference::client::validation::{
 use super::convert::{self, Brokers};
 use crate::targets::{Decision, Fault};
 
-/// What a call rests on, as the client has it.
+/// The trace's `given`, converted to the client's types.
 struct Known {
     names: Brokers,
     state: FetchState,
@@ -31,7 +31,7 @@ struct Known {
     history: History,
 }
 
-/// Decides. What a call looks at stands in `given`; that was checked when the trace was read.
+/// Evaluates `call`. The trace reader has already checked that `given` has every field that the call needs.
 pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Consumer>, Fault> {
     let known = known(rules, given, call)?;
     let epochs = || convert::epoch_cache(given.epochs.as_deref());
@@ -112,7 +112,7 @@ fn known(rules: Rules, given: &Given, call: &Call) -> Result<Known, Fault> {
         leaders.insert(leader.clone());
     }
     let names = Brokers::new(leaders.into_iter().collect());
-    // A decision that looks at epochs is asked of a client without them too: it has none there.
+    // A client from before KIP-320 stores no epochs, so `on_leader` drops those in `given` for that variant.
     let has_epochs = rules.detection != Detection::None || !matches!(call, Call::OnLeader { .. });
     let position = |told: &LeaderPosition| -> Result<Position, Fault> {
         Ok(Position {

@@ -1,4 +1,4 @@
-//! A variant's name, as the rules of the reference's client.
+//! Converts a variant's name to the rules of the reference's client.
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
@@ -11,7 +11,7 @@ use fencepost_reference::client::slip::Slip;
 
 use crate::protocols::adapter::{Unavailable, mutant};
 
-/// The rule set of a trace where none is named.
+/// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.

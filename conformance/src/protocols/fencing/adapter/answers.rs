@@ -1,4 +1,4 @@
-//! Answers and descriptions of the reference in the words of a trace.
+//! Converts the reference coordinator's responses and state to the types of the traces.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use super::{CommitKind, System};
 use crate::targets::Answered;
 
 impl System {
-    /// An answer in the words of a trace.
+    /// Converts a response or error. `commit` selects the field that lists an offset commit's partitions.
     pub(super) fn answered(&self, answer: reference::Answer, commit: CommitKind) -> Answered<Fencing> {
         match answer {
             Ok(response) => Answered::Answer(self.response(response, commit)),
@@ -77,7 +77,7 @@ impl System {
     }
 
     fn member(&self, member: &MemberDescription) -> MemberState {
-        // Rules without assignment epochs show none; what is written then is not compared.
+        // A variant without assignment epochs gets the member epoch as a placeholder, which is not compared.
         let with_epochs = |held: &BTreeMap<reference::TopicPartition, Option<reference::Epoch>>| {
             let each = held.iter().map(|(p, epoch)| {
                 (named(self.topic_name(p.topic_id), p.partition), Epoch(epoch.unwrap_or(member.member_epoch).0))
@@ -93,7 +93,7 @@ impl System {
     }
 }
 
-/// A member's state in the words of a trace.
+/// Converts a member's reconciliation state.
 pub(super) fn phase(state: reference::reconciliation::MemberState) -> MemberPhase {
     use reference::reconciliation::MemberState;
     match state {
@@ -105,7 +105,7 @@ pub(super) fn phase(state: reference::reconciliation::MemberState) -> MemberPhas
 }
 
 fn named(topic: &str, partition: i32) -> TopicPartition {
-    // A partition beyond what a trace can name stands out as the largest that it can.
+    // A partition number that does not fit a trace's `u16` becomes `u16::MAX`, so that it shows as a difference.
     TopicPartition::new(topic, u16::try_from(partition).unwrap_or(u16::MAX))
 }
 
@@ -113,7 +113,8 @@ fn offset(offset: i64, leader_epoch: i32, metadata: &str) -> Offset {
     Offset { offset, leader_epoch, metadata_bytes: u32::try_from(metadata.len()).unwrap_or(u32::MAX) }
 }
 
-/// The error of a partition; `None` where there is none. A code that traces don't know counts as the server's fault.
+/// Converts a partition's error code, or returns `None` for success. A code that traces cannot name becomes
+/// `UNKNOWN_SERVER_ERROR`.
 fn kafka_error(error: ErrorCode) -> Option<fencepost_fixtures::KafkaError> {
     (error != ErrorCode::None)
         .then(|| error.name().parse().unwrap_or(fencepost_fixtures::KafkaError::UnknownServerError))
@@ -127,7 +128,7 @@ fn offsets(described: &BTreeMap<NamedPartition, OffsetDescription>) -> BTreeMap<
     each.collect()
 }
 
-/// The whole state.
+/// Converts the whole state. `group` is `None` if the group does not exist.
 pub(super) fn state(system: &System, group: Option<GroupDescription>) -> State {
     let Some(group) = group else {
         return State { offsets: Some(BTreeMap::new()), staged: Some(BTreeMap::new()), ..State::default() };

@@ -16,41 +16,41 @@ use fencepost_reference::coordinator::{Coordinator, Rules, Survives, Ticket};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{Answered, Decision, Fault, Input, Prepared, Question, Reply, Settings, Unseen};
 
-/// The group of every trace.
+/// The group id that every trace uses.
 const GROUP: &str = "g";
 
-/// The name of an answer to a request that the trace did not name.
+/// The name under which a delayed response is reported if its request has no `id`.
 const UNNAMED: &str = "unnamed";
 
-/// One coordinator with its group, and what the trace's names stand for in it.
+/// A coordinator with one group, and the mapping between the trace's names and the coordinator's ids.
 #[derive(Debug)]
 pub(crate) struct System {
     /// The mutant, which also applies after a fail-over.
     slip: Option<String>,
     coordinator: Coordinator,
-    /// The topics that a join subscribes to where it does not say.
+    /// The default subscription of a joining member: all topics in the trace's `configure`.
     configured: BTreeSet<TopicName>,
-    /// The names of topics by id, also of those that were deleted.
+    /// Topic names by id, including deleted topics.
     topics: BTreeMap<Uuid, String>,
-    /// Producer ids, in the order in which they came up.
+    /// The producers in order of first use. A producer's id is its index plus 1.
     producers: Vec<fencepost_fixtures::names::ProducerName>,
-    /// The requests that wait, by the name that the trace gave them.
+    /// The requests whose responses wait for replication.
     waiting: BTreeMap<Ticket, Waiting>,
 }
 
-/// A request that waits for its answer.
+/// A request whose response is delayed.
 #[derive(Debug)]
 struct Waiting {
     name: MessageName,
     commit: CommitKind,
 }
 
-/// What a request's answer calls the partitions that it stored.
+/// Selects the response field that lists the partitions that an offset commit stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum CommitKind {
-    /// `committed`.
+    /// A plain commit lists them in `committed`.
     Plain,
-    /// `staged`, until the transaction ends.
+    /// A transactional commit lists them in `staged`, because they take effect only when the transaction commits.
     Transactional,
 }
 
@@ -79,7 +79,7 @@ impl Adapter<Fencing> for System {
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         system.set_topics(&configure.topics);
-        // The assignor answers what `target` says from the beginning, and so far nobody gets anything.
+        // Script the assignor from the start. It assigns nothing until the first `target`.
         system.coordinator.set_target(&GROUP.into(), requests::target(&BTreeMap::new()));
         Ok((system, Prepared { first_epoch, unseen }))
     }
@@ -103,7 +103,7 @@ impl Adapter<Fencing> for System {
 }
 
 impl System {
-    /// A coordinator that has loaded a log, whose topics have these names.
+    /// Wraps a coordinator. `topics` maps its topic ids to their names.
     fn loaded(coordinator: Coordinator, topics: BTreeMap<Uuid, String>) -> Self {
         Self {
             slip: None,
@@ -144,7 +144,8 @@ impl System {
                     Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),
                 };
                 let now = self.coordinator.rules();
-                // A trace counts its epochs from one first epoch, whoever the coordinator is when the group is made.
+                // A trace's epochs are shifted once, so keep the first group epoch even if the new coordinator creates
+                // the group.
                 let rules = fail_over_to
                     .map_or_else(|| now.clone(), |rules| Rules { first_group_epoch: now.first_group_epoch, ..rules });
                 match self.coordinator.fail_over(rules, Survives::HighWatermark) {
@@ -154,7 +155,7 @@ impl System {
             }
             request => {
                 let Some((request, name)) = self.request(request) else {
-                    return Err(Fault::broken("an operation that is no request"));
+                    return Err(Fault::broken("the operation is not a request"));
                 };
                 let commit = match request {
                     reference::Request::TxnOffsetCommit(_) => CommitKind::Transactional,
@@ -164,9 +165,10 @@ impl System {
                 match output.reply {
                     reference::Reply::Answered(answer) => Ok(Reply::new(self.answered(answer, commit))),
                     reference::Reply::Waits(ticket) => {
-                        // A request that should have been refused has no name; its answer then comes as one too many.
+                        // A request that the trace expects to be rejected has no `id`. Its response then shows as an
+                        // unexpected completion.
                         let name = name.or_else(|| UNNAMED.parse().ok());
-                        let name = name.ok_or_else(|| Fault::broken("a request without a name"))?;
+                        let name = name.ok_or_else(|| Fault::broken("a delayed request has no name"))?;
                         self.waiting.insert(ticket, Waiting { name, commit });
                         Ok(Reply::new(Answered::Nothing))
                     }
@@ -194,7 +196,7 @@ impl System {
             Timer::Sync => TimerKind::Sync,
         };
         let member = expire.member.as_ref().map_or("", |member| member.as_str());
-        // A timer that is not armed can't run out, which is no error: nothing happens.
+        // Firing a timer that is not scheduled has no effect, and is not an error.
         let _ = self.coordinator.fire(&GROUP.into(), kind, &member.into());
         Answered::Nothing
     }
@@ -203,7 +205,7 @@ impl System {
         let mut reply = Reply::new(Answered::Nothing);
         for (ticket, answer) in released {
             let Waiting { name, commit } =
-                self.waiting.remove(&ticket).ok_or_else(|| Fault::broken("an answer that nobody waits for"))?;
+                self.waiting.remove(&ticket).ok_or_else(|| Fault::broken("a response matches no waiting request"))?;
             let completion = match self.answered(answer, commit) {
                 Answered::Answer(answer) => Completion { answer: Some(answer), error: None },
                 Answered::Error(error) => {
@@ -222,7 +224,7 @@ impl System {
             .map(|(name, id, partitions)| (name.as_str().to_owned(), (id, partitions)))
             .collect();
         for name in there.keys().filter(|name| !topics.keys().any(|topic| topic.as_str() == *name)) {
-            // It is there, so it can be deleted.
+            // This cannot fail, because the topic exists.
             let _ = self.coordinator.delete_topic(name);
         }
         for (name, &partitions) in topics {
@@ -244,7 +246,7 @@ impl System {
     }
 }
 
-/// The id of the `number`th topic that was made.
+/// The id of the `number`th topic to be created.
 fn topic_id(number: usize) -> Uuid {
     let mut bytes = [0; 16];
     bytes[8..].copy_from_slice(&(number as u64).to_be_bytes());

@@ -1,4 +1,4 @@
-//! Operations of a trace as requests of the reference.
+//! Converts a trace's operations to requests for the reference's coordinator.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,19 +15,19 @@ use fencepost_reference::coordinator::{Request, ScriptedTarget};
 
 use super::{GROUP, System};
 
-/// The newest version of each request, which a trace means where it says none.
+/// The latest version of each request, which is used if the trace names no version.
 const NEWEST_HEARTBEAT: i16 = 1;
 const NEWEST_COMMIT: i16 = 10;
 const NEWEST_TXN_COMMIT: i16 = 6;
 
-/// The versions from which on a commit names topics by id.
+/// The first versions in which a commit identifies topics by id.
 const COMMIT_BY_ID: i16 = 10;
 const TXN_COMMIT_BY_ID: i16 = 6;
 
-/// What a join asks for where the trace does not say: five minutes.
+/// The default rebalance timeout of a joining member: five minutes.
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 
-/// What the assignor shall answer.
+/// Converts a `target` operation to the assignment that the scripted assignor returns.
 pub(super) fn target(target: &BTreeMap<MemberName, BTreeSet<TopicPartition>>) -> ScriptedTarget {
     let assign = target.iter().map(|(member, gets)| {
         let gets = gets.iter().map(|p| (p.topic.as_str().into(), i32::from(p.partition))).collect();
@@ -49,7 +49,8 @@ fn named(partition: &TopicPartition) -> NamedPartition {
 }
 
 impl System {
-    /// The request that an operation stands for, and the name by which a later step answers it.
+    /// Returns the request for `operation` and its `id`, which a later step uses to complete it. Returns `None` if the
+    /// operation is not a request.
     pub(super) fn request(&mut self, operation: &Operation) -> Option<(Request, Option<MessageName>)> {
         Some(match operation {
             Operation::Heartbeat(heartbeat) => (Request::Heartbeat(self.heartbeat(heartbeat)), heartbeat.id.clone()),
@@ -143,7 +144,8 @@ impl System {
         topics.unwrap_or(&self.configured).clone()
     }
 
-    /// Offsets by topic id where the version has it and the topic exists; a client can't know another id.
+    /// Converts a commit's offsets. With `by_id`, existing topics are identified by id. Other topics keep their names,
+    /// because a client could not know an id for them.
     fn offsets(&self, offsets: &BTreeMap<TopicPartition, Offset>, by_id: bool) -> Vec<CommitPartition> {
         let each = offsets.iter().map(|(partition, at)| {
             let mut entry = CommitPartition::new(&partition.topic, i32::from(partition.partition), at.offset);
@@ -159,7 +161,8 @@ impl System {
         each.collect()
     }
 
-    /// Partitions by topic id; those of topics that never were can't be named to the coordinator.
+    /// Converts partitions to use topic ids. A deleted topic uses its last id, and a topic that never existed is left
+    /// out.
     fn partitions(&self, partitions: &BTreeSet<TopicPartition>) -> BTreeSet<reference::TopicPartition> {
         let now = self.coordinator.topics();
         let id = |topic: &str| {
@@ -173,7 +176,7 @@ impl System {
         each.collect()
     }
 
-    /// The producer's id, its place in the order in which producers came up, from 1.
+    /// Returns a producer's id. Ids are assigned from 1, in order of first use.
     fn producer(&mut self, name: &ProducerName) -> i64 {
         let place = self.producers.iter().position(|known| known == name).unwrap_or_else(|| {
             self.producers.push(name.clone());

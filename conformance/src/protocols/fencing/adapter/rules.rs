@@ -41,7 +41,7 @@ fn rules_of(fencing: FencingRules) -> Rules {
         UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
     };
     let replay_checks = match fencing.commit_check {
-        // The oracle is the one rule set with every finding repaired, H9 among them.
+        // Only the fixed variant has this commit check. It also loads every compacted log, where Kafka may fail (H9).
         CommitCheck::AssignmentEpochOwned => Rules::assignment_epoch_owned().replay_checks,
         _ => release.replay_checks,
     };

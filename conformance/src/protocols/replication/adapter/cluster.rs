@@ -1,4 +1,4 @@
-//! A behaviour's operations on the reference's brokers and controller, and what is seen of them.
+//! Runs the steps of a replication trace on the reference's brokers and controller, and reports their state.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -28,26 +28,26 @@ use super::{functions, rules};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
-/// Requests of brokers that are not driven have numbers from here on, which no broker comes to by itself.
+/// Messages that come from the trace get correlation ids above this value, which no running broker reaches.
 const SCRIPTED: u64 = 1 << 40;
 
-/// How often followers may fetch until nothing is left: more than any setup has records.
+/// The most fetch rounds in a setup's `replicate`. No setup has this many records.
 const ROUNDS: usize = 10_000;
 /// Messages per follower of a setup, besides those that carry records.
 const SPARE_MESSAGES: usize = 1000;
 
-/// The brokers, the controller, and what the trace's names stand for.
+/// The brokers, the controller and the messages between them.
 #[derive(Debug)]
 pub(crate) struct Cluster {
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
     controller: Controller,
     slip: Option<String>,
-    /// What was sent, by the label that the replayer knows it by.
+    /// Every message sent so far, by the label that was reported to the replayer.
     sent: BTreeMap<MessageName, Message>,
-    /// The names of fetches that arrived, by who sent them.
+    /// The trace's names for the delivered fetch requests, by sender and correlation id.
     arrived: BTreeMap<(Node, Correlation), MessageName>,
-    /// The names of produce requests.
+    /// The trace's names for the produce requests, indexed by `ProduceId`.
     produced: Vec<MessageName>,
     scripted: u64,
 }
@@ -132,7 +132,8 @@ impl Adapter<Replication> for Cluster {
 }
 
 impl Cluster {
-    /// What a setup sends is lost: nothing stays in flight, and nothing waits.
+    /// Fails the outstanding requests between brokers and expires parked fetches, so that none survives a setup
+    /// operation.
     fn forget_what_is_in_flight(&mut self) -> Result<(), Fault> {
         for broker in self.brokers.values_mut().filter(|broker| broker.is_up()) {
             for (to, correlation) in broker.outstanding() {
@@ -147,7 +148,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Followers fetch until nothing is left and the high watermark has come to them.
+    /// Lets the followers fetch until they have the leader's log end offset and high watermark.
     fn replicate(&mut self, replicate: &Replicate) -> Result<(), Fault> {
         let leader = self.names.id(&replicate.from)?;
         let followers = replicate.to.iter().map(|name| self.names.id(name)).collect::<Result<Vec<_>, Fault>>()?;
@@ -178,7 +179,7 @@ impl Cluster {
             }
             let parked = self.broker(leader)?.parked_fetches();
             if parked.is_empty() {
-                return Err(Fault::broken("the followers of the setup do not come to the end of their leader's log"));
+                return Err(Fault::broken("setup: the followers do not catch up with the leader"));
             }
             for (from, correlation) in parked {
                 let effects = self.broker(leader)?.handle(Input::ExpireFetch { from, correlation });
@@ -188,7 +189,7 @@ impl Cluster {
         Err(endless())
     }
 
-    /// Hands a message over, and returns what comes of it.
+    /// Delivers a message, and returns the messages that its receiver sends as a result.
     fn relay(&mut self, message: Message) -> Result<Vec<Message>, Fault> {
         match message.to {
             Node::Controller => Ok(self.controller.handle(ControllerInput::Deliver(message)).sends),
@@ -270,14 +271,14 @@ impl Cluster {
             | Operation::Unfence(_)
             | Operation::ShutDown(_)
             | Operation::Register(_) => {
-                return Err(Fault::broken(format!("{} does not go to a running broker", operation.name())));
+                return Err(Fault::broken(format!("{} is not a broker operation", operation.name())));
             }
         };
         let effects = self.broker(id)?.handle(input).map_err(|error| broken(&error))?;
         self.reply(effects)
     }
 
-    /// What has waited long enough: a fetch that arrived, or a produce request.
+    /// Returns the timeout event for the parked fetch or the produce request with this name.
     fn expired(&self, name: &MessageName) -> Result<Input, Fault> {
         if let Some((&(from, correlation), _)) = self.arrived.iter().find(|(_, arrived)| *arrived == name) {
             return Ok(Input::ExpireFetch { from, correlation });
@@ -307,7 +308,8 @@ impl Cluster {
         Ok(self.broker(id)?.start(&process))
     }
 
-    /// Records as a broker applies them. What the controller has not made itself it takes over: a trace may be a projection.
+    /// Converts metadata records for a broker. The controller also adopts any record that is newer than its state,
+    /// because a trace may leave out the controller's steps.
     fn applied(&mut self, records: &[Record]) -> Result<Vec<MetadataRecord>, Fault> {
         let records = records.iter().map(|record| self.names.record(record)).collect::<Result<Vec<_>, Fault>>()?;
         let mut last = self.controller.state().clone();
@@ -315,7 +317,8 @@ impl Cluster {
             match record {
                 MetadataRecord::Partition(change) => {
                     let of_the_record = change.partition_epoch.unwrap_or_else(|| {
-                        // As for the broker: the one after the last, where the leader epoch does not say that it is known.
+                        // Infer a missing partition epoch as the broker does: the first record, or a new leader epoch,
+                        // advances it.
                         if change.leader_epoch > last.leader_epoch || last.partition_epoch == PartitionEpoch::NONE {
                             last.partition_epoch.next()
                         } else {
@@ -343,7 +346,8 @@ impl Cluster {
         Ok(records)
     }
 
-    /// The message that arrives, or is given up: as it was sent, or as the trace has it.
+    /// Returns the message that `deliver` or `fail` names: the one that was sent, or the trace's if the sender is not
+    /// driven.
     fn message(&mut self, at: Node, delivery: Option<&Delivery<'_, Replication>>) -> Result<Message, Fault> {
         let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
         if let Some(message) = delivery.label.and_then(|label| self.sent.get(label)) {
@@ -381,7 +385,7 @@ impl Cluster {
                 unclean: registers.unclean,
             },
             Operation::Deliver(_) => ControllerInput::Deliver(self.message(Node::Controller, delivery)?),
-            other => return Err(Fault::broken(format!("{} does not go to the controller", other.name()))),
+            other => return Err(Fault::broken(format!("{} is not a controller operation", other.name()))),
         };
         let effects = self.controller.handle(input);
         let answered = if let Some(refused) = effects.refused {
@@ -438,9 +442,9 @@ impl Cluster {
         reply.sends = self.sends(effects.sends)?;
         for message in effects.completed_fetches {
             let Content::FetchReply(answer) = &message.content else {
-                return Err(Fault::broken("a parked fetch was answered by something else"));
+                return Err(Fault::broken("the response to a parked fetch is not a fetch response"));
             };
-            // A fetch of the setup, which is lost, has no name.
+            // A fetch from the setup has no name, so its response is dropped.
             if let Some(name) = self.arrived.get(&(message.to, message.correlation)) {
                 let to = self.names.place(message.to)?;
                 let fetched = Completion::Fetched { to, reply: convert::fetch_reply(answer)? };
@@ -449,7 +453,7 @@ impl Cluster {
         }
         for (ProduceId(number), ended) in effects.completed_produces {
             let name = usize::try_from(number).ok().and_then(|number| self.produced.get(number));
-            let name = name.ok_or_else(|| Fault::broken("a request ended that was not made"))?;
+            let name = name.ok_or_else(|| Fault::broken("an unknown produce request was completed"))?;
             let completion = match ended {
                 Ok(offset) => Completion::Acknowledged { offset: offset.0 },
                 Err(error) => Completion::Refused { error: convert::error_name(error)? },

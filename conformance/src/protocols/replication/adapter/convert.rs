@@ -36,7 +36,7 @@ impl Brokers {
     }
 
     fn ids_of<'a>(&self, names: impl IntoIterator<Item = &'a BrokerName>) -> Result<Vec<BrokerId>, Fault> {
-        // In the order of the replicas, as the controller writes them.
+        // Sort into the order of the replica assignment, which the controller uses too.
         let mut ids = names.into_iter().map(|name| self.id(name)).collect::<Result<Vec<_>, _>>()?;
         ids.sort_unstable();
         Ok(ids)
@@ -84,8 +84,8 @@ impl Brokers {
         })
     }
 
-    /// A message's content, as one that a place sent which is not driven; a question for an epoch's end is of the version
-    /// that its sender has.
+    /// Converts a message that comes from the trace because its sender is not driven. `version` is the sender's
+    /// `OffsetsForLeaderEpoch` version.
     pub(super) fn content(&self, content: &trace::Content, version: EpochRequestVersion) -> Result<Content, Fault> {
         Ok(match content {
             trace::Content::Fetch(fetch) => Content::Fetch(FetchRequest {
@@ -151,7 +151,7 @@ impl Brokers {
         brokers.iter().map(|(name, epoch)| Ok((self.id(name)?, BrokerEpoch(*epoch)))).collect()
     }
 
-    /// A message's content, as the trace tells it.
+    /// Converts a message of the reference to the trace's form.
     pub(super) fn told(&self, content: &Content) -> Result<trace::Content, Fault> {
         Ok(match content {
             Content::Fetch(fetch) => trace::Content::Fetch(trace::Fetch {
@@ -166,7 +166,7 @@ impl Brokers {
                 current_leader_epoch: number(asked.current_leader_epoch),
             }),
             Content::OffsetForLeaderEpochReply(reply) => trace::Content::OffsetForLeaderEpochReply(match reply {
-                // An offset without an epoch is an answer that does not say.
+                // An end offset without an epoch is a version 0 response, which has no epoch field.
                 Ok(end) => Ok(sent::EpochReply {
                     epoch: (end.epoch != LeaderEpoch::NONE || !end.is_defined()).then_some(end.epoch.0),
                     end_offset: end.end_offset.0,
@@ -285,7 +285,7 @@ pub(super) fn fetch_reply(reply: &Result<FetchReply, ErrorCode>) -> Result<trace
 
 pub(super) fn code(error: KafkaError) -> Result<ErrorCode, Fault> {
     let code = ErrorCode::ALL.iter().find(|code| code.name() == error.name());
-    code.copied().ok_or_else(|| Fault::broken(format!("the reference's brokers do not know {error}")))
+    code.copied().ok_or_else(|| Fault::broken(format!("the reference's brokers do not support the error {error}")))
 }
 
 pub(super) fn error_name(code: ErrorCode) -> Result<KafkaError, Fault> {

@@ -1,4 +1,4 @@
-//! The decisions of the reference's brokers and controller, one call each.
+//! Runs replication function traces: each one calls a single decision of the reference's broker or controller.
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::functions::{Reaction, Truncation};
@@ -27,15 +27,15 @@ use super::cluster;
 use super::convert::{self, Brokers};
 use crate::targets::{Decision, Fault};
 
-/// Decides. What a call looks at stands in `given`; that was checked when the trace was read.
+/// Evaluates `call`. The trace reader has already checked that `given` has every field that the call needs.
 pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
-    if let Some(reason) = unknown(rules, call) {
+    if let Some(reason) = unsupported(rules, call) {
         return Ok(Decision::Skipped(reason.to_owned()));
     }
     match call {
-        Call::AlterPartition { .. } | Call::Elect { .. } => by_the_controller(rules.slip, given, call),
-        _ if reads_epochs(call) => of_the_log(rules, given, call),
-        _ => of_the_leader(given, call),
+        Call::AlterPartition { .. } | Call::Elect { .. } => controller_decision(rules.slip, given, call),
+        _ if reads_epochs(call) => log_decision(rules, given, call),
+        _ => broker_decision(given, call),
     }
 }
 
@@ -51,22 +51,22 @@ fn reads_epochs(call: &Call) -> bool {
     )
 }
 
-/// Why these rules have no such decision, if they have none.
-fn unknown(rules: Rules, call: &Call) -> Option<&'static str> {
+/// Returns the reason for skipping `call`, if this variant does not make that decision.
+fn unsupported(rules: Rules, call: &Call) -> Option<&'static str> {
     let is_of_epochs = reads_epochs(call) || matches!(call, Call::OffsetForLeaderEpochVersion { .. });
     let is_fenced = matches!(call, Call::CheckLeaderEpoch { current_leader_epoch: 0.., .. });
     match call {
         _ if is_of_epochs && rules.truncation == reference::Truncation::HighWatermark => {
-            Some("before KIP-101 a broker knows no epochs")
+            Some("before KIP-101 a broker has no leader epoch cache")
         }
         _ if is_fenced && rules.fencing != reference::Fencing::CurrentEpoch => {
             Some("before KIP-320 a request has no leader epoch")
         }
         Call::CheckDivergence { .. } if rules.truncation != reference::Truncation::OnFetch => {
-            Some("before KIP-595 a fetch does not say its last epoch")
+            Some("before KIP-595 a fetch has no last fetched epoch")
         }
         Call::OffsetForLeaderEpochVersion { .. } if rules.understands == EpochRequestVersion::V0 => {
-            Some("KIP-101 has one version")
+            Some("KIP-101 has only version 0 of OffsetsForLeaderEpoch")
         }
         _ => None,
     }
@@ -76,8 +76,8 @@ fn refused(error: ErrorCode) -> Decision<Replication> {
     Decision::Error(error.name().to_owned())
 }
 
-/// The decisions that rest on a log and its epochs.
-fn of_the_log(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+/// Evaluates the calls that read a log's leader epoch cache.
+fn log_decision(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
     let untold = rules.truncation == reference::Truncation::LeaderOffset;
     let outcome = match call {
         Call::EndOffsetForEpoch { epoch } => {
@@ -123,13 +123,13 @@ fn of_the_log(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Repli
                 Err(error) => return Ok(refused(error)),
             }
         }
-        other => return Err(Fault::broken(format!("{} rests on no log", other.name()))),
+        other => return Err(Fault::broken(format!("{} does not use the leader epoch cache", other.name()))),
     };
     Ok(Decision::Outcome(outcome))
 }
 
-/// The decisions of a broker about others.
-fn of_the_leader(given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+/// Evaluates a broker's other calls: epoch fencing, high watermarks, ISR changes and request versions.
+fn broker_decision(given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
     let outcome = match call {
         Call::CheckLeaderEpoch { current_leader_epoch, leader_required } => {
             let role = given.role.unwrap_or(Role::None);
@@ -189,12 +189,12 @@ fn of_the_leader(given: &Given, call: &Call) -> Result<Decision<Replication>, Fa
                 EpochRequestVersion::V4 => 4,
             })
         }
-        other => return Err(Fault::broken(format!("{} is no decision about others", other.name()))),
+        other => return Err(Fault::broken(format!("{} is not a broker's decision", other.name()))),
     };
     Ok(Decision::Outcome(outcome))
 }
 
-/// `2.1-IV0` is step 0 of release 2.1.
+/// Parses an inter-broker protocol version: `2.1-IV0` gives `(2, 1, 0)`.
 fn release(protocol: &str) -> Option<(u16, u16, u16)> {
     let (release, step) = protocol.split_once("-IV")?;
     let mut numbers = release.split('.');
@@ -255,9 +255,9 @@ fn may_join(given: &Given, broker: &BrokerName) -> bool {
     })
 }
 
-fn by_the_controller(slip: Option<Slip>, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+fn controller_decision(slip: Option<Slip>, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
     let replicas = given.replicas.clone().unwrap_or_default();
-    // A proposal may name a broker that has no replica.
+    // An AlterPartition request may name a broker that is not a replica, and that broker needs an id too.
     let mut known = replicas.clone();
     if let Call::AlterPartition { from, isr, .. } = call {
         known.extend(isr.keys().chain([from]).filter(|name| !replicas.contains(name)).cloned());
@@ -304,7 +304,7 @@ fn by_the_controller(slip: Option<Slip>, given: &Given, call: &Call) -> Result<D
                 Message { from: Node::Broker(from), to: Node::Controller, correlation: Correlation(0), content };
             controller.handle(ControllerInput::Deliver(message));
         }
-        other => return Err(Fault::broken(format!("{} is not the controller's", other.name()))),
+        other => return Err(Fault::broken(format!("{} is not a controller's decision", other.name()))),
     }
     let trace::ControllerState { leader, leader_epoch, partition_epoch, isr, .. } =
         names.told_controller(controller.state())?;

@@ -1,4 +1,4 @@
-//! A variant's name, as the rules of the reference's brokers.
+//! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{
@@ -11,7 +11,7 @@ use fencepost_reference::replica::slip::Slip;
 
 use crate::protocols::adapter::{Unavailable, mutant};
 
-/// The rule set of a trace where none is named.
+/// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
 /// The rules of `variant`, with the mutant `slip`.
@@ -28,7 +28,7 @@ fn of_broker(rules: &ReplicationRules) -> reference::Rules {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
     let told = rules.answered_epoch == AnsweredEpoch::Told;
     let fenced = rules.request_epoch == RequestEpoch::Current;
-    // What the code of a generation understands, whatever it sends.
+    // The highest OffsetsForLeaderEpoch version that the broker accepts. It may send a lower one.
     let understands = match rules.truncation {
         TruncationRule::HighWatermark | TruncationRule::Kip101 => V0,
         TruncationRule::Kip279 if fenced || !told => V3,
@@ -63,7 +63,8 @@ fn of_broker(rules: &ReplicationRules) -> reference::Rules {
             LateAnswer::ByOffset => reference::ReplyMatch::Offset,
             LateAnswer::ByOffsetAndEpoch => reference::ReplyMatch::OffsetAndEpoch,
         },
-        // KAFKA-18723 came with KAFKA-18991.
+        // The variants that reject a late fetch response by its epoch (KAFKA-18991) also stop at a batch from a later
+        // epoch (KAFKA-18723).
         appended: match (rules.truncation, rules.late_answer) {
             (TruncationRule::OnFetch, LateAnswer::ByOffsetAndEpoch) => reference::Appended::UpToOwnEpoch,
             _ => reference::Appended::All,

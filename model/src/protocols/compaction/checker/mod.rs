@@ -88,6 +88,12 @@ impl Protocol for Compaction {
         properties::is_quiescent(world, state)
     }
 
+    /// Unlimited writes to the second log keep the cleaner busy.
+    fn may_never_rest(world: &World<Self>, _: &WorldState<Self>) -> bool {
+        let bounds = &world.protocol.setting.bounds;
+        bounds.other > 0 && bounds.other_writes.is_none()
+    }
+
     fn label_names(&self) -> &'static [&'static str] {
         NAMES
     }

@@ -40,7 +40,7 @@ impl Tunable for Compaction {
             Key::flag("values", &mut bounds.values, "Values are written, not only tombstones"),
             Key::flag("plain", &mut bounds.plain, "A producer without an id writes"),
             Key::number("producers", &mut bounds.producers, 0..=2, "Producers with an id"),
-            Key::flag("idempotent", &mut bounds.idempotent, "Those producers use no transactions"),
+            Key::flag("idempotent", &mut bounds.idempotent, "Producers with an id use no transactions"),
             Key::flag("empty_transactions", &mut bounds.empty_transactions, "A transaction can end without data"),
             Key::number("protocol", &mut bounds.protocol, 1..=2, "Version of the transaction protocol")
                 .kafka("transaction.version"),
@@ -52,7 +52,7 @@ impl Tunable for Compaction {
             Key::number("clock", &mut bounds.clock, 1..=TICKS, "Last tick of the clock, which starts at 1"),
             Key::number("retention", &mut bounds.retention, 0..=TICKS, "Tombstone retention, in ticks")
                 .kafka("delete.retention.ms"),
-            Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that the retention can change to"),
+            Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that delete.retention.ms can change to"),
             Key::number("min_lag", &mut bounds.min_lag, 0..=TICKS, "Minimum compaction lag, in ticks")
                 .kafka("min.compaction.lag.ms"),
             Key::optional("max_lag", &mut bounds.max_lag, 0..=TICKS, "Maximum compaction lag, in ticks")

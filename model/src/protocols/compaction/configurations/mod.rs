@@ -12,10 +12,10 @@ use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
 
-/// The name of the oracle: KIP-534 with every repair.
+/// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const ORACLE: &str = "delete-horizon-repaired";
 
-/// The rules of a variant by name.
+/// Returns the rules of the named variant, or `None` if compaction has no such variant.
 #[must_use]
 pub fn rules(variant: &str) -> Option<CompactionRules> {
     match find(ProtocolName::Compaction, variant)?.rules {

@@ -1,5 +1,7 @@
-//! The rows of the matrix: each finding under Kafka's rule and under its repair, what a crash does, the rule before
-//! KIP-534, the rejected designs, and larger bounds. Each mutant has its scenario in `setting/mutant.rs`.
+//! The configurations for findings and their fixes, crashes, the rule before KIP-534, rejected designs, and larger
+//! bounds.
+//!
+//! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in `docs/compaction.md` 5.3.
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
@@ -9,22 +11,22 @@ const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
 const KAFKA: &str = "kafka-4.4";
 const MTIME: &str = "segment-mtime";
 
-const LONG_ROUND: &str = "N3: a consumer reads between the start of a slow cleaning round and its swap";
+const LONG_ROUND: &str = "a consumer reads between the start of a slow cleaning round and its swap (N3)";
 
-/// N1 to N6: Kafka's rule, and the repair.
+/// Adds a scenario for each of the findings N1 to N6, under Kafka's rules and with the fix.
 pub(super) fn findings(list: &mut List) {
     list.add(Smoke, "early-stamp", Bounds { reader: READER, offsets: 2, clock: 3, rolls: 1, ..Bounds::PARTIAL })
-        .about("N1: a one-key offset map fills up before a tombstone in the same segment")
+        .about("a one-key offset map fills up before a tombstone in the same segment (N1)")
         .under(&[KAFKA, "repaired-n1", "repaired-n3", ORACLE]);
     let stale = Bounds { map_least: 1, map_most: 1, offsets: 5, clock: 3, rolls: 1, ..Bounds::TRANSACTION };
     list.add(Smoke, "stale-abort-entry", stale)
-        .about("N2: a one-key offset map fills up inside a segment, after an aborted transaction")
+        .about("a one-key offset map fills up inside a segment, after an aborted transaction (N2)")
         .under(&[KAFKA, "repaired-n2", ORACLE]);
     list.add(Smoke, "stale-abort-entry-protocol-1", Bounds { protocol: 1, ..stale })
-        .about("N2 under transaction protocol 1, where markers do not bump the producer epoch")
+        .about("the offset map fills up after an aborted transaction, under transaction protocol 1 (N2)")
         .under(&[KAFKA, "repaired-n2", ORACLE]);
     list.add(Smoke, "stale-abort-entry-sparse-index", Bounds { indexed: false, ..stale })
-        .about("N2 does not occur if the offset index has no entry for the first dirty offset")
+        .about("a sparse offset index makes the cleaner reread the ABORT marker, which avoids finding N2")
         .under(&[KAFKA]);
     let long = Bounds { keys: 2, offsets: 3, clock: 3, grain: Grain::Steps, reader: READER, ..Bounds::BASE };
     list.add(Smoke, "long-round", long).about(LONG_ROUND).under(&[KAFKA, "repaired-n3"]);
@@ -38,7 +40,7 @@ pub(super) fn findings(list: &mut List) {
         .about("N3 with enough cleaning rounds for the fix to remove the tombstone")
         .under(&["repaired-n1", "repaired-n3", ORACLE]);
     list.add(Smoke, "idle", Bounds { offsets: 3, rolls: 1, clock: 3, watch: true, ..Bounds::TRANSACTION })
-        .about("N4: a delete horizon passes while the log receives no writes")
+        .about("a delete horizon passes while the log receives no writes (N4)")
         .under(&[KAFKA, "horizon-makes-dirty", ORACLE]);
     let bounds = Bounds {
         crashes: true,
@@ -53,27 +55,27 @@ pub(super) fn findings(list: &mut List) {
         ..Bounds::TRANSACTION
     };
     list.add(Smoke, "emptied-marker", bounds)
-        .about("N5: a producer's last marker is emptied, and producer state is rebuilt from the log")
+        .about("a producer's last marker is emptied, and producer state is rebuilt from the log (N5)")
         .under(&[KAFKA, "repaired-n5", ORACLE]);
     let bounds = Bounds { client_horizons: true, reader: READER, offsets: 2, clock: 3, ..Bounds::BASE };
-    list.add(Smoke, "client-horizon", bounds).about("N6: a client writes an expired delete horizon").under(&[
+    list.add(Smoke, "client-horizon", bounds).about("a client writes an expired delete horizon (N6)").under(&[
         KAFKA,
         "repaired-n6",
         ORACLE,
     ]);
 }
 
-/// N8 and the divergence of replicas.
+/// Adds the scenarios in which a log is truncated (finding N8) or a follower misses removed records.
 pub(super) fn cuts(list: &mut List) {
     let cut = Bounds { keys: 2, offsets: 3, clock: 3, truncations: 1, policies: 2, ..Bounds::BASE };
     list.add(Smoke, "policy-and-truncation", cut)
-        .about("N8: the log is truncated while cleanup.policy is delete")
+        .about("the log is truncated while cleanup.policy is delete (N8)")
         .under(&[KAFKA, "repaired-n8", ORACLE]);
     list.add(Smoke, "truncation", Bounds { policies: 0, ..cut })
         .about("the log is truncated while cleanup.policy is compact, which lowers the cleaner's checkpoint")
         .under(&[KAFKA, ORACLE]);
     list.add(Smoke, "lost-end", Bounds { truncations: 0, policies: 0, losses: 1, ..cut })
-        .about("N8: a crash loses the end of the log, which then grows past the cleaner's checkpoint")
+        .about("a crash loses the end of the log, which then grows past the cleaner's checkpoint (N8)")
         .under(&[KAFKA, "repaired-n8", ORACLE]);
     let away = Bounds { replicas: 2, elects: true, keys: 2, offsets: 3, retention: 1, clock: 2, ..Bounds::BASE };
     list.add(Smoke, "away-follower", away).about("a follower misses a tombstone and becomes the leader").under(&[
@@ -88,8 +90,8 @@ pub(super) fn cuts(list: &mut List) {
         .under(&[KAFKA, "repaired-replicas", ORACLE]);
 }
 
-/// What a crash or an abort between a swap and the checkpoint does where the map never fills, under both transaction
-/// protocols; and truncation to the releases' rule of the last batch.
+/// Adds the scenarios in which a crash or an abort interrupts a round whose offset map never fills. Each runs under
+/// both transaction protocols, except for the last.
 pub(super) fn questions(list: &mut List) {
     let steps = Bounds { grain: Grain::Steps, offsets: 4, clock: 3, ..Bounds::TRANSACTION };
     for (protocol, abort, crash, merged) in [
@@ -138,11 +140,11 @@ pub(super) fn questions(list: &mut List) {
     }
 }
 
-/// The rest of sections 2 and 3: what bounds a round, what stays of a batch, who is forgotten.
+/// Adds scenarios for the remaining rules: the range of a round, retained empty batches, deletion and producer expiry.
 pub(super) fn behaviours(list: &mut List) {
     let lagging = Bounds { unkeyed: true, keys: 2, lagging: true, offsets: 3, clock: 1, ..Bounds::BASE };
     list.add(Smoke, "lagging-high-watermark", lagging)
-        .about("KAFKA-17076, KAFKA-20452: the cleaner must keep a batch that preserves the log end offset")
+        .about("the cleaner must keep a batch that preserves the log end offset (KAFKA-17076, KAFKA-20452)")
         .under(&[KAFKA, "kafka-4.1", "kafka-3.9"]);
     let bounds = Bounds { deletes: true, reader: READER, offsets: 3, rolls: 3, clock: 2, retention: 1, ..Bounds::BASE };
     list.add(Smoke, "compact-and-delete", bounds)
@@ -150,7 +152,7 @@ pub(super) fn behaviours(list: &mut List) {
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { deletes_records: true, keys: 2, offsets: 3, clock: 2, retention: 1, ..Bounds::BASE };
     list.add(Smoke, "deleted-records", bounds)
-        .about("KAFKA-9133, KAFKA-9826: records are deleted up to an offset inside the active segment")
+        .about("records are deleted up to an offset inside the active segment (KAFKA-9133, KAFKA-9826)")
         .under(&[KAFKA, ORACLE]);
     list.add(Smoke, "minimum-lag", Bounds { min_lag: 1, ..Bounds::BASE })
         .about("min.compaction.lag.ms keeps recent segments from being cleaned")
@@ -196,20 +198,20 @@ pub(super) fn behaviours(list: &mut List) {
         .about("a producer expires, and the cleaner removes the empty batch that it kept for it")
         .under(&[KAFKA, ORACLE]);
     list.add(Smoke, "idle-round", Bounds { idempotence: true, offsets: 4, map_least: 1, ..Bounds::TRANSACTION })
-        .about("S18: tries a cleaning round without dirty records in every state")
+        .about("a cleaning round without dirty records is tried in every state and must change nothing")
         .under(&[KAFKA, ORACLE]);
 }
 
-/// Which log is cleaned, and when (2.1). The repairs change nothing here.
+/// Adds the scenarios about choosing a log to clean (`docs/compaction.md` 2.1). Our fixes do not affect that choice.
 pub(super) fn choices(list: &mut List) {
-    // Half of the log is dirty at most when a second segment is closed, which is not more than the ratio.
+    // With these bounds, writes can stop with exactly half of the log dirty, which does not exceed the minimum ratio.
     let ratio = Bounds { dirty_percent: 50, patience: Some(1), clock: 3, ..Bounds::BASE };
     list.add(Smoke, "dirty-ratio", ratio)
         .about("writes stop while the dirty ratio is at or below min.cleanable.dirty.ratio")
         .under(&[KAFKA]);
     let overdue = Bounds { max_lag: Some(1), ..ratio };
     list.add(Smoke, "maximum-lag", overdue)
-        .about("KIP-354: max.compaction.lag.ms makes a log with a low dirty ratio eligible for cleaning")
+        .about("max.compaction.lag.ms makes a log with a low dirty ratio eligible for cleaning (KIP-354)")
         .under(&[KAFKA]);
     list.add(Smoke, "maximum-lag-and-a-dirtier-log", Bounds { other: 3, ..overdue })
         .about("an overdue log has no priority over a dirtier log that keeps receiving writes")
@@ -219,30 +221,30 @@ pub(super) fn choices(list: &mut List) {
         .under(&[KAFKA]);
 }
 
-/// The rule before KIP-534, and the designs that it rejected.
+/// Adds the scenarios that compare KIP-534 with the earlier rule and with the designs that it rejected.
 pub(super) fn designs(list: &mut List) {
     let recur = Bounds { keys: 2, offsets: 4, rolls: 4, clock: 4, retention: 1, watch: true, ..Bounds::BASE };
     let merged = Bounds { capacity: 4, ..recur };
     list.add(Smoke, "rounds-recur-merged", merged)
-        .about("KAFKA-8522: each cleaning round merges all clean segments into one")
+        .about("each cleaning round merges all clean segments into one (KAFKA-8522)")
         .under(&[MTIME, KAFKA, "tombstones-only", ORACLE]);
     let late = Bounds { keys: 2, offsets: 4, rolls: 3, clock: 2, retention: 1, ..Bounds::BASE };
     list.add(Smoke, "late-first-round", late)
-        .about("KAFKA-4545: a tombstone is old before it is cleaned for the first time")
+        .about("a tombstone is old before it is cleaned for the first time (KAFKA-4545)")
         .under(&[MTIME, KAFKA, "tombstones-only", ORACLE]);
     list.add(Full, "late-first-round-reader", Bounds { reader: READER, ..late })
-        .about("KAFKA-4545: a consumer reads while an old tombstone is cleaned for the first time")
+        .about("a consumer reads while an old tombstone is cleaned for the first time (KAFKA-4545)")
         .under(&[MTIME, KAFKA, "tombstones-only", ORACLE]);
     let markers =
         Bounds { offsets: 5, rolls: 4, clock: 2, retention: 1, watch: true, deletable: 0, ..Bounds::TRANSACTION };
     let without = [MTIME, "tombstones-only", "checkpoint-pair", "checkpoint-list", "record-header", KAFKA, ORACLE];
     list.add(Full, "markers", markers)
-        .about("KAFKA-4545 for markers: their retention must start when the transaction's data is removed")
+        .about("a marker's retention must start when its transaction's data is removed (KAFKA-4545)")
         .under(&without);
     list.add(Full, "markers-merged", Bounds { capacity: 5, ..markers })
-        .about("KAFKA-8522 for markers: each cleaning round merges all clean segments into one")
+        .about("each cleaning round merges all clean segments of a log with markers into one (KAFKA-8522)")
         .under(&without);
-    // A map of one makes as many rounds of one segment as it has records.
+    // With a one-key offset map, a segment needs one round per record.
     let strip = Bounds { keys: 2, offsets: 4, rolls: 1, clock: 3, ..Bounds::PARTIAL };
     list.add(Smoke, "frequent-rounds", Bounds { watch: true, ..strip })
         .about("the cleaner runs several times within delete.retention.ms")
@@ -267,7 +269,7 @@ pub(super) fn designs(list: &mut List) {
         .under(&["record-header", "checkpoint-list", KAFKA, ORACLE]);
 }
 
-/// The larger bounds: what was looked at alone, together.
+/// Adds larger configurations that combine consumers, producers, crashes and small offset maps.
 pub(super) fn larger(list: &mut List) {
     let reader = Bounds { reader: READER, retention: 1, clock: 2, offsets: 4, ..Bounds::TRANSACTION };
     let crash = Bounds { grain: Grain::Steps, crashes: true, ..reader };
@@ -291,6 +293,6 @@ pub(super) fn larger(list: &mut List) {
     let bounds =
         Bounds { keys: 2, offsets: 4, rolls: 4, retention: 1, clock: 2, truncations: 1, policies: 2, ..Bounds::BASE };
     list.add(Full, "policy-and-truncation-tombstone", bounds)
-        .about("N8 with enough steps for the deleted key to reappear")
+        .about("a deleted key reappears after a truncation while cleanup.policy is delete (N8)")
         .under(&[KAFKA, "repaired-n8", ORACLE]);
 }

@@ -1,4 +1,4 @@
-//! States, steps and messages in words, for the explorer, for diagrams and for the terminal.
+//! Formats states, steps and messages for the explorer, for diagrams and for the terminal.
 
 use std::fmt::{self, Write as _};
 
@@ -11,13 +11,13 @@ use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::reader::Reader;
 use crate::protocols::compaction::recovery::Moment;
 
-/// A key's name: `k`, `l`, `m`.
+/// Returns a key's name: `k`, `l` or `m`, or `no key`.
 #[must_use]
 pub fn key(key: u8) -> String {
     if key == UNKEYED { "no key".to_owned() } else { char::from(b'k' + key).to_string() }
 }
 
-/// A producer's name: `p`, `q`; the writer without an id is `w`.
+/// Returns a producer's name: `p` or `q`, or `w` for the producer without an id.
 #[must_use]
 pub fn producer(producer: u8) -> &'static str {
     match producer {
@@ -137,7 +137,7 @@ fn reader(reader: &Reader, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     writeln!(formatter)
 }
 
-/// A whole state.
+/// Writes each replica's log, the consumer's progress and the messages in flight.
 pub fn state(state: &WorldState<Compaction>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     for (name, one) in ['a', 'b'].into_iter().zip(state.actors.brokers()) {
         write!(formatter, "{name} ")?;
@@ -153,7 +153,7 @@ pub fn state(state: &WorldState<Compaction>, formatter: &mut fmt::Formatter<'_>)
     Ok(())
 }
 
-/// The name of an actor.
+/// Returns `log a`, `log b` or `consumer`.
 #[must_use]
 pub fn actor(protocol: &Compaction, id: u8) -> String {
     match protocol.part(id) {
@@ -163,7 +163,7 @@ pub fn actor(protocol: &Compaction, id: u8) -> String {
     }
 }
 
-/// A message.
+/// Formats a message in one line.
 #[must_use]
 pub fn message(msg: &Msg) -> String {
     match msg {
@@ -241,7 +241,7 @@ fn timer(timer: Timer) -> String {
     }
 }
 
-/// An action.
+/// Describes an action in one line.
 #[must_use]
 pub fn action(protocol: &Compaction, action: &ActionOf<Compaction>) -> String {
     match action {
@@ -254,7 +254,7 @@ pub fn action(protocol: &Compaction, action: &ActionOf<Compaction>) -> String {
     }
 }
 
-/// A step: what happened, and what the replica's log is afterwards where a round changed it.
+/// Describes a step: the action, the offsets of any cleaning round, and the new log if a batch changed or was removed.
 #[must_use]
 pub fn step(
     protocol: &Compaction,

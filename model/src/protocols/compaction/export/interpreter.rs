@@ -1,8 +1,8 @@
-//! A trace's operations on the model's log and cleaner: input in, answer out, and what can be observed afterwards.
+//! Runs a trace's operations on the model's replicas, and returns their responses and observable state.
 //!
-//! Rendering a path, and deciding for which variants a trace holds, are both this. What the model leaves out stands in
-//! [`super::replica`]; who is let in (epochs, sequences) and which segments fit into one are said here in a
-//! trace's terms, everything else is the model's own replica.
+//! The exporter uses it to render paths, and to decide which variants pass a trace. The model's own replica does most
+//! of the work. This module and [`super::replica`] add what the model omits: the checks of producer epochs and sequence
+//! numbers, and segment sizes in bytes.
 
 use std::collections::BTreeMap;
 
@@ -24,12 +24,12 @@ use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::compaction::recovery::Moment;
 use crate::protocols::compaction::round::{self, Round};
 
-/// What comes of an operation.
+/// The result of one operation.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reply {
-    /// The answer.
+    /// The response, if the operation succeeded and has one.
     pub answer: Option<Answer>,
-    /// The error.
+    /// The Kafka error, if the operation was rejected.
     pub error: Option<KafkaError>,
 }
 
@@ -39,12 +39,12 @@ impl From<Answer> for Reply {
     }
 }
 
-/// The model's replicas behind the vocabulary of a trace.
+/// Runs trace operations on the model's replicas.
 #[derive(Clone, Debug)]
 pub struct Interpreter {
-    /// The rules, with bounds that bound nothing.
+    /// The rules and mutant, with bounds that are too large to restrict a trace.
     pub setting: Setting,
-    /// The replicas, the leader first.
+    /// The replicas, starting with the first leader.
     pub replicas: Vec<Replica>,
     names: Vec<BrokerName>,
     segment_bytes: Option<u32>,
@@ -52,7 +52,7 @@ pub struct Interpreter {
 }
 
 impl Interpreter {
-    /// An empty log.
+    /// Creates replicas with empty logs. Fails if the model cannot represent `configure`.
     pub fn new(configure: &Configure, rules: CompactionRules, mutant: Mutant) -> Result<Self, String> {
         let names = configure.replicas.clone().unwrap_or_default();
         let entries = u8::try_from(configure.map_entries).unwrap_or(u8::MAX);
@@ -80,7 +80,7 @@ impl Interpreter {
         let setting = Setting { rules, mutant, bounds };
         if configure.now_ms != BASE_MS || configure.retention_ms.is_some() || configure.max_compaction_lag_ms.is_some()
         {
-            return Err("the model has no words for this configuration".to_owned());
+            return Err("the model does not support this configuration".to_owned());
         }
         let replicas = (0..bounds.replicas).map(|id| Replica {
             broker: Broker::new(&setting, id),
@@ -102,7 +102,7 @@ impl Interpreter {
         }
     }
 
-    /// The place of a replica.
+    /// Returns the index of the named replica. `None` names the first replica.
     pub fn place(&self, at: Option<&BrokerName>) -> Result<usize, String> {
         match at {
             None => Ok(0),
@@ -110,12 +110,12 @@ impl Interpreter {
         }
     }
 
-    /// All that can be observed of a replica.
+    /// Returns the complete observable state of the named replica.
     pub fn observe(&self, at: Option<&BrokerName>) -> Result<State, String> {
         self.replica(self.place(at)?)?.observe(&self.setting)
     }
 
-    /// A replica.
+    /// Returns the replica with the index `place`.
     pub fn replica(&self, place: usize) -> Result<&Replica, String> {
         self.replicas.get(place).ok_or_else(|| "no such replica".to_owned())
     }
@@ -125,7 +125,7 @@ impl Interpreter {
         Ok((replica, &mut self.setting))
     }
 
-    /// One input.
+    /// Applies one operation to the named replica. Fails if the model cannot represent the operation.
     pub fn apply(&mut self, at: Option<&BrokerName>, operation: &Operation) -> Result<Reply, String> {
         let place = self.place(at)?;
         if self.replicas.len() > 1 {
@@ -200,12 +200,12 @@ impl Interpreter {
             Operation::Truncate(to) => self.time_out(place, Timer::Truncate { to: self.within_log(place, *to)? })?,
             Operation::LoseCheckpoint(_) => {
                 if self.replica(place)?.broker.round.is_some() {
-                    return Err("a round goes on".to_owned());
+                    return Err("a cleaning round is in progress".to_owned());
                 }
                 self.time_out(place, Timer::Forget)?;
             }
             Operation::Restart(_) | Operation::LookUpMs(_) | Operation::AppendBytes(_) => {
-                return Err("the model has no word for this operation".to_owned());
+                return Err("the model does not support this operation".to_owned());
             }
         }
         Ok(Reply::default())
@@ -223,7 +223,8 @@ impl Interpreter {
         inside.ok_or_else(|| format!("offset {offset} is outside the log"))
     }
 
-    /// Who is written to leads.
+    /// Makes the replica `place` the leader. A trace has no elections, so the replica that receives a write is the
+    /// leader.
     fn lead(&mut self, place: usize) {
         for (other, replica) in self.replicas.iter_mut().enumerate() {
             let role = if other == place { Role::Leader } else { Role::Follower };
@@ -233,7 +234,7 @@ impl Interpreter {
         }
     }
 
-    /// A batch that does not fit any more begins a new segment.
+    /// Rolls the active segment if a batch of `bytes` bytes would not fit into it.
     fn make_room(&mut self, place: usize, bytes: u32) -> Result<(), String> {
         let Some(limit) = self.segment_bytes else { return Ok(()) };
         let replica = self.replica(place)?;
@@ -259,7 +260,7 @@ impl Interpreter {
             let next = replica.last_sequence(producer).filter(|_| known == Some(client)).map_or(0, |last| last + 1);
             let first = sequence.unwrap_or(next);
             if known == Some(client) && first < next {
-                return Err("the model has no batch that is sent twice".to_owned());
+                return Err("the model does not support duplicate batches".to_owned());
             }
             if let Err(error) = replica.admit(producer, client, first) {
                 return Ok(Reply { answer: None, error: Some(error) });
@@ -279,7 +280,7 @@ impl Interpreter {
             (Some(Record { key: 0, tombstone: first }), Some(Record { key: 1, tombstone: second }), None) => {
                 Timer::WritePair { first, second }
             }
-            _ => return Err("the model has no such batch".to_owned()),
+            _ => return Err("the model does not support this batch".to_owned()),
         };
         let values: Vec<_> = records.iter().map(|record| record.value.clone()).collect();
         let text = |value: &Option<_>| {
@@ -337,7 +338,7 @@ impl Interpreter {
     fn build_map(&mut self, place: usize) -> Result<Option<Round>, String> {
         let (replica, setting) = self.replica_mut(place)?;
         if replica.broker.round.is_none_or(|round| round.is_mapped()) {
-            return Err("no round waits for its map".to_owned());
+            return Err("no cleaning round is ready to build its offset map".to_owned());
         }
         Ok(replica.broker.time_out(setting, Timer::BuildMap { entries: setting.bounds.map_most }).round)
     }
@@ -361,7 +362,7 @@ impl Interpreter {
         while self.replica(place)?.broker.round.as_ref().is_some_and(Round::has_group) {
             self.clean_group(place)?;
         }
-        // A cleaner that gave up answers nothing.
+        // A round that failed has no response.
         if self.replica(place)?.broker.round.is_none() {
             return Ok(Reply::default());
         }
@@ -403,7 +404,7 @@ impl Interpreter {
         let setting = self.setting;
         let mut replicas = self.replicas.iter_mut();
         let (Some(leader), Some(follower), 1) = (replicas.next(), replicas.next(), place) else {
-            return Err("only the second replica copies".to_owned());
+            return Err("only the second replica can fetch".to_owned());
         };
         let (from, high, clock) = (follower.broker.log.end, follower.broker.log.high, follower.broker.clock);
         if from < leader.broker.log.start {
@@ -481,7 +482,7 @@ fn appended(first: u8, last: u8) -> Reply {
     Answer { first: Some(first.into()), last: Some(last.into()), ..Answer::default() }.into()
 }
 
-/// What of a batch an implementation has: without the model's ghosts.
+/// Returns a batch's fields without the ghost state, which an implementation does not have.
 #[must_use]
 pub fn visible(batch: &Batch) -> [u8; 5] {
     let [base, head, epoch, horizon, records, ..] = batch.image();

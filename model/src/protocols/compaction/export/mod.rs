@@ -1,7 +1,7 @@
-//! Paths of the model as traces: what reaches a log becomes a step, everything else stays in the model.
+//! Exports paths of the model as traces. Only the actions that affect a log become steps.
 //!
-//! The answers come from the [`Interpreter`], the model's own replica behind the trace's vocabulary; after each step it is
-//! held against the replica of the path, so that a trace cannot say something that the model did not do.
+//! The expected responses come from the [`Interpreter`]. After each step, its replica is compared with the path's
+//! replica, so that a trace cannot contain anything that the model did not do.
 
 pub mod goals;
 pub mod interpreter;
@@ -30,7 +30,7 @@ use crate::engine::repeat::Repetition;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::exporter::{Exporter, Rendered};
 
-/// The steps of a trace.
+/// The configuration and steps of a compaction trace.
 pub type Behaved = Behaviour<Vocabulary>;
 
 /// Renders a path under the first configuration in which the trace's log does what the model's log does.
@@ -107,8 +107,10 @@ fn render_uncleaned(world: &World<Compaction>, walk: &Walk<Compaction>) -> Resul
     }
 }
 
-/// Renders as much of a path as a trace has words for: a follower that copies less than there is, or segments that no
-/// size of theirs would merge so, end it.
+/// Renders the longest prefix of a path that a trace can express.
+///
+/// A trace cannot express a follower that fetches only some available batches, or a merge that no segment size
+/// produces.
 fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved, String> {
     let mut beginning = walk.to_vec();
     loop {
@@ -125,11 +127,11 @@ fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved
     }
 }
 
-/// What shows the harm, where the last step of the path does not show it itself.
+/// Returns extra steps that make a violation observable, if the path's last step does not.
 fn harm(setting: &Setting, goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
     let (Aim::Violation(property), Some((state, _))) = (&goal.aim, walk.last()) else { return Vec::new() };
     match *property {
-        // Where no round shows it, the next one does.
+        // The wrong checkpoint only has a visible effect in the next round.
         "S12" | "S13" if !cleaned_last(walk) => plan::clean_all(state),
         "S1" | "S2" | "S8" | "S9" | "S10" | "S11" | "S13" => plan::read_all(state),
         "S16" | "S16'" => plan::replay(state),
@@ -138,18 +140,18 @@ fn harm(setting: &Setting, goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned>
     }
 }
 
-/// Whether the last step of a path is a round's.
+/// Returns true if the path ends with a step that rewrites segments or finishes a round.
 fn cleaned_last(walk: &Walk<Compaction>) -> bool {
     let last = walk.iter().rev().find_map(|(_, action)| *action);
     matches!(last, Some(Action::Timeout(_, Timer::Clean { .. } | Timer::CleanGroup | Timer::FinishRound)))
 }
 
-/// Whether the second replica does not have all that the first has.
+/// Returns true if the second replica's log ends before the first one's.
 fn is_behind(state: &WorldState<Compaction>) -> bool {
     state.actors.other.as_ref().is_some_and(|other| other.log.end < state.actors.broker.log.end)
 }
 
-/// Whether a rule set meets every expectation of a behaviour.
+/// Returns true if the model passes every step of a trace with these rules and this mutant.
 pub fn meets(behaviour: &Behaved, rules: CompactionRules, mutant: Mutant) -> Result<bool, String> {
     let mut interpreter = Interpreter::new(&behaviour.configure, rules, mutant)?;
     for operation in &behaviour.setup {
@@ -179,7 +181,7 @@ pub fn meets(behaviour: &Behaved, rules: CompactionRules, mutant: Mutant) -> Res
     Ok(true)
 }
 
-/// Whether what can be observed is what is expected: partial, and complete within a part.
+/// Returns true if every field that is set in `expected` has exactly that value in `seen`.
 fn shows(seen: &State, expected: &State) -> bool {
     fn part<T: PartialEq>(expected: Option<&T>, seen: Option<&T>) -> bool {
         expected.is_none() || expected == seen
@@ -195,7 +197,7 @@ fn shows(seen: &State, expected: &State) -> bool {
         && part(expected.first_dirty.as_ref(), seen.first_dirty.as_ref())
 }
 
-/// What a step asks and what comes of it, without its note and the refusals beside it.
+/// Returns the parts of a step that are compared to decide if a twin differs from its counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.state.clone())
 }

@@ -1,4 +1,4 @@
-//! Which steps of a path reach a log, and what they are called in a trace.
+//! Selects the actions of a path that affect a log, and converts them to trace operations.
 
 use fencepost_fixtures::compaction::{
     Alter, Append, CleanupPolicy, Crash, EndTransaction, Isolation as SeenIsolation, NewRecord, NoFields, Operation,
@@ -17,20 +17,20 @@ use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
 
-/// A step of a trace in the making.
+/// The trace operations for one or more actions of a path, before their responses are known.
 #[derive(Clone, Debug)]
 pub struct Planned {
-    /// The replica's place.
+    /// The index of the replica that runs the operations.
     pub at: usize,
-    /// The step of the path before which this is, and the one after which; the same where it shows a harm.
+    /// The indices of the path's states before and after the operations. They are equal for steps added after the path.
     pub steps: (usize, usize),
-    /// What happens, one after the other.
+    /// The operations, in order.
     pub operations: Vec<Operation>,
 }
 
 const NOTHING: NoFields = NoFields {};
 
-/// The replica of an actor.
+/// Returns the replica index of the actor `id`, or `None` for the consumer.
 fn place(protocol: &Compaction, id: u8) -> Option<usize> {
     match protocol.part(id) {
         Part::Broker(place) => Some(place.into()),
@@ -38,7 +38,7 @@ fn place(protocol: &Compaction, id: u8) -> Option<usize> {
     }
 }
 
-/// The steps of a path that reach a log. What a round does without an interruption is one step.
+/// Converts a path's actions to trace operations. An uninterrupted cleaning round becomes a single operation.
 pub fn plan(protocol: &Compaction, walk: &Walk<Compaction>) -> Result<Vec<Planned>, String> {
     let mut planned: Vec<Planned> = Vec::new();
     let copies = copies(walk);
@@ -58,19 +58,20 @@ pub fn plan(protocol: &Compaction, walk: &Walk<Compaction>) -> Result<Vec<Planne
     Ok(whole_rounds(planned))
 }
 
-/// What a follower copies, batch by batch and with nothing else between: a trace's fetch copies all that there is.
+/// Consecutive batches that a follower fetched one by one. They become one fetch, because a trace's fetch copies
+/// everything.
 struct Copied {
-    /// Where the follower's log ended.
+    /// The follower's log end offset before the first batch.
     from: u8,
-    /// What came.
+    /// The fetched batches, without ghost state.
     batches: Vec<[u8; 5]>,
-    /// The step with which the last of it came.
+    /// The index of the action that delivered the last batch.
     ends: usize,
-    /// The step before which the leader had just that.
+    /// The index of the state in which the leader had exactly these batches from `from` onwards.
     at: usize,
 }
 
-/// Before which step the leader had just this from `from` on, at the latest.
+/// Returns the index of the last state, up to `ends`, in which the leader had exactly `batches` from `from` onwards.
 fn had(walk: &Walk<Compaction>, from: u8, batches: &[[u8; 5]], ends: usize) -> Option<usize> {
     (0..=ends).rev().find(|at| {
         walk.get(*at).is_some_and(|(state, _)| {
@@ -110,7 +111,7 @@ fn copies(walk: &Walk<Compaction>) -> Vec<Copied> {
     copies
 }
 
-/// Writes a round whose steps stand together as one.
+/// Replaces the steps of each uninterrupted round with one `clean` operation.
 fn whole_rounds(planned: Vec<Planned>) -> Vec<Planned> {
     let mut whole: Vec<Planned> = Vec::new();
     for one in planned {
@@ -167,7 +168,7 @@ fn step(
     }
 }
 
-/// The record that is written next. Its value tells its offset, so that no two are alike.
+/// Creates the record for `offset`. Its value is derived from the offset, so that all values differ.
 fn record(key: u8, tombstone: bool, offset: u8) -> Result<NewRecord, String> {
     let value = match (tombstone, key) {
         (true, _) => None,
@@ -237,7 +238,7 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
     let bounds = &protocol.setting.bounds;
     let policy = |policy| Operation::Alter(Alter { cleanup_policy: Some(policy), ..Alter::default() });
     let (delete, compact) = (|| policy(vec![CleanupPolicy::Delete]), || policy(compacting_policy(bounds)));
-    // Where the policy contains compact, a record without a key is refused.
+    // A compacted topic rejects records without a key, so the trace switches the policy for this write.
     if matches!(timer, Timer::WriteUnkeyed) {
         let unkeyed = Operation::Append(append(protocol, broker, 0, vec![record(UNKEYED, false, end)?])?);
         return Ok(if broker.world.compacts { vec![delete(), unkeyed, compact()] } else { vec![unkeyed] });
@@ -257,8 +258,7 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
         }),
         Timer::Roll => Operation::Roll(NOTHING),
         Timer::RaiseHigh => Operation::HighWatermark(end.into()),
-        // Who asks for the clock next says what it shows; whoever is written to, or read from, leads.
-        // The other log is not in a trace.
+        // A trace sets the clock just before the next operation, has no elections, and has no second log.
         Timer::Tick | Timer::Resign | Timer::WriteUnkeyed | Timer::WriteOther | Timer::CleanOther => {
             return Ok(Vec::new());
         }
@@ -299,7 +299,7 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
     }])
 }
 
-/// A consumer reads the leader's whole log.
+/// Plans a `read_committed` read of the leader's whole log.
 #[must_use]
 pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let at = state.actors.brokers().position(|broker| broker.role == Role::Leader).unwrap_or(0);
@@ -313,7 +313,7 @@ pub(super) fn try_round() -> Vec<Planned> {
     vec![Planned { at: 0, steps: (0, 0), operations: vec![Operation::Clean(NOTHING)] }]
 }
 
-/// A round over all that is there, and a consumer after it.
+/// Plans a cleaning round over the whole log, followed by a read of the result.
 #[must_use]
 pub fn clean_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let broker = &state.actors.broker;
@@ -333,7 +333,7 @@ pub fn clean_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     std::iter::once(clean).chain(read_all(state)).collect()
 }
 
-/// The producers are built from the log alone, and each that has an epoch behind it writes once more with that.
+/// Plans a crash that loses the producer snapshots, followed by a write with each producer's previous epoch.
 #[must_use]
 pub fn replay(state: &WorldState<Compaction>) -> Vec<Planned> {
     let crash = Operation::Crash(Crash { loses_snapshots: true, ..Crash::default() });

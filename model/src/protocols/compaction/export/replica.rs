@@ -1,6 +1,7 @@
-//! A replica of the model with what only a trace says: values, sequence numbers, milliseconds, bytes.
+//! Extends the model's replica with the details that only traces have: values, sequence numbers, milliseconds and
+//! bytes.
 //!
-//! The model's tick is [`TICK_MS`]; its clock begins at [`BASE_MS`].
+//! One tick of the model's clock lasts [`TICK_MS`], and the clock starts at [`BASE_MS`].
 
 use std::collections::BTreeMap;
 
@@ -19,42 +20,43 @@ use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::log_selection::Share;
 use crate::protocols::compaction::mutant::Mutant;
 
-/// What the clock shows when the model's begins.
+/// The time in a trace that corresponds to the model's first tick.
 pub const BASE_MS: i64 = 5000;
-/// What a tick of the model's clock is in a trace.
+/// The length of one tick in a trace.
 pub const TICK_MS: i64 = 50;
-/// The size of a batch's header, in bytes, and of a marker.
+/// The size of a batch header, in bytes.
 const HEADER: u32 = 61;
+/// The size of a marker batch, in bytes.
 const MARKER: u32 = 78;
 /// The size of the record header in which [`HorizonRule::RecordHeader`] stores its time.
 const TIME_HEADER: u32 = 27;
 
-/// What the clock shows, in milliseconds.
+/// Converts a reading of the model's clock to a time in milliseconds.
 #[must_use]
 pub fn clock_ms(clock: u8) -> i64 {
     BASE_MS + TICK_MS * (i64::from(clock) - 1)
 }
 
-/// A duration in milliseconds.
+/// Converts a duration from ticks to milliseconds.
 #[must_use]
 pub fn span_ms(ticks: u8) -> i64 {
     TICK_MS * i64::from(ticks)
 }
 
-/// A duration in ticks.
+/// Converts a duration from milliseconds to ticks. Fails unless it is a whole number of ticks that fits a byte.
 pub fn ticks(ms: i64) -> Result<u8, String> {
     match u8::try_from(ms / TICK_MS) {
         Ok(ticks) if ms % TICK_MS == 0 => Ok(ticks),
-        _ => Err(format!("{ms} ms are no number of the model's ticks")),
+        _ => Err(format!("{ms} ms cannot be expressed in the model's ticks")),
     }
 }
 
-/// The clock, from milliseconds.
+/// Converts a time in milliseconds to a reading of the model's clock.
 pub fn clock(ms: i64) -> Result<u8, String> {
     ticks(ms - BASE_MS)?.checked_add(1).ok_or_else(|| format!("{ms} is beyond the model's time"))
 }
 
-/// A key by its name.
+/// Converts a key's name in a trace (`k`, `x` or `y`) to its number. A missing key becomes [`UNKEYED`].
 pub fn key(name: Option<&RecordName>) -> Result<u8, String> {
     match name.map(RecordName::as_str) {
         None => Ok(UNKEYED),
@@ -65,7 +67,7 @@ pub fn key(name: Option<&RecordName>) -> Result<u8, String> {
     }
 }
 
-/// A key's name.
+/// Converts a key's number to its name in a trace, or to `None` for [`UNKEYED`].
 pub fn key_name(key: u8) -> Result<Option<RecordName>, String> {
     match key {
         0 => "k".parse().map(Some),
@@ -75,7 +77,7 @@ pub fn key_name(key: u8) -> Result<Option<RecordName>, String> {
     }
 }
 
-/// A producer by its name, from 1.
+/// Converts a producer's name in a trace (`p` or `q`) to its id, which starts at 1.
 pub fn producer(name: &ProducerName) -> Result<u8, String> {
     match name.as_str() {
         "p" => Ok(1),
@@ -84,12 +86,12 @@ pub fn producer(name: &ProducerName) -> Result<u8, String> {
     }
 }
 
-/// A producer's name.
+/// Converts a producer's id to its name in a trace.
 pub fn producer_name(producer: u8) -> Result<ProducerName, String> {
     if producer == 1 { "p".parse() } else { "q".parse() }
 }
 
-/// An offset.
+/// Converts a trace's offset to the model's type. Fails if it is out of range.
 pub fn offset(offset: i64) -> Result<u8, String> {
     u8::try_from(offset).ok().filter(|offset| *offset < UNKNOWN).ok_or_else(|| format!("offset {offset} is too high"))
 }
@@ -99,34 +101,35 @@ fn stable_beside(log: &Log, producer: u8, marker: u8) -> u8 {
     others.map(|(_, other)| other.open).filter(|open| *open != NONE).min().unwrap_or(marker + 1)
 }
 
-/// A replica.
+/// The model's replica together with the details that only traces have.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    /// The model's.
+    /// The model's replica.
     pub broker: Broker,
-    /// The values, by offset.
+    /// The value of the record at each offset. A tombstone has `None`.
     pub values: BTreeMap<u8, Option<RecordName>>,
-    /// The last sequence number of a data batch, by its last offset.
+    /// The last sequence number of each data batch, keyed by the batch's last offset.
     pub sequences: BTreeMap<u8, i32>,
-    /// The last stable offset when an ABORT was written, by its offset.
+    /// The last stable offset for each ABORT marker's index entry, keyed by the marker's offset.
     pub stable_at: BTreeMap<u8, u8>,
 }
 
 impl Replica {
-    /// The epoch that the log knows of a producer, if it does.
+    /// Returns the producer's epoch in the log's producer state, or `None` if it is unknown.
     #[must_use]
     pub fn epoch(&self, producer: u8) -> Option<u8> {
         let known = self.broker.log.producer(producer);
         (known.exists && known.epoch != UNKNOWN).then_some(known.epoch)
     }
 
-    /// The last sequence number of a producer under its epoch.
+    /// Returns the last sequence number that the producer wrote in its current epoch, if any.
     #[must_use]
     pub fn last_sequence(&self, producer: u8) -> Option<i32> {
         self.sequences.get(&self.broker.log.producer(producer).last_data).copied()
     }
 
-    /// Whether a batch of a producer is let in: `ProducerAppendInfo#checkProducerEpoch` and `#checkSequence`.
+    /// Validates a batch's producer epoch and first sequence number (`ProducerAppendInfo#checkProducerEpoch`,
+    /// `#checkSequence`).
     pub fn admit(&self, producer: u8, epoch: u8, sequence: i32) -> Result<(), KafkaError> {
         let Some(known) = self.epoch(producer) else { return Ok(()) };
         if epoch < known {
@@ -136,7 +139,7 @@ impl Replica {
         if sequence == next { Ok(()) } else { Err(KafkaError::OutOfOrderSequenceNumber) }
     }
 
-    /// The last stable offset that goes with an ABORT of `producer` at `marker`.
+    /// Returns the last stable offset for the index entry of an ABORT marker that `producer` writes at offset `marker`.
     #[must_use]
     pub fn stable_beside(&self, producer: u8, marker: u8) -> u8 {
         stable_beside(&self.broker.log, producer, marker)
@@ -154,7 +157,7 @@ impl Replica {
         }
     }
 
-    /// How many bytes a batch has.
+    /// Returns the size of a batch in Kafka's format, in bytes.
     #[must_use]
     pub fn bytes(&self, batch: &Batch) -> u32 {
         // Timestamps are stored as varint deltas from the horizon. A delta of two ticks or more takes a second byte.
@@ -173,13 +176,13 @@ impl Replica {
         HEADER + records.sum::<u32>()
     }
 
-    /// How many bytes the segment at this place has.
+    /// Returns the size of the segment with the index `at`, in bytes.
     #[must_use]
     pub fn segment_bytes(&self, at: usize) -> u32 {
         self.broker.log.batches_of(at).map(|batch| self.bytes(batch)).sum()
     }
 
-    /// The number of batches in the segments that the next group merges (2.5).
+    /// Returns the number of batches in the round's next group, if a merged segment holds at most `limit` bytes.
     #[must_use]
     pub fn group(&self, limit: Option<u32>) -> u8 {
         self.group_under(HorizonRule::BatchHeader, limit)
@@ -224,7 +227,9 @@ impl Replica {
         Ok(LogRecord(at.into(), key_name(key)?, self.values.get(&at).cloned().flatten()))
     }
 
-    /// What a consumer sees of the next batch from `from` on (3.5), and where it goes on. `None` at the end.
+    /// Returns the records that a consumer receives from the next batch at or after `from`, and its next position.
+    ///
+    /// Returns `None` if no further batch is visible at this isolation level.
     pub fn read(&self, isolation: Isolation, from: u8) -> Result<Option<(Vec<LogRecord>, u8)>, String> {
         let log = &self.broker.log;
         let end = if isolation == Isolation::ReadCommitted { log.stable() } else { log.high };
@@ -239,7 +244,7 @@ impl Replica {
     }
 
     fn seen(&self, setting: &Setting, batch: &Batch) -> Result<SeenBatch, String> {
-        // The rejected header design keeps its time in the tombstone.
+        // The `record-header` design stores its time in the tombstone, so the batch shows no horizon.
         let hidden = setting.rules.tombstones == HorizonRule::RecordHeader && !batch.is_control();
         let control = batch.is_control();
         let marker = match batch.kind() {
@@ -264,7 +269,7 @@ impl Replica {
         })
     }
 
-    /// All that can be observed.
+    /// Returns the replica's complete observable state.
     pub fn observe(&self, setting: &Setting) -> Result<State, String> {
         let log = &self.broker.log;
         let aborted = log.aborted.iter().map(|entry| {

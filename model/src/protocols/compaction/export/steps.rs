@@ -1,4 +1,4 @@
-//! A trace in the making: the planned steps, their answers, what can be seen after them, and what must be refused then.
+//! Builds a trace from planned operations, by adding their responses, the resulting state, and requests that must fail.
 
 use std::collections::BTreeSet;
 
@@ -24,18 +24,18 @@ use crate::protocols::compaction::log::Producer;
 use crate::protocols::compaction::message::Timer;
 use crate::protocols::rendering::bare_step;
 
-/// What a reader may miss in a step.
+/// Notes for the steps that reach these labels, because their significance is easy to miss.
 const NOTES: &[(Label, &str)] = &[
-    (Label::CStampedAbove, "A tombstone above what the round has mapped is stamped all the same."),
+    (Label::CStampedAbove, "A tombstone gets its delete horizon although it is above the offset map's range."),
     (
         Label::MapStaleEntry,
-        "Mapping begins above the marker of an aborted transaction whose entry is looked at all the same, and which so never ends.",
+        "The offset map is built from above an ABORT marker, so the transaction in that marker's index entry never ends.",
     ),
-    (Label::TruncatedUnclamped, "The cleaner's checkpoint stays above the end of the log."),
-    (Label::HorizonFromClient, "The horizon that the client wrote is kept."),
-    (Label::CrashSuffix, "Old segments above what the new one holds come back."),
-    (Label::A6Header, "The marker stands for its producer, so that its header stays."),
-    (Label::ChosenHorizon, "Nothing is dirty: a horizon that has passed makes the log worth a round."),
+    (Label::TruncatedUnclamped, "The cleaner checkpoint stays above the log end offset."),
+    (Label::HorizonFromClient, "The broker keeps the delete horizon that the client set."),
+    (Label::CrashSuffix, "Recovery restores the old segments above the new segment's last offset."),
+    (Label::A6Header, "The expired marker keeps its header, as the last batch of its producer or of the round."),
+    (Label::ChosenHorizon, "The log has no dirty records, but an expired delete horizon makes it cleanable."),
 ];
 
 /// The sizes of the offset maps in a path.
@@ -72,24 +72,24 @@ pub fn configure(setting: &Setting, walk: &Walk<Compaction>, size: Option<u32>) 
     })
 }
 
-/// A trace in the making.
+/// Builds a trace from a path, one planned step at a time.
 pub struct Rendering<'a> {
     protocol: &'a Compaction,
     interpreter: Interpreter,
     names: Vec<BrokerName>,
-    /// Whether segments have to be merged as in the path; else only the batches have to be the same.
+    /// True if the trace must have the same segments as the path. Otherwise, only the batches must match.
     exact: bool,
     asked: BTreeSet<KafkaError>,
     largest: u32,
     fault: Option<String>,
     /// The number of the path's steps that the trace has followed without a fault.
     followed: usize,
-    /// The trace.
+    /// The trace built so far.
     pub behaviour: Behaved,
 }
 
 impl<'a> Rendering<'a> {
-    /// Nothing but an empty log.
+    /// Starts a trace with an empty log. If `exact` is true, its segments must match the path's.
     pub fn new(protocol: &'a Compaction, configure: Configure, exact: bool) -> Result<Self, String> {
         let interpreter = Interpreter::new(&configure, protocol.setting.rules, protocol.setting.mutant)?;
         let names = configure.replicas.clone().unwrap_or_default();
@@ -99,7 +99,7 @@ impl<'a> Rendering<'a> {
         Ok(Self { protocol, interpreter, names, exact, asked, largest: 0, fault: None, followed: 0, behaviour })
     }
 
-    /// The most that a segment had, in bytes, with a little to spare.
+    /// Returns the largest size that the active segment has reached, in bytes, plus a small margin.
     #[must_use]
     pub fn largest_segment(&self) -> u32 {
         self.largest + 2
@@ -113,18 +113,18 @@ impl<'a> Rendering<'a> {
         self.names.get(at).filter(|_| at > 0).cloned()
     }
 
-    /// Follows the path, and holds the interpreter against its replicas.
+    /// Appends the planned steps. Fails if the interpreter's replicas differ from the path's after any of them.
     pub fn follow(&mut self, walk: &Walk<Compaction>, planned: &[Planned]) -> Result<(), String> {
         for one in planned {
             let (Some((before, _)), Some((after, _))) = (walk.get(one.steps.0), walk.get(one.steps.1)) else {
-                return Err("the plan has a step that the path has not".to_owned());
+                return Err("the plan refers to a step beyond the end of the path".to_owned());
             };
             if one.operations.is_empty() {
                 continue;
             }
             let copies = matches!(one.operations.as_slice(), [Operation::Fetch(_)]);
             let note = if copies { None } else { self.note(walk, one.steps) };
-            // What follows a fault tells how large the segments become.
+            // Continue after a mismatch, because the next attempt needs the largest segment size of the whole path.
             if let Err(message) = self.steps(before, one, note, true).and_then(|()| self.compare(one.at, after)) {
                 self.fault.get_or_insert(message);
             }
@@ -138,7 +138,7 @@ impl<'a> Rendering<'a> {
         self.fault.take().map_or(Ok(()), Err)
     }
 
-    /// Appends what shows a harm.
+    /// Appends the extra steps that make a violation observable.
     pub fn append(&mut self, walk: &Walk<Compaction>, harm: &[Planned]) -> Result<(), String> {
         let Some((last, _)) = walk.last() else { return Ok(()) };
         harm.iter().try_for_each(|one| self.steps(last, one, None, false))
@@ -190,17 +190,17 @@ impl<'a> Rendering<'a> {
         before.actors.brokers().nth(at).ok_or_else(|| "no such replica".to_owned())
     }
 
-    /// Says what the clock shows, where it moved.
+    /// Appends a step that sets the clock, if the path's clock is ahead of the trace's.
     fn set_clock(&mut self, before: &WorldState<Compaction>, at: usize) -> Result<(), String> {
         let clock = Self::path(before, at)?.clock;
-        // The clock of a replica that does not clean stands still.
+        // A replica that never cleans has a stopped clock, which must not set the trace's clock back.
         if clock > self.interpreter.replica(at)?.broker.clock {
             self.step(0, Operation::ClockMs(replica::clock_ms(clock)), None, true)?;
         }
         Ok(())
     }
 
-    /// Says where the high watermark is, where it moved and somebody asks for it.
+    /// Appends a step that sets the high watermark, if it has changed and `operation` depends on it.
     fn set_high(&mut self, before: &WorldState<Compaction>, at: usize, operation: &Operation) -> Result<(), String> {
         let asks = matches!(
             operation,
@@ -222,7 +222,7 @@ impl<'a> Rendering<'a> {
         let at = self.name(place);
         let Reply { answer, error } = self.interpreter.apply(at.as_ref(), &operation)?;
         if let (Some(error), true) = (error, accepted) {
-            return Err(format!("the trace would be refused, and the path is not: {error}"));
+            return Err(format!("the path accepts an operation that the trace rejects: {error}"));
         }
         let replica = self.interpreter.replica(place)?;
         let active = replica.broker.log.segments.len().saturating_sub(1);
@@ -235,8 +235,9 @@ impl<'a> Rendering<'a> {
         Ok(())
     }
 
-    /// The requests that must be refused now: a producer's old epoch, and a gap in its sequence numbers. Each is asked
-    /// once, and again when the producers were built anew.
+    /// Returns requests that must fail now: one with an old producer epoch, and one with a gap in its sequence numbers.
+    ///
+    /// Each error is tested once, and again after a crash, a truncation or an expiry has changed the producer state.
     fn refusals(&mut self, place: usize, operation: &Operation) -> Result<Vec<Refusal<Vocabulary>>, String> {
         match operation {
             Operation::Crash(_) | Operation::Truncate(_) | Operation::ExpireProducers(_) => self.asked.clear(),
@@ -281,7 +282,7 @@ impl<'a> Rendering<'a> {
         Ok(refuse)
     }
 
-    /// Whether the interpreter's replica is the path's.
+    /// Fails if the interpreter's replica `at` differs from the same replica in the path's state `after`.
     fn compare(&self, at: usize, after: &WorldState<Compaction>) -> Result<(), String> {
         let model = Self::path(after, at)?;
         let told = &self.interpreter.replica(at)?.broker;
@@ -309,7 +310,7 @@ impl<'a> Rendering<'a> {
     }
 }
 
-/// What of the state is worth telling after an operation.
+/// Selects the parts of the state that the trace checks after `operation`.
 fn part(operation: &Operation, seen: State, transactions: bool, answer: Option<&Answer>) -> Option<State> {
     let mut told = State::default();
     let State { log, aborted, segments, producers, first_dirty, log_start, log_end, .. } = seen;
@@ -320,7 +321,7 @@ fn part(operation: &Operation, seen: State, transactions: bool, answer: Option<&
             told.first_dirty = first_dirty;
         }
         Operation::Crash(_) | Operation::Truncate(_) => {
-            // Which files are there when the end was lost is the file system's business.
+            // After a crash that loses the end of the log, the remaining segment files depend on the file system.
             let lost = matches!(operation, Operation::Crash(crash) if crash.loses_from.is_some());
             (told.log, told.log_end, told.segments) = (log, log_end, segments.filter(|_| !lost));
             told.first_dirty = first_dirty;

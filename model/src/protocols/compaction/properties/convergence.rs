@@ -8,7 +8,7 @@ use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::{Compaction, log_selection, round};
 
-/// Whether nothing is left to happen: nothing to write, no time, and no round worth while.
+/// Returns true if no write or clock tick is left, and no log is being cleaned or is eligible for cleaning.
 fn quiet(world: &World<Compaction>, state: &State) -> bool {
     let setting = &world.protocol.setting;
     state.actors.brokers().all(|broker| {
@@ -21,7 +21,7 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
     })
 }
 
-/// Whether nothing is in flight, and nothing is left to happen.
+/// Returns true if no write, clock tick or cleaning round is left, and at most a follower's fetch is in flight.
 #[must_use]
 pub fn is_quiescent(world: &World<Compaction>, state: &State) -> bool {
     state.network.iter().all(|envelope| matches!(envelope.msg, Msg::Replicate { .. })) && quiet(world, state)

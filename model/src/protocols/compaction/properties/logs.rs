@@ -24,7 +24,9 @@ pub(super) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
     })
 }
 
-/// S8. What is above the last marker that went is not asked.
+/// Returns true unless a data batch remains whose transaction's marker was removed or emptied (S8).
+///
+/// Batches above their producer's last removed marker need no check.
 pub(super) fn markers_outlive_data(broker: &Broker) -> bool {
     let log = &broker.log;
     broker.truth.ended == [0; 2]
@@ -54,7 +56,9 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
             .all(|batch| is_listed(log, batch))
 }
 
-/// S10: a response of one segment from each batch on, with the list of aborted transactions that overlap it.
+/// Returns true if a `read_committed` consumer skips exactly the aborted records (S10).
+///
+/// It checks a fetch from every batch to the end of that batch's segment.
 pub(super) fn isolates(broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
@@ -99,14 +103,14 @@ pub(super) fn clean_is_stable(broker: &Broker) -> bool {
 
 pub(super) fn clean_is_unique(broker: &Broker) -> bool {
     let log = &broker.log;
-    // A checkpoint above the end is set back before it is used.
+    // The cleaner resets a checkpoint above the log end offset before using it.
     if log.checkpoint == NONE || log.checkpoint > log.end {
         return true;
     }
     let stable = log.stable();
     let mut seen = 0_u8;
     let clean = log.batches.iter().filter(|batch| broker.truth.is_committed(stable, batch));
-    // What lies below the log's start is in its file, and in the log no more.
+    // Records below the log start offset can remain in a segment file, but are no longer part of the log.
     let clean = clean.flat_map(Batch::keyed).skip_while(|(offset, _)| *offset < log.start);
     clean.take_while(|(offset, _)| *offset < log.checkpoint).all(|(_, record)| {
         let new = seen >> record.key & 1 == 0;
@@ -138,7 +142,7 @@ pub(super) fn end_is_known(broker: &Broker) -> bool {
     log.high <= log.start || log.batches.last().is_some_and(|batch| batch.next() >= log.high)
 }
 
-/// S18: what a round would do that has nothing to map, and for which no horizon has passed.
+/// Returns true if a round with nothing to map and no expired horizon would keep every record (S18).
 pub(super) fn idle_round_is_idle(setting: &Setting, broker: &Broker) -> bool {
     let log = &broker.log;
     if broker.round.is_some() || log.checkpoint == NONE || log.checkpoint > log.end {
@@ -178,7 +182,7 @@ pub(super) fn idle_round_is_idle(setting: &Setting, broker: &Broker) -> bool {
         output.batches.retain(|batch| clean.contains(&batch.base));
         let sources = log.batches.iter().filter(|batch| clean.contains(&batch.base));
         let left: SmallVec<[&Batch; 8]> = sources.collect();
-        // Emptied batches may go where another batch of their producer has come since.
+        // An empty batch may be removed, because its producer may have written a newer batch since the last round.
         let kept = left.iter().filter(|old| !old.is_empty() || output.batches.iter().any(|new| new.base == old.base));
         let kept: SmallVec<[&Batch; 8]> = kept.copied().collect();
         if kept.len() != output.batches.len() || !kept.iter().zip(&output.batches).all(|(old, new)| same(old, &new)) {

@@ -1,4 +1,4 @@
-//! The properties of section 7: what must hold in every state, at every step, and where nothing moves any more.
+//! The safety and liveness properties of compaction (`docs/compaction.md` 7).
 //!
 //! The monitor records violations inside a round in [`Broker::wrong`](super::broker::Broker::wrong).
 
@@ -27,6 +27,7 @@ use crate::engine::world::WorldState;
 
 type State = WorldState<Compaction>;
 
+/// Returns true if no replica's monitor has recorded the violation `bit`.
 fn right(state: &State, bit: u32) -> bool {
     state.actors.brokers().all(|broker| broker.wrong & bit == 0)
 }
@@ -66,7 +67,7 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("L7", "every-record-cleaned"),
 ];
 
-/// S1 to S18 and L1 to L7.
+/// All properties of the compaction model: S1 to S18 for safety, and L1 to L7 for liveness.
 pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "S1",

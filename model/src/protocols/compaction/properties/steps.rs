@@ -10,7 +10,7 @@ use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::bit;
 
-/// The properties about steps that a step violates: S3 and S3', when a fetch is answered.
+/// Returns the bits of S3 and S3' if this step serves a fetch that makes the consumer miss a tombstone too early.
 #[must_use]
 pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<Compaction>) -> u32 {
     let Action::Deliver(envelope) = action else { return 0 };

@@ -1,132 +1,132 @@
-//! A configuration: the rules, the slip if any, and how much of each kind of thing may happen.
+//! The bounds that make the model finite, and the [`Setting`] that combines them with rules and a mutant.
 //!
-//! Most bounds need no counter in the state: the log's end bounds the writes, and the clock's reading bounds the ticks.
+//! Most bounds need no counter in the state. For example, the log end offset limits writes, and the clock limits ticks.
 
 use fencepost_fixtures::variants::CompactionRules;
 
 use super::mutant::Mutant;
 
-/// The most keys that a configuration can have.
+/// The maximum number of keys in a configuration.
 pub const MAX_KEYS: usize = 3;
-/// The most producers with an id that a configuration can have.
+/// The maximum number of producers with an id in a configuration.
 pub const MAX_PRODUCERS: usize = 2;
 
-/// How finely a round is cut into steps.
+/// Selects how many steps a cleaning round takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Grain {
-    /// A round is one step.
+    /// A whole round is one step.
     Atomic,
-    /// Start, map, each group with its swap, and checkpoint are steps.
+    /// The start, the offset map, each group's swap and the checkpoint are separate steps.
     Steps,
 }
 
-/// How much a consumer may see.
+/// A consumer's `isolation.level`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Isolation {
-    /// What is below the high watermark.
+    /// The consumer receives all records below the high watermark.
     ReadUncommitted,
-    /// What is below the last stable offset, without what was aborted.
+    /// The consumer receives the records below the last stable offset, except for aborted ones.
     ReadCommitted,
 }
 
-/// How often each kind of thing may happen in a behaviour, and between what a choice is.
+/// The topic's settings, and limits on each kind of event on a path. Times are in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(clippy::struct_excessive_bools, reason = "each says whether one kind of thing happens at all")]
+#[allow(clippy::struct_excessive_bools, reason = "each flag enables one kind of event")]
 pub struct Bounds {
-    /// Where the log ends at most: nothing is appended at this offset or above.
+    /// The maximum log end offset.
     pub offsets: u8,
-    /// Keys.
+    /// The number of distinct keys.
     pub keys: u8,
-    /// How many of the keys can be deleted, from the first.
+    /// The number of keys that can get a tombstone, starting with key 0.
     pub deletable: u8,
-    /// Whether values are written.
+    /// True if clients write values. Otherwise, they write only tombstones.
     pub values: bool,
-    /// Whether a writer without an id writes.
+    /// True if a producer without an id writes.
     pub plain: bool,
-    /// Producers with an id.
+    /// The number of producers with an id.
     pub producers: u8,
-    /// Whether their batches are not transactional.
+    /// True if the producers with an id are only idempotent and use no transactions.
     pub idempotent: bool,
-    /// Whether a transaction may end that wrote nothing here.
+    /// True if a transaction may end without having written to this partition.
     pub empty_transactions: bool,
-    /// The transaction protocol: 1, or 2 whose markers carry the next epoch.
+    /// The transaction protocol version, 1 or 2. In version 2, each marker bumps the producer epoch (KIP-890).
     pub protocol: u8,
-    /// Whether a plain batch may have two records, of the first two keys.
+    /// True if a non-transactional batch may have two records, for keys 0 and 1.
     pub pairs: bool,
-    /// Whether records without a key are written.
+    /// True if clients may write records without a key.
     pub unkeyed: bool,
-    /// Whether a client may send a tombstone with a horizon of its own (N6).
+    /// True if a client may write a tombstone with its own delete horizon (finding N6).
     pub client_horizons: bool,
-    /// How often a segment is closed.
+    /// The maximum number of segment rolls.
     pub rolls: u8,
-    /// Whether raising the high watermark is a step; else it follows the log's end.
+    /// True if the high watermark advances in a separate step. Otherwise, it advances with each append.
     pub lagging: bool,
-    /// What the clock shows last; it begins at 1.
+    /// The clock's last tick. The clock starts at 1.
     pub clock: u8,
-    /// `delete.retention.ms`.
+    /// The initial `delete.retention.ms`.
     pub retention: u8,
-    /// What `delete.retention.ms` may become, if anything.
+    /// The value to which `delete.retention.ms` may change, if any.
     pub altered: Option<u8>,
-    /// `min.compaction.lag.ms`.
+    /// The topic's `min.compaction.lag.ms`.
     pub min_lag: u8,
-    /// `max.compaction.lag.ms`, if it is set. Like [`patience`](Self::patience) it is for one replica: a follower would
-    /// need its leader's times.
+    /// The topic's `max.compaction.lag.ms`, if set. Like [`patience`](Self::patience), it requires a single replica,
+    /// because the model's follower does not copy write times.
     pub max_lag: Option<u8>,
-    /// `min.cleanable.dirty.ratio`, in per cent.
+    /// The topic's `min.cleanable.dirty.ratio`, in per cent.
     pub dirty_percent: u8,
-    /// How many batches of the other log are dirty at most; 0 where there is none (2.1).
+    /// The maximum number of dirty batches in a second log that competes for the cleaner, or 0 for no such log.
     pub other: u8,
-    /// How often the other log is written to; without end where nothing is said.
+    /// The maximum number of writes to the second log, or `None` for no limit.
     pub other_writes: Option<u8>,
-    /// After how long L7 misses the round of a record in a closed segment, where it is asked.
+    /// The age above which `every-record-cleaned` (L7) reports an uncleaned record. `None` disables that property.
     pub patience: Option<u8>,
-    /// The fewest entries that an offset map holds.
+    /// The smallest offset map size, in keys.
     pub map_least: u8,
-    /// The most that it holds. A round chooses between the two.
+    /// The largest offset map size, in keys. Each round picks a size from `map_least` to `map_most`.
     pub map_most: u8,
-    /// How many batches an output segment takes: what fits into one is merged.
+    /// The maximum number of batches in a group of segments that the cleaner merges.
     pub capacity: u8,
-    /// Whether each batch has an index entry, so that mapping begins at the first dirty offset; else it begins with the
-    /// segment.
+    /// True if every batch has an offset index entry, so that the cleaner starts reading at the first dirty offset.
+    /// Otherwise, it starts at the base of that offset's segment.
     pub indexed: bool,
-    /// How finely a round is cut.
+    /// Selects how many steps a cleaning round takes.
     pub grain: Grain,
-    /// Whether a round in steps may be aborted.
+    /// True if a round may be aborted between its steps.
     pub aborts: bool,
-    /// Whether the broker may crash, and lose no more than what was in memory. With steps: also within a swap.
+    /// True if the broker may crash without losing records. With [`Grain::Steps`], it may also crash during a swap.
     pub crashes: bool,
-    /// Whether a crash may lose the snapshots of producers, so that they are replayed from the log.
+    /// True if a crash may lose the producer snapshots, so that recovery replays the log.
     pub replays: bool,
-    /// How often the log is truncated.
+    /// The maximum number of log truncations.
     pub truncations: u8,
-    /// How often an unclean start loses the end of the log.
+    /// The maximum number of crashes that lose the end of the log.
     pub losses: u8,
-    /// How often the topic's policy changes between compact and delete.
+    /// The maximum number of times that `cleanup.policy` switches between `compact` and `delete`.
     pub policies: u8,
-    /// How often the cleaner's checkpoint is lost.
+    /// The maximum number of times that the cleaner's checkpoint file is lost.
     pub forgets: u8,
-    /// After how long a producer that writes nothing is forgotten.
+    /// The broker's `producer.id.expiration.ms`, or `None` if producers never expire.
     pub expiry: Option<u8>,
-    /// Whether the policy is compact and delete, so that the oldest segment may go.
+    /// True if `cleanup.policy` is `compact,delete`, so that retention may delete the oldest segment.
     pub deletes: bool,
-    /// Whether records may be deleted up to any offset below the high watermark, and not by whole segments alone.
+    /// True if `DeleteRecords` may move the log start to any offset up to the high watermark.
     pub deletes_records: bool,
-    /// The consumer, if there is one.
+    /// The consumer's isolation level, or `None` for no consumer.
     pub reader: Option<Isolation>,
-    /// Replicas: 1 or 2.
+    /// The number of replicas, 1 or 2.
     pub replicas: u8,
-    /// Whether the second replica has a cleaner, a clock and closes segments of its own.
+    /// True if the second replica runs its own cleaner and clock, and rolls its own segments.
     pub follower_cleans: bool,
-    /// Whether the leadership may move to the second replica.
+    /// True if the leadership may move to the second replica.
     pub elects: bool,
-    /// Whether it is followed how long tombstones and markers stay, for L2 and L4.
+    /// True to check that tombstones and markers are eventually removed (L2, L4 and L6).
     pub watch: bool,
-    /// Whether S18 is asked of every state: a round with nothing to map is tried out.
+    /// True to check in every state that a round with nothing to map would change nothing (S18).
     pub idempotence: bool,
 }
 
 impl Bounds {
-    /// One key, a writer without an id, one closed segment, a map that never fills, rounds of one step.
+    /// One key, one producer without an id, two segment rolls, an offset map that never fills, and single-step rounds.
     pub const BASE: Self = Self {
         offsets: 4,
         keys: 1,
@@ -174,7 +174,7 @@ impl Bounds {
         idempotence: false,
     };
 
-    /// Whether somebody asks when a record was written.
+    /// Returns true if these bounds require the log to record write times.
     #[must_use]
     pub fn asks_for_times(&self) -> bool {
         self.max_lag.is_some() || self.patience.is_some()
@@ -187,20 +187,20 @@ impl Bounds {
             || self.expiry.is_some() && self.crashes
     }
 
-    /// Two keys, the second of which is only written; a map of one entry, which fills.
+    /// [`Self::BASE`] with an offset map that holds only one key, so that rounds can be partial.
     pub const PARTIAL: Self = Self { map_least: 1, map_most: 1, ..Self::BASE };
 
-    /// One transactional producer beside the plain writer.
+    /// [`Self::BASE`] with a transactional producer and room for one more record.
     pub const TRANSACTION: Self = Self { producers: 1, offsets: 5, ..Self::BASE };
 }
 
-/// The rules, the slip if any, and the bounds.
+/// Everything that defines a run: the rules, a mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The rule set.
+    /// The rules of the variant under test.
     pub rules: CompactionRules,
-    /// The slip.
+    /// The planted bug, or [`Mutant::None`].
     pub mutant: Mutant,
-    /// The bounds.
+    /// The limits that make the model finite.
     pub bounds: Bounds,
 }

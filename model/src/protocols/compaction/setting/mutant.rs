@@ -1,9 +1,13 @@
 //! Planted bugs that the properties must detect. Each removes a check or restores a publicly reported bug.
 //!
-//! Not among them is what the model has no word for: sizes of batches, buffers and segments (KAFKA-4019, KAFKA-5316,
-//! KAFKA-5413, KAFKA-6264, KAFKA-6834, KAFKA-6854, KAFKA-9157, KAFKA-12889), record timestamps (KAFKA-4529), old formats
-//! (KAFKA-4298), more than one log (KAFKA-7215, KAFKA-8725, KAFKA-6266, KAFKA-7321), and a consumer's own offsets
-//! (KAFKA-7556).
+//! Some reported bugs have no mutant, because they involve details that the model omits:
+//!
+//! - Sizes of batches, buffers and segments: KAFKA-4019, KAFKA-5316, KAFKA-5413, KAFKA-6264, KAFKA-6834, KAFKA-6854,
+//!   KAFKA-9157 and KAFKA-12889.
+//! - Record timestamps: KAFKA-4529.
+//! - Old message formats: KAFKA-4298.
+//! - Multiple logs: KAFKA-7215, KAFKA-8725, KAFKA-6266 and KAFKA-7321.
+//! - A consumer's own offsets: KAFKA-7556.
 
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
@@ -18,78 +22,78 @@ pub enum Mutant {
     /// No bug.
     #[default]
     None,
-    /// KAFKA-13194: a round is bounded by the first open transaction alone.
+    /// The cleaner stops at the first open transaction, but not at the high watermark (KAFKA-13194).
     HighWatermarkIgnored,
-    /// KAFKA-13727: aborted transactions above the mapped part are lost.
+    /// A partial round ignores aborted transactions that start after the mapped range (KAFKA-13727).
     #[strum(serialize = "index-of-mapped-part")]
     IndexOfMapped,
-    /// KAFKA-8351: what is known of transactions is reset with each group.
+    /// The cleaner resets its transaction state for each group of segments (KAFKA-8351).
     TrackerPerGroup,
-    /// KAFKA-17076: no batch is kept for the end of the log.
+    /// The cleaner removes the last batch of the log, so followers cannot reach its end (KAFKA-17076).
     #[strum(serialize = "last-batch-not-kept")]
     LastNotKept,
-    /// KAFKA-5490: a producer's last batch is not kept.
+    /// The cleaner removes a producer's last batch, which holds its sequence number (KAFKA-5490).
     ProducerNotKept,
-    /// KAFKA-8335: every batch looks like its producer's last.
+    /// The cleaner treats every data batch as its producer's last, and keeps its header (KAFKA-8335).
     #[strum(serialize = "producer-by-first-sequence")]
     ProducerBySequence,
-    /// KAFKA-7467: the first record of an emptied marker is read.
+    /// The cleaner fails when it reads an empty control batch (KAFKA-7467).
     EmptiedMarkerFails,
-    /// KAFKA-7385: a segment of empty batches alone can't be written.
+    /// The cleaner fails if only empty batches remain of a segment (KAFKA-7385).
     EmptyOutputFails,
-    /// KAFKA-3587: a segment whose keys don't fit into the map stops the cleaner.
+    /// The cleaner fails if a segment's keys do not fit into the offset map (KAFKA-3587).
     SegmentMustFit,
-    /// KAFKA-20036: a segment is filtered again, and the tracker is not set back.
+    /// The cleaner filters a segment twice without rewinding its transaction state (KAFKA-20036).
     FilteredTwice,
-    /// KAFKA-8764: the mapped part ends before a gap at a segment's end.
+    /// The first dirty offset does not advance past a gap at the end of a segment (KAFKA-8764).
     GapNotSkipped,
-    /// Review of PR 10914: aborted data are treated as a marker without data.
+    /// Aborted data gets a delete horizon instead of being removed (review of Kafka PR 10914).
     #[strum(serialize = "aborted-data-stamped")]
     AbortedStamped,
-    /// KAFKA-14055: markers are held against the map as if they had a key.
+    /// A record whose key has the same bytes as a marker's key supersedes that marker (KAFKA-14055).
     MarkersByKey,
-    /// crabka #528: markers enter the map; all of one kind share a key.
+    /// Markers enter the offset map, so a marker supersedes earlier ones of its type (crabka #528).
     MarkersMapped,
-    /// Redpanda #8698: a marker goes with the first round that reads it.
+    /// The first cleaning round that reads a marker removes it (Redpanda #8698).
     #[strum(serialize = "markers-dropped-at-once")]
     MarkersAtOnce,
-    /// KAFKA-9144: a producer's age is that of its last data, not of its marker.
+    /// A producer's expiry counts from its last data batch instead of its last marker (KAFKA-9144).
     ExpiresByData,
-    /// Redpanda #7143: a round does not know what was aborted.
+    /// The cleaner ignores the transaction index, and treats aborted data as committed (Redpanda #7143).
     AbortedUnknown,
-    /// 2.6: what expires now is kept: `<=` for `<`.
+    /// A round that starts exactly at the delete horizon keeps the tombstone or marker.
     #[strum(serialize = "stays-at-the-horizon")]
     StaysAtHorizon,
-    /// 2.6 Table C: each rebuild sets the horizon anew.
+    /// Every round that keeps a tombstone gives it a new delete horizon.
     HorizonRenewed,
-    /// 3.1: an emptied data batch does not count as data of its transaction.
+    /// The cleaner ignores empty data batches when it decides if a marker's transaction still has data.
     EmptyDataUnseen,
-    /// 2.6 B5: a tombstone goes with the round that maps it.
+    /// The round that maps a tombstone removes it, without waiting for delete.retention.ms.
     #[strum(serialize = "tombstones-dropped-at-once")]
     TombstonesAtOnce,
-    /// 2.4: a tombstone does not count for the map.
+    /// The offset map omits tombstones, so they do not supersede older values.
     #[strum(serialize = "tombstones-not-mapped")]
     TombstoneNotMapped,
-    /// 2.4: aborted data count for the map.
+    /// The offset map includes aborted records, so they supersede committed ones.
     #[strum(serialize = "aborted-data-mapped")]
     AbortedMapped,
-    /// 2.7: a partial round moves the first dirty offset to its bound.
+    /// A round whose offset map fills up still marks its whole range as clean.
     #[strum(serialize = "dirty-from-the-bound")]
     DirtyFromBound,
-    /// 2.7: the checkpoint is written before the groups are swapped.
+    /// The cleaner writes its checkpoint before it swaps in the cleaned segments.
     CheckpointFirst,
-    /// 2.7: old files are renamed in descending order.
+    /// A swap deletes the old segments newest first instead of oldest first.
     #[strum(serialize = "old-files-deleted-last-first")]
     GroupsDescend,
-    /// KAFKA-8724: a checkpoint below the log's start is not set back, and the cleaner gives up.
+    /// The cleaner fails on a checkpoint below the log start offset instead of resetting it (KAFKA-8724).
     #[strum(serialize = "checkpoint-below-the-start-taken")]
     CheckpointNotReset,
-    /// KAFKA-9133: a first dirty offset inside the active segment makes the cleaner give up.
+    /// The cleaner fails if the first dirty offset is inside the active segment (KAFKA-9133).
     #[strum(serialize = "start-inside-the-active-segment-fails")]
     StartInsideActive,
-    /// KAFKA-9826: the segment that holds the first dirty offset looks dirty though nothing in it may be cleaned.
+    /// The cleaner keeps choosing a log whose cleanable range is empty (KAFKA-9826).
     EmptyRangeCleaned,
-    /// 3.1: a cleaned segment gets no transaction index.
+    /// A cleaned segment loses its transaction index.
     IndexNotCopied,
 }
 
@@ -113,7 +117,7 @@ impl Mutant {
     #[must_use]
     pub fn unseen(self) -> Option<&'static str> {
         match self {
-            Self::ExpiresByData => Some("what it breaks is the coordinator's epoch, which the model leaves out"),
+            Self::ExpiresByData => Some("it only affects the coordinator epoch, which the model omits"),
             _ => None,
         }
     }
@@ -126,7 +130,7 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     let watched = Bounds { watch: true, retention: 1, rolls: 3, ..base };
     let transaction = Bounds { offsets: 4, clock: 3, ..Bounds::TRANSACTION };
     let partial = Bounds { map_least: 1, map_most: 1, ..transaction };
-    // A map of one makes a round of each record, and so passes enough over a marker.
+    // A one-key offset map needs a round per record, which gives enough rounds to stamp and remove a marker.
     let passes = Bounds { offsets: 5, retention: 1, clock: 2, deletable: 0, ..partial };
     let plain = ("plain", base);
     let markers = ("transaction", transaction);
@@ -146,124 +150,68 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         ..base
     };
     list.case(Mutant::HighWatermarkIgnored, ("lagging", Bounds { lagging: true, ..base }))
-        .violates(
-            &["S1"],
-            "A round maps what is above the high watermark, and drops a value whose successor may yet be lost",
-        )
-        .violates(&["S12"], "A round's bound is the first open transaction alone, above the high watermark");
+        .violates(&["S1"])
+        .violates(&["S12"]);
     list.case(Mutant::IndexOfMapped, small)
-        .violates(&["L3"], "An aborted transaction above the mapped part is not known to the recopy, and its data stay")
-        .violates(
-            &["S1"],
-            "An aborted transaction above the mapped part is not known, and its data supersede a committed value",
-        )
-        .violates(
-            &["S10"],
-            "Aborted data lose their entry above the mapped part, and a read_committed reader gets them",
-        )
-        .violates(
-            &["S8"],
-            "A marker goes, since its aborted transaction above the mapped part was not known, and its data stay",
-        )
-        .violates(&["S9"], "Aborted data above the mapped part lose their entry in the transaction index");
+        .violates(&["L3"])
+        .violates(&["S1"])
+        .violates(&["S10"])
+        .violates(&["S8"])
+        .violates(&["S9"]);
     list.case(Mutant::TrackerPerGroup, ("many-passes-two-keys", Bounds { keys: 2, offsets: 4, ..passes }));
-    list.case(Mutant::LastNotKept, ("unkeyed", unkeyed)).violates(
-        &["S17"],
-        "A round drops the last batch below the high watermark, and who copies the log never learns its end",
-    );
+    list.case(Mutant::LastNotKept, ("unkeyed", unkeyed)).violates(&["S17"]);
     list.case(Mutant::ProducerNotKept, ("idempotent", Bounds { idempotent: true, ..transaction }))
-        .violates(&["S16"], "A producer's last batch goes, and a replay does not know its last sequence")
-        .violates(&["S16'"], "A producer's last batch goes, and a replay does not know its epoch");
-    list.case(Mutant::ProducerBySequence, ("idempotent", Bounds { idempotent: true, ..transaction }))
-        .violates(&["L1"], "Every batch looks like its producer's last, and what should go stays as a header");
-    list.case(Mutant::EmptiedMarkerFails, many)
-        .violates(&["L5"], "The first record of an emptied marker is read, and the cleaner gives up");
+        .violates(&["S16"])
+        .violates(&["S16'"]);
+    list.case(Mutant::ProducerBySequence, ("idempotent", Bounds { idempotent: true, ..transaction })).violates(&["L1"]);
+    list.case(Mutant::EmptiedMarkerFails, many).violates(&["L5"]);
     list.case(Mutant::EmptyOutputFails, ("transaction-protocol-1", Bounds { protocol: 1, ..transaction }))
-        .violates(&["L5"], "A segment of headers alone can't be written, and the cleaner gives up");
-    list.case(Mutant::SegmentMustFit, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base }))
-        .violates(&["L5"], "A segment whose keys do not fit into the map stops the cleaner");
-    list.case(Mutant::FilteredTwice, markers).violates(
-        &["S1"],
-        "A segment is filtered a second time with the tracker of the first, and a committed value goes",
-    );
+        .violates(&["L5"]);
+    list.case(Mutant::SegmentMustFit, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base })).violates(&["L5"]);
+    list.case(Mutant::FilteredTwice, markers).violates(&["S1"]);
     list.case(Mutant::GapNotSkipped, ("unkeyed-abort", Bounds { grain: Grain::Steps, aborts: true, ..unkeyed }))
-        .violates(&["L5"], "The mapped part ends before a gap at a segment's end, and the round gets nowhere");
-    list.case(Mutant::AbortedStamped, markers)
-        .violates(&["L1"], "Aborted data get a horizon in place of going, and a superseded record stays")
-        .violates(&["L3"], "Aborted data get a horizon in place of going");
+        .violates(&["L5"]);
+    list.case(Mutant::AbortedStamped, markers).violates(&["L1"]).violates(&["L3"]);
     list.case(Mutant::MarkersByKey, markers);
-    list.case(Mutant::MarkersMapped, markers)
-        .violates(
-            &["S11"],
-            "A later ABORT supersedes an earlier one, and an entry of the transaction index has no marker",
-        )
-        .violates(&["S7"], "A later marker supersedes an earlier one of its kind");
+    list.case(Mutant::MarkersMapped, markers).violates(&["S11"]).violates(&["S7"]);
     list.case(Mutant::MarkersAtOnce, markers)
-        .violates(&["S1"], "A marker goes with the first round that reads it, and a committed value is lost")
-        .violates(&["S11"], "An ABORT goes with the first round that reads it, and its entry stays")
-        .violates(
-            &["S16"],
-            "A marker goes with the first round that reads it, and a replay does not know the last sequence",
-        )
-        .violates(&["S16'"], "A marker goes with the first round that reads it, and a replay does not know the epoch")
-        .violates(
-            &["S17"],
-            "The last batch below the high watermark is a marker, and goes with the first round that reads it",
-        )
-        .violates(&["S7"], "A marker goes with the first round that reads it")
-        .violates(&["S8"], "A marker goes with the first round that reads it, before its data");
+        .violates(&["S1"])
+        .violates(&["S11"])
+        .violates(&["S16"])
+        .violates(&["S16'"])
+        .violates(&["S17"])
+        .violates(&["S7"])
+        .violates(&["S8"]);
     list.case(Mutant::ExpiresByData, ("expiry", Bounds { expiry: Some(1), ..transaction }));
-    list.case(Mutant::AbortedUnknown, markers)
-        .violates(&["L3"], "A round does not know what was aborted, and aborted data stay")
-        .violates(&["S1"], "A round does not know what was aborted, and aborted data supersede a committed value")
-        .violates(&["S10"], "A round does not know what was aborted, and a read_committed reader gets aborted data")
-        .violates(
-            &["S9"],
-            "A round does not know what was aborted, and aborted data lose their entry in the transaction index",
-        );
+    list.case(Mutant::AbortedUnknown, markers).violates(&["L3"]).violates(&["S1"]).violates(&["S10"]).violates(&["S9"]);
     list.case(Mutant::StaysAtHorizon, ("watched", watched))
-        .violates(&["L2"], "What expires now is kept, and a tombstone stays a round too long")
+        .violates(&["L2"])
         // Only this variant keeps L6 without the mutant.
         .mutant("horizon-makes-dirty", Mutant::StaysAtHorizon)
-        .violates(&["L6"], "What expires now is kept, and stays for ever in an idle log");
+        .violates(&["L6"]);
     list.add(Smoke, "retention-of-two", Bounds { retention: 2, rolls: 2, clock: 2, ..base })
         .about(EXPOSES)
         .mutant("kafka-4.4", Mutant::HorizonRenewed)
-        .violates(&["S5"], "Each rebuild sets the horizon anew");
-    list.case(Mutant::EmptyDataUnseen, many_protocol_1)
-        .violates(&["S8"], "An emptied data batch does not count as data, and the marker goes before it");
+        .violates(&["S5"]);
+    list.case(Mutant::EmptyDataUnseen, many_protocol_1).violates(&["S8"]);
     list.case(Mutant::TombstonesAtOnce, ("reader", Bounds { reader: Some(Isolation::ReadCommitted), ..base }))
-        .violates(
-            &["S3"],
-            "A tombstone goes with the round that maps it, and a reader who has just met the value misses it",
-        )
-        .violates(&["S3'"], "A tombstone goes with the round that maps it, and a reader never hears of the deletion")
-        .violates(&["S7"], "A tombstone goes with the round that maps it");
-    list.case(Mutant::TombstoneNotMapped, plain)
-        .violates(&["S13"], "A tombstone does not count for the map, and the value below it stays");
-    list.case(Mutant::AbortedMapped, markers)
-        .violates(&["S1"], "Aborted data count for the map, and a committed value goes");
-    list.case(Mutant::DirtyFromBound, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base })).violates(
-        &["S13"],
-        "A partial round moves the first dirty offset to its bound, and what it did not map counts as clean",
-    );
+        .violates(&["S3"])
+        .violates(&["S3'"])
+        .violates(&["S7"]);
+    list.case(Mutant::TombstoneNotMapped, plain).violates(&["S13"]);
+    list.case(Mutant::AbortedMapped, markers).violates(&["S1"]);
+    list.case(Mutant::DirtyFromBound, ("map-of-one", Bounds { map_least: 1, map_most: 1, ..base })).violates(&["S13"]);
     let idle = Bounds { idempotence: true, map_least: 1, map_most: 1, ..unkeyed };
     list.case(Mutant::DirtyFromBound, ("unkeyed-idle-round", idle));
-    list.case(Mutant::CheckpointFirst, ("abort", Bounds { grain: Grain::Steps, aborts: true, ..base })).violates(
-        &["S13"],
-        "The checkpoint is written before the groups are swapped, and an aborted round leaves what counts as clean",
-    );
+    list.case(Mutant::CheckpointFirst, ("abort", Bounds { grain: Grain::Steps, aborts: true, ..base }))
+        .violates(&["S13"]);
     list.add(Smoke, "crash", old_files)
         .about(EXPOSES)
         .mutant("kafka-4.4", Mutant::GroupsDescend)
-        .violates(
-            &["S15"],
-            "Old files are renamed last first, and after a crash an older segment comes back between newer ones",
-        )
-        .violates(&["S2"], "Old files are renamed last first, and after a crash a deleted key comes back");
+        .violates(&["S15"])
+        .violates(&["S2"]);
     list.case(Mutant::CheckpointNotReset, ("deleted-segments", Bounds { deletes: true, clock: 1, rolls: 3, ..base }));
     list.case(Mutant::StartInsideActive, ("deleted-records", deleted));
     list.case(Mutant::EmptyRangeCleaned, ("deleted-records", deleted));
-    list.case(Mutant::IndexNotCopied, many_protocol_1)
-        .violates(&["S8"], "A cleaned segment gets no transaction index, and a marker goes before its data");
+    list.case(Mutant::IndexNotCopied, many_protocol_1).violates(&["S8"]);
 }

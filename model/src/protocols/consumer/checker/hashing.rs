@@ -14,7 +14,7 @@ impl Hash for Cluster {
         for broker in &self.all {
             broker.hash(hasher);
         }
-        // Who led in the epochs that were, three bits each.
+        // Pack the leader of each epoch into three bits.
         for leaders in &self.leaders {
             let packed = leaders.iter().fold(0_u32, |packed, leader| packed << 3 | u32::from(*leader & 7));
             hasher.write_u32(packed);

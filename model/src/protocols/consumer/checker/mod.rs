@@ -83,6 +83,11 @@ impl Protocol for Consumer {
         state.network.is_empty()
     }
 
+    /// The consumer fetches forever, and none of its properties is about convergence.
+    fn may_never_rest(_: &World<Self>, _: &WorldState<Self>) -> bool {
+        true
+    }
+
     fn label_names(&self) -> &'static [&'static str] {
         NAMES
     }

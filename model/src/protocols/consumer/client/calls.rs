@@ -10,7 +10,7 @@ use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Pu
 use crate::protocols::consumer::rules::{Detection, History};
 
 impl Client {
-    /// The partition is assigned (5).
+    /// Assigns the partition, and starts from the committed position if there is one.
     pub(super) fn assign(&mut self, setting: &Setting, effect: &mut Effect) {
         let (offset, epoch, _) = self.committed;
         if offset == UNDEFINED {
@@ -68,7 +68,8 @@ impl Client {
             Target::StoredOffset => (stored, UNDEFINED),
             Target::Found => (std::mem::replace(&mut self.found, UNDEFINED), UNDEFINED),
         };
-        // What the client remembers of the record before the offset; in the draft, of the last one that it read.
+        // A seek without an epoch can take one from the history. In the `leader-detects` draft, it keeps the position's
+        // epoch.
         let remembered = match setting.rules.history {
             History::Cache | History::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
             History::OnePair if setting.rules.detection == Detection::Leader => self.position.epoch,
@@ -136,7 +137,7 @@ impl Client {
         }
     }
 
-    /// A new process begins; nothing that was in flight reaches it.
+    /// Restarts the application with new connections, so responses to earlier requests are dropped.
     pub(super) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::Restarts);
         self.spend(Budget::Restarts);

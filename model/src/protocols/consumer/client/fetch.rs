@@ -28,7 +28,7 @@ impl Client {
         effect.sends.push(Msg::Fetch(self.way(to), fetch));
     }
 
-    /// An answer to a fetch (4).
+    /// Handles a fetch response from broker `from` (`docs/consumers.md` 4).
     pub(super) fn fetched(
         &mut self,
         setting: &Setting,
@@ -37,6 +37,8 @@ impl Client {
         fetched: Fetched,
         effect: &mut Effect,
     ) {
+        // The Java client checks only the fetch state and offset, so it accepts a late response from the previous
+        // leader. The fixed variant also requires the same leader epoch, topic and broker.
         let same_epoch = !setting.rules.late_fetch_checked || fetch.leader_epoch == self.position.leader_epoch;
         let same_topic = !setting.rules.late_fetch_checked || [NOBODY, self.known.topic].contains(&fetch.topic);
         let to_leader = from == self.position.leader || from == self.preferred;
@@ -50,6 +52,7 @@ impl Client {
             }
             Fetched::Records { log, to, ghost, .. } => self.take(setting, log, to, ghost, effect),
             Fetched::Error(error) => {
+                // Mutant: `EpochErrorThrown` passes a retriable leader epoch error to the application.
                 let slip = setting.has(Mutant::EpochErrorThrown)
                     && matches!(error, Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch);
                 if slip {
@@ -75,7 +78,7 @@ impl Client {
                         self.idle = true;
                         self.throw(Thrown::OutOfRange(self.position.offset), effect);
                     }
-                    // A position that was sought since, without an epoch, has nothing to ask for.
+                    // A seek since the request has left the position without an epoch, so there is nothing to validate.
                     FetchError::Asks if self.position.epoch == UNDEFINED => {}
                     FetchError::Asks => {
                         self.state = State::AwaitValidation;
@@ -86,7 +89,8 @@ impl Client {
         }
     }
 
-    /// Records are handed out.
+    /// Returns the fetched records to the application and advances the position. Markers and aborted records are
+    /// skipped.
     fn take(&mut self, setting: &Setting, log: Log, to: Offset, ghost: (u8, Epoch), effect: &mut Effect) {
         let from = self.position.offset;
         if from >= to {

@@ -10,7 +10,7 @@ use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::Identity;
 
 impl Client {
-    /// The client hears who leads (2).
+    /// Handles a metadata response (`docs/consumers.md` 2).
     pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         self.note_metadata(heard);
         // A new process knows no topic id, and a committed offset has none. So any topic counts as the position's.
@@ -63,6 +63,8 @@ impl Client {
         if leader == NOBODY {
             return;
         }
+        // Only an existing position can be validated.
+        // Mutant: `ResetHasPosition` also validates during a reset, when there is no offset.
         let has_position = match self.state {
             State::AwaitReset => setting.has(Mutant::ResetHasPosition),
             State::Initializing => false,
@@ -72,11 +74,14 @@ impl Client {
             effect.trail.mark(Label::NoPositionToValidate);
             return;
         }
+        // The same broker in a new epoch counts as a new leader, because another broker may have led in between.
         if (self.position.leader, self.position.leader_epoch) == (leader, leader_epoch) {
             effect.trail.mark(Label::SameLeader);
             return;
         }
         effect.trail.mark(Label::NewLeader);
+        // The new leader may lack records that the consumer has read. The old leader's choice of replica no longer
+        // applies.
         self.preferred = NOBODY;
         self.validate(setting, self.position, &mut effect.trail);
     }

@@ -1,8 +1,8 @@
-//! The consumer with its application: the state of its position, and what each event makes of it
-//! (`docs/consumers.md` 1 to 5; `SubscriptionState`, `OffsetFetcher`, `Metadata`, `FetchCollector`).
+//! The consumer and its application: the fetch position, and how each event changes it (`docs/consumers.md` 1 to 5;
+//! `SubscriptionState`, `OffsetFetcher`, `Metadata`, `FetchCollector`).
 //!
-//! A step goes on until nothing more happens in the client, or a poll returns records or throws. So the request that
-//! follows from an answer goes out in the step of the answer.
+//! A step runs until the client has nothing more to do, or until `poll` returns records or throws. The step that
+//! handles a response therefore also sends the next request.
 
 mod calls;
 mod fetch;
@@ -23,115 +23,115 @@ use super::mutant::Mutant;
 use super::rules::{Detection, History};
 use crate::protocols::replication::labels::Trail as CacheTrail;
 
-/// The state of a position (1).
+/// The partition's fetch state (`SubscriptionState.FetchStates`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum State {
-    /// There is no position yet.
+    /// The consumer has no position yet.
     Initializing,
-    /// It can be fetched from.
+    /// The position is ready for fetching.
     Fetching,
-    /// It waits for an offset.
+    /// The consumer needs a new position from `ListOffsets`.
     AwaitReset,
-    /// It waits for the answer where its epoch ends.
+    /// The position must pass an `OffsetsForLeaderEpoch` check before the next fetch.
     AwaitValidation,
 }
 
-/// What a poll throws.
+/// An exception that `poll` throws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Thrown {
-    /// `LogTruncationException`: the position, and where the logs part, if that is known.
+    /// `LogTruncationException`, with the position's offset and epoch, and the divergent offset if it is known.
     Truncation(Offset, Epoch, EpochEnd),
-    /// `OffsetOutOfRangeException`.
+    /// `OffsetOutOfRangeException`, with the fetch offset.
     OutOfRange(Offset),
-    /// `NoOffsetForPartitionException`.
+    /// `NoOffsetForPartitionException`: there is no committed offset and no reset policy.
     NoOffset,
-    /// An error about a leader epoch: only a slip.
+    /// A leader epoch error. Only [`Mutant::EpochErrorThrown`] lets one reach the application.
     EpochError(Refusal),
 }
 
-/// What the consumer and its application remember.
+/// The state of the consumer and its application, plus the ghost state that only properties read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::struct_excessive_bools, reason = "each is one thing that is remembered or not")]
 pub struct Client {
-    /// The state.
+    /// The partition's fetch state.
     pub state: State,
-    /// The position.
+    /// The fetch position. It is undefined while the state is `Initializing` or `AwaitReset`.
     pub position: Position,
-    /// The topic that the position is of, where the rules tell.
+    /// The id of the topic that the position belongs to. Only variants that tie positions to a topic act on it.
     pub topic: u8,
     /// Where a reset goes. While a client without a reset policy searches its history, the offset that it has reached.
     pub strategy: Spec,
-    /// The metadata that it has; the leader is [`NOBODY`] before the first.
+    /// The latest accepted metadata. Its leader is [`NOBODY`] until the first arrives.
     pub known: Heard,
-    /// The last epoch that it has seen.
+    /// The last seen leader epoch. Metadata for the same topic with a lower epoch is rejected.
     pub last_seen: Epoch,
-    /// The replica that it was sent to.
+    /// The preferred read replica (KIP-392), or [`NOBODY`].
     pub preferred: u8,
-    /// Its connection to each broker.
+    /// The number of the current connection to each broker.
     pub connections: [u8; MAX_BROKERS],
-    /// To which brokers a fetch is in flight, a bit each.
+    /// One bit per broker, set while a fetch to it is in flight.
     pub fetching: u8,
-    /// Whether a question is in flight that its state waits for, and to whom; [`NOBODY`] if not.
+    /// The broker with a pending `ListOffsets` or `OffsetsForLeaderEpoch` request, or [`NOBODY`].
     pub asking: u8,
-    /// Whether it asks nothing before its waits have run out.
+    /// True if the next such request must wait for a back-off or request timeout.
     pub waits: bool,
-    /// What the last poll threw, until the application has done something about it.
+    /// The latest exception from `poll`, until the application seeks, looks up an offset or restarts.
     pub thrown: Option<Thrown>,
-    /// Whether nothing more happens before the application polls.
+    /// True if the client is waiting for the application's next `poll`.
     pub idle: bool,
-    /// The position that is validated came by a search for the nearest place.
+    /// True if the position under validation came from `seekToNearest`.
     pub closest: bool,
-    /// The epochs that were read, each with its first offset (7c, 7d).
+    /// Each epoch that the client has read, with its first offset. Only variants with an epoch history fill it.
     pub history: Epochs,
-    /// An offset that was looked up.
+    /// The offset that `findOffsets` returned, until the application seeks to it. It is undefined otherwise.
     pub found: Offset,
     /// What was committed, or stored: offset and epoch. An undefined offset is nothing. The topic is always 0, because
     /// no variant commits a topic id.
     pub committed: (Offset, Epoch, u8),
-    /// The epochs that were stored with it (7d).
+    /// The epoch history that the application stored with that position (variant `history-kept`).
     pub stored: Epochs,
-    /// What was spent: metadata, stale metadata, waits, failures, seeks, commits, restarts.
+    /// Counts for the bounds: metadata responses, stale ones, back-offs, disconnects, seeks, commits and restarts.
     pub spent: [u8; 7],
-    /// Ghost: what the application takes the log for: the last record handed out at each offset, since it was told of a
-    /// loss.
+    /// Ghost state: the log as the application believes it to be. It holds the last record read at each offset since
+    /// the last reported truncation.
     pub view: Log,
-    /// Ghost: the same when the application committed: what it goes on from when it starts anew.
+    /// Ghost state: `view` as of the last commit. A restart restores it.
     pub kept: Log,
-    /// Ghost: all that was ever handed out, or passed over as a marker.
+    /// Ghost state: every record that `poll` has ever returned, or skipped as a marker or an aborted record.
     pub seen: Seen,
-    /// Ghost: the latest topic and epoch that it heard of.
+    /// Ghost state: the newest topic id and leader epoch in any metadata received since the last restart.
     pub heard: (u8, Epoch),
-    /// Ghost: how many records were read twice, and the most that were missed.
+    /// Ghost state: the number of records read twice, and the largest number of records missed.
     pub counts: [u8; 2],
-    /// Ghost: the application was told of a loss, and was handed nothing since.
+    /// Ghost state: true if a truncation was reported and no record has been returned since.
     pub warned: bool,
-    /// Ghost: where the application chose to begin; undefined while it waits for the end that it chose.
+    /// Ghost state: the offset at which the application chose to start. It is undefined while a `seekToEnd` is pending.
     pub base: Offset,
-    /// Ghost: what went wrong, a bit each.
+    /// Ghost state: one bit for each property that a step has violated.
     pub faults: u16,
 }
 
-/// What a step of the consumer came to.
+/// The result of one step of the consumer.
 #[derive(Clone, Debug, Default)]
 pub struct Effect {
-    /// What is sent, always to the cluster.
+    /// The requests to send to the cluster.
     pub sends: SmallVec<[Msg; 2]>,
-    /// What the application is handed.
+    /// The records that `poll` returns, with their offsets.
     pub records: SmallVec<[(Offset, Record); 4]>,
-    /// What a poll throws.
+    /// The exception that `poll` throws, if any.
     pub exception: Option<Thrown>,
-    /// Where the position moved, where a client with a policy goes on elsewhere.
+    /// The new offset, if validation moved the position without an exception.
     pub moved: Option<Offset>,
-    /// An offset that was looked up.
+    /// The offset that `findOffsets` returned, if this step completed that call.
     pub found: Option<Offset>,
-    /// The rows that were taken.
+    /// The coverage labels of the branches taken.
     pub trail: Trail,
 }
 
 const NO_POSITION: Position = Position { offset: UNDEFINED, epoch: UNDEFINED, leader: NOBODY, leader_epoch: UNDEFINED };
 
 impl Client {
-    /// As a behaviour begins.
+    /// Returns the initial state that the bounds in `setting` describe.
     #[must_use]
     pub fn new(setting: &Setting) -> Self {
         let bounds = &setting.bounds;
@@ -168,7 +168,7 @@ impl Client {
         };
         for (offset, epoch) in bounds.start.stored.into_iter().chain(bounds.start.committed) {
             client.committed = (offset, epoch, 0);
-            // An earlier life of the application has read up to there.
+            // An earlier run of the application read up to this offset.
             (0..offset.min(bounds.start.ends[0].cast_signed())).for_each(|offset| client.remember(first, offset));
             client.kept = client.view;
             client.note_initial_position(setting, offset, epoch);
@@ -184,26 +184,26 @@ impl Client {
                 leader_epoch: Self::epoch_of_leader(setting, first),
             };
         } else if bounds.targets.contains(&Target::End) {
-            // The application has sought the end.
+            // The application has called `seekToEnd`.
             client.state = State::AwaitReset;
             client.strategy = Spec::Latest;
             client.base = UNDEFINED;
         } else if bounds.start.stored.is_some() && bounds.start.committed.is_none() {
-            // It is about to seek. The group has committed nothing.
+            // The group has no committed offset. The application will seek to its stored position.
         } else {
             client.assign(setting, &mut Effect::default());
         }
         client
     }
 
-    /// A record was read before the behaviour began.
+    /// Adds a record that was read before the initial state to the ghost state.
     fn remember(&mut self, epoch: Epoch, offset: Offset) {
         let record = Record::new(epoch, Kind::Plain, 0);
         self.view.set(offset, record);
         self.seen.note(offset, record);
     }
 
-    /// The epoch of a record, as the variant remembers it.
+    /// Returns a record's epoch as the client stores it: undefined if the variant or the message format has no epochs.
     fn epoch(setting: &Setting, epoch: Epoch) -> Epoch {
         if setting.rules.detection == Detection::None { UNDEFINED } else { setting.bounds.visible(epoch) }
     }
@@ -212,7 +212,7 @@ impl Client {
         if setting.fenced() { epoch } else { UNDEFINED }
     }
 
-    /// Remembers where an epoch begins.
+    /// Adds an epoch and its first offset to the history, if the variant keeps one.
     fn note_epoch(&mut self, setting: &Setting, epoch: Epoch, offset: Offset) {
         // Reading a record again after a seek must not erase the later epochs.
         let known = epoch_at(&self.history, offset) == Some(epoch);
@@ -221,7 +221,8 @@ impl Client {
         }
     }
 
-    /// Who leads, as far as the client trusts its metadata (`Metadata#currentLeader`).
+    /// Returns the current leader and its epoch (`Metadata#currentLeader`). The leader is [`NOBODY`] if the metadata is
+    /// missing or older than the last seen epoch.
     #[must_use]
     pub fn current_leader(&self, setting: &Setting) -> (u8, Epoch) {
         if self.known.leader == NOBODY || setting.fenced() && self.known.epoch < self.last_seen {
@@ -230,7 +231,8 @@ impl Client {
         (self.known.leader, Self::epoch_of_leader(setting, self.known.epoch))
     }
 
-    /// An epoch was seen elsewhere than in metadata (`Metadata#updateLastSeenEpochIfNewer`).
+    /// Raises the last seen epoch to one from a commit, a seek or `ListOffsets`
+    /// (`Metadata#updateLastSeenEpochIfNewer`). The Java client ignores it before the first metadata arrives.
     fn saw(&mut self, setting: &Setting, epoch: Epoch) {
         if self.last_seen != UNDEFINED || setting.rules.committed_is_seen {
             self.last_seen = self.last_seen.max(epoch);
@@ -241,14 +243,14 @@ impl Client {
         Way { broker, connection: self.connections[usize::from(broker)] }
     }
 
-    /// A poll throws: nothing more happens in this step.
+    /// Makes `poll` throw, which ends the step.
     fn throw(&mut self, thrown: Thrown, effect: &mut Effect) {
         self.note_exception(thrown);
         self.thrown = Some(thrown);
         effect.exception = Some(thrown);
     }
 
-    /// The application polls until nothing more happens.
+    /// Runs the rest of `poll`: sends the request that the fetch state needs, if any.
     fn progress(&mut self, setting: &Setting, effect: &mut Effect) {
         self.idle = false;
         if let (State::Initializing, Some(strategy)) = (self.state, setting.bounds.reset) {
@@ -266,6 +268,7 @@ impl Client {
                 (self.waits, self.asking) = (true, leader);
             }
             State::AwaitValidation if !self.waits && self.position.leader != NOBODY => {
+                // Mutant: `OldBrokersAwait` waits for a validation, but never sends the request to an old broker.
                 if !setting.has(Mutant::OldBrokersAwait) || !setting.bounds.old_brokers {
                     let way = self.way(self.position.leader);
                     effect.sends.push(Msg::EpochEnd(way, Purpose::Validate, self.validated_position(setting)));
@@ -277,7 +280,7 @@ impl Client {
         }
     }
 
-    /// A message arrives.
+    /// Handles a response, and then continues `poll` unless the response caused an exception.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         match msg {
@@ -297,7 +300,7 @@ impl Client {
                     Purpose::Validate => self.validated(setting, &sent, answer, &mut effect),
                     Purpose::Find => {
                         self.looked_up(setting, &sent, answer, &mut effect);
-                        // The application's call returns; what it does then is another step.
+                        // `findOffsets` returns here. The application's seek is a separate step.
                         if effect.found.is_some() {
                             return effect;
                         }
@@ -327,7 +330,7 @@ impl Client {
         now
     }
 
-    /// Something happens of its own accord.
+    /// Performs one of the actions of the client or its application.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         match timer {
@@ -377,7 +380,7 @@ impl Client {
         }
     }
 
-    /// Whether the epoch that a question carries is the position's, for a report.
+    /// Returns the current leader epoch that an `OffsetsForLeaderEpoch` request for `sent` carries, for display.
     #[must_use]
     pub fn asked_epoch(setting: &Setting, sent: &Position) -> Epoch {
         current(setting, sent)

@@ -10,7 +10,8 @@ use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::Detection;
 
 impl Client {
-    /// Validates a position, or fetches from it (1).
+    /// Sets the position with the current leader. It then awaits validation if that is possible, and otherwise is ready
+    /// for fetching.
     pub(super) fn validate(&mut self, setting: &Setting, mut position: Position, trail: &mut Trail) {
         if self.state == State::Initializing
             || self.state == State::AwaitReset
@@ -20,9 +21,12 @@ impl Client {
         }
         self.end_search(setting);
         (position.leader, position.leader_epoch) = self.current_leader(setting);
+        // Mutant: `VersionIgnored` and `OldBrokersAwait` wait for a validation that old brokers cannot perform.
         let slip = setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait);
+        // Validation needs the record's epoch for the lookup, and the leader's epoch to fence a stale broker.
         let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || slip);
         let awaits = setting.rules.detection == Detection::Validation && known;
+        // Old brokers lack `OffsetsForLeaderEpoch` version 3, so waiting for them would block the consumer forever.
         let usable = !setting.bounds.old_brokers || slip;
         self.state = if awaits && usable { State::AwaitValidation } else { State::Fetching };
         trail.mark(match (self.state, position.epoch == UNDEFINED) {
@@ -40,7 +44,7 @@ impl Client {
         self.strategy = strategy;
         self.position = NO_POSITION;
         (self.waits, self.asking) = (false, NOBODY);
-        // Where the client goes by itself the application has chosen nothing.
+        // A reset does not change the application's chosen start. If it replaces a pending `seekToEnd`, the start is 0.
         self.base = self.base.max(0);
     }
 
@@ -74,7 +78,7 @@ impl Client {
         self.waits |= failed && self.state == State::AwaitReset;
     }
 
-    /// The answer to a validation (3).
+    /// Handles the `OffsetsForLeaderEpoch` response for the position `sent` (`docs/consumers.md` 3).
     pub(super) fn validated(
         &mut self,
         setting: &Setting,
@@ -83,7 +87,9 @@ impl Client {
         effect: &mut Effect,
     ) {
         let asked = self.validated_position(setting);
-        // KAFKA-8429: the whole position is compared.
+        // The response applies only to the position in the request, so a seek or a new leader invalidates it
+        // (KAFKA-8429).
+        // Mutant: `ReplyAfterSeek` compares only the leader epoch, and ignores the fetch state.
         let same = if setting.has(Mutant::ReplyAfterSeek) {
             self.position.leader_epoch == sent.leader_epoch
         } else {
@@ -94,6 +100,7 @@ impl Client {
             return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
+        // Mutant: `EpochErrorThrown` passes a retriable leader epoch error to the application.
         if setting.has(Mutant::EpochErrorThrown)
             && let Err(error @ (Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch)) = answer
         {
@@ -102,10 +109,11 @@ impl Client {
         }
         let reply = answer.map(|(at, _)| at);
         let logs = answer.map_or(None, |(_, logs)| Some(logs));
-        // A leader of an epoch older than what was read can't know: what counts is what the last leader has.
+        // A leader that is older than the position's epoch cannot have those records, so the monitor judges a reported
+        // loss against the latest leader's log.
         let too_old = self.position.epoch > self.position.leader_epoch;
         let log = logs.map(|logs| if too_old { logs.last } else { logs.own });
-        // The version that the broker does not have: it can't answer, however often it is asked.
+        // Mutant: `VersionIgnored` sends a version that the broker lacks, so every attempt fails.
         let reply = if setting.bounds.old_brokers && setting.has(Mutant::VersionIgnored) {
             self.note_unanswerable_validation();
             Err(Refusal::NotLeaderOrFollower)
@@ -133,7 +141,7 @@ impl Client {
                 self.waits = false;
             }
             Reaction::MovesTo { offset, epoch, again } => {
-                // A place that stays the same tells nobody.
+                // The application can notice a truncation only if the offset moves back.
                 if offset < self.position.offset {
                     self.note_loss(log);
                 }
@@ -153,19 +161,20 @@ impl Client {
             }
             Reaction::Throws(parts) => {
                 let Position { mut offset, epoch, .. } = self.position;
+                // Mutant: `DivergentAsPosition` reports the divergent offset as the fetch position.
                 if setting.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
                     offset = parts.end;
                 }
                 self.end_search(setting);
                 self.note_reported_position(offset);
                 self.note_loss(log);
-                // Asked again when the time of the request is over.
+                // The state stays `AwaitValidation`, so the request is repeated after the request timeout.
                 self.throw(Thrown::Truncation(offset, epoch, parts), effect);
             }
         }
     }
 
-    /// The answer for an offset (2).
+    /// Handles a `ListOffsets` response, which completes the reset if the same one is still pending.
     pub(super) fn listed(
         &mut self,
         setting: &Setting,
@@ -184,7 +193,8 @@ impl Client {
         };
         effect.trail.mark(Label::ResetDone);
         self.waits = false;
-        // The position takes the leader that is known before the epoch of the answer counts as seen.
+        // Read the leader first. If the response has a newer epoch, the leader is unknown once that epoch counts as
+        // seen.
         let (leader, leader_epoch) = self.current_leader(setting);
         if setting.fenced() {
             self.saw(setting, epoch);

@@ -32,11 +32,11 @@ impl Tunable for Consumer {
 
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         vec![
-            Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers").kafka("replication.factor"),
+            Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster").kafka("replication.factor"),
             Key::choice("start.epoch", &mut bounds.start.epoch, (0..=6).zip(0..), "The first leader epoch"),
             Key::per_broker("start.ends", &mut bounds.start.ends, 8, "Log end offsets at the start, when A leads"),
             Key::flag("start.alone", &mut bounds.start.alone, "A starts as the only ISR member"),
-            Key::number("start.high", &mut bounds.start.high, 0..=8, "The high watermark at the start, otherwise"),
+            Key::number("start.high", &mut bounds.start.high, 0..=8, "The first high watermark, unless start.alone"),
             Key::number("start.read", &mut bounds.start.read, 0..=8, "Records that the consumer has already read"),
             position("start.committed", &mut bounds.start.committed, "The group's committed position"),
             position("start.stored", &mut bounds.start.stored, "A position that is stored outside Kafka"),
@@ -60,13 +60,13 @@ impl Tunable for Consumer {
             Key::number("recreations", &mut bounds.recreations, 0..=1, "Times that the topic is recreated"),
             Key::number("transactions", &mut bounds.transactions, 0..=1, "Transactions"),
             Key::number("metadata", &mut bounds.metadata, 0..=15, "Metadata responses"),
-            Key::number("stale", &mut bounds.stale, 0..=15, "How many of those can be stale"),
+            Key::number("stale", &mut bounds.stale, 0..=15, "Metadata responses that can be stale"),
             Key::number("elapses", &mut bounds.elapses, 0..=15, "Times that a back-off ends"),
             Key::number("fails", &mut bounds.fails, 0..=7, "Lost connections"),
             Key::number("seeks", &mut bounds.seeks, 0..=7, "Seeks by the application"),
-            targets("targets", &mut bounds.targets, "Where it can seek to"),
-            Key::number("commits", &mut bounds.commits, 0..=15, "Times that it commits or stores its position"),
-            Key::choice("committed", &mut bounds.committed, COMMITS, "What it commits"),
+            targets("targets", &mut bounds.targets, "Positions that the application can seek to"),
+            Key::number("commits", &mut bounds.commits, 0..=15, "Times that the position is committed or stored"),
+            Key::choice("committed", &mut bounds.committed, COMMITS, "The parts of the position that a commit stores"),
             Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application"),
         ]
     }

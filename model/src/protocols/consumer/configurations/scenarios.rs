@@ -8,17 +8,18 @@ use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::Target;
 use crate::protocols::consumer::rules::KIP_320;
 
-/// S15 and S16.
+/// Bounds in which two unclean elections can replace a consumed record (scenario S15).
 const REPLACED: Bounds = Bounds { start: read(3, 1, 1), appends: [0, 1, 0], unclean: 2, metadata: 2, ..Bounds::BASE };
+/// Bounds in which a fetch response can arrive after a leader change (scenario S16).
 const LATE: Bounds = Bounds { appends: [1, 2, 0], metadata: 1, ..Bounds::BASE };
 
-/// What the clients of today and of yesterday do.
+/// Adds the scenarios that compare released clients with the fixed variant.
 pub(super) fn clients(list: &mut List) {
     list.add(Smoke, "lost-suffix", LOST)
-        .about("S20: a leader is elected that lacks what the consumer has read, and writes; who led before goes on")
+        .about("the new leader lacks a consumed record and appends others, while the former leader keeps running (S20)")
         .under(&["no-epoch", KIP_320, "librdkafka", "franz-go", ORACLE]);
     list.add(Smoke, "replaced-record", REPLACED)
-        .about("S15: the leader after next has as many records of older epochs as the consumer has read")
+        .about("two unclean elections replace a consumed record, and the end offset does not show it (S15)")
         .under(&[
             "no-epoch",
             KIP_320,
@@ -30,17 +31,17 @@ pub(super) fn clients(list: &mut List) {
             ORACLE,
         ]);
     list.add(Smoke, "late-fetch", LATE)
-        .about("S16: records come after the position was validated at the next leader")
+        .about("a fetch response from the old leader arrives after the position was validated with the new one (S16)")
         .under(&["no-epoch", KIP_320, ORACLE]);
     let told = Bounds { reset: None, seeks: 1, targets: REACTS, ..LOST };
     list.add(Smoke, "lost-suffix-no-policy", told)
-        .about("S20 where the application wants to be told: it seeks to where the logs part, or goes on polling")
+        .about("the new leader lacks a consumed record, and the application has no reset policy (S20)")
         .under(&["no-epoch", KIP_320, ORACLE]);
     list.add(Smoke, "replaced-record-no-policy", Bounds { reset: None, seeks: 1, targets: REACTS, ..REPLACED })
-        .about("S15 where the application wants to be told")
+        .about("two unclean elections replace a consumed record, and the application has no reset policy (S15)")
         .under(&[KIP_320, ORACLE]);
     list.add(Smoke, "late-hearing", Bounds { late_hearing: true, fails: 1, elapses: 1, ..LOST })
-        .about("the consumer hears of an election before the leader does; connections are lost, and waits run out")
+        .about("the consumer learns of an election before the new leader does, with a disconnect and a retry back-off")
         .under(&[KIP_320, ORACLE]);
     let clean = Start { epoch: 0, ends: [2, 2, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let clean = Bounds {
@@ -54,7 +55,7 @@ pub(super) fn clients(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "clean-elections", clean)
-        .about("elections out of the in-sync replicas, with metadata that goes back")
+        .about("only in-sync replicas are elected, and the consumer can receive stale metadata")
         .under(&["no-epoch", KIP_320, ORACLE]);
     let start = Start { read: 0, ends: [2, 1, 0], committed: Some((2, 0)), ..clean.start };
     list.add(Full, "read-above-the-high-watermark", Bounds { start, clean: 1, unclean: 0, ..Bounds::BASE })
@@ -66,44 +67,44 @@ pub(super) fn clients(list: &mut List) {
     let bounds =
         Bounds { start: replica, preferred: 1, clean: 1, unclean: 1, follows: [1, 1, 0], metadata: 2, ..Bounds::BASE };
     list.add(Smoke, "preferred-replica", bounds)
-        .about("KIP-392: the leader sends the consumer to a follower, which lags; another one is elected")
+        .about("the consumer reads from a lagging follower while the leader changes (KIP-392)")
         .under(&[KIP_320, ORACLE]);
     let bounds = Bounds { start: read(2, 1, 2), preferred: 1, follows: [0, 1, 0], appends: [1, 1, 0], ..Bounds::BASE };
     list.add(Smoke, "preferred-replica-lags", bounds)
-        .about("KIP-392: the follower that the consumer is sent to has less than it has read")
+        .about("the preferred replica's log ends below the consumer's position (KIP-392)")
         .under(&[KIP_320, ORACLE]);
 }
 
-/// Positions with and without an epoch.
+/// Adds the scenarios for positions that come from a commit or a seek, with and without a leader epoch.
 pub(super) fn positions(list: &mut List) {
     let unread = Bounds { start: Start { committed: Some((2, 0)), ..read(2, 1, 0) }, ..LOST };
     list.add(Smoke, "committed-with-epoch", unread)
-        .about("5: a committed offset has its epoch")
+        .about("the consumer starts from a committed offset that has a leader epoch")
         .under(&["no-epoch", KIP_320, ORACLE]);
     let alone = Bounds { start: Start { committed: Some((2, UNDEFINED)), ..read(2, 1, 0) }, ..unread };
     list.add(Smoke, "committed-without-epoch", alone)
-        .about("KAFKA-19902: a committed offset without its epoch is not validated")
+        .about("a committed offset has no leader epoch, so it is not validated (KAFKA-19902)")
         .under(&[KIP_320, ORACLE]);
     list.add(Smoke, "old-message-format", Bounds { old_format: true, ..LOST })
-        .about("records without epochs: nothing is validated")
+        .about("records have no leader epochs, so positions are not validated")
         .under(&[KIP_320, ORACLE]);
     let stored =
         Bounds { start: Start { stored: Some((2, 0)), ..read(2, 1, 0) }, seeks: 1, targets: &[Target::Stored], ..LOST };
     list.add(Smoke, "stored-with-epoch", stored)
-        .about("7f: the pair is stored outside of Kafka")
+        .about("the application seeks to an offset and epoch that it stored outside Kafka")
         .under(&[KIP_320, ORACLE]);
     list.add(Smoke, "stored-without-epoch", Bounds { targets: &[Target::StoredOffset], ..stored })
-        .about("7f: the offset alone is stored outside of Kafka, and sees nothing")
+        .about("the application seeks to an offset that it stored without an epoch, so a truncation goes unnoticed")
         .under(&[KIP_320, ORACLE]);
     list.add(Smoke, "stored-no-policy", Bounds { reset: None, targets: &[Target::Stored, Target::Nearest], ..stored })
-        .about("7g: an application that wants to be told seeks to the nearest place")
+        .about("an application without a reset policy returns to its stored position with seek or seekToNearest")
         .under(&["seek-to-nearest", ORACLE]);
     let end = Bounds { start: read(2, 1, 0), targets: &[Target::End], metadata: 2, ..LOST };
     list.add(Smoke, "log-end", end)
-        .about("7h: the application seeks to the log's end, where it has read nothing, and that is truncated")
+        .about("the application seeks to the end, and the log is truncated before it reads a record")
         .under(&["list-offsets-epoch", KIP_320, ORACLE]);
     list.add(Smoke, "log-end-no-policy", Bounds { reset: None, ..end })
-        .about("7h without a policy: an offset out of range is an exception")
+        .about("the log is truncated after a seek to the end, and the application has no reset policy")
         .under(&["list-offsets-epoch", KIP_320, ORACLE]);
     let start = Start { ends: [2, 2, 0], ..end.start };
     list.add(
@@ -115,30 +116,32 @@ pub(super) fn positions(list: &mut List) {
     .under(&[ORACLE]);
     let seek = Bounds { seeks: 1, targets: &[Target::Offset(2)], metadata: 1, stale: 0, appends: [0, 2, 0], ..LOST };
     list.add(Smoke, "seek-to-offset", seek)
-        .about("7b: the application seeks to an offset, and what was before it is truncated")
+        .about("the application seeks to an offset without an epoch, and the record before it is truncated")
         .under(&["leader-detects", "leader-detects-not-after-seek", "epoch-cache", "history-kept", ORACLE]);
     list.add(Smoke, "seek-with-epoch", Bounds { targets: &[Target::Pair(2, 0)], ..seek })
-        .about("2: the application seeks with the epoch")
+        .about("the application seeks to an offset with its epoch, and the record before it is truncated")
         .under(&["leader-detects-not-after-seek", KIP_320, ORACLE]);
     let restart = Bounds { commits: 1, restarts: 1, metadata: 2, stale: 0, ..LOST };
     let bounds = Bounds { start: read(1, 1, 1), metadata: 2, stale: 1, appends: [0, 2, 0], ..restart };
     list.add(Smoke, "restart-on-old-metadata", bounds)
-        .about("2: a new process has a committed epoch, and hears first of an older leader")
+        .about("a restarted consumer has a committed epoch, and its first metadata names an older leader")
         .under(&[KIP_320, ORACLE]);
-    list.add(Smoke, "restart", restart).about("5: the application commits, and starts anew").under(&[KIP_320, ORACLE]);
+    list.add(Smoke, "restart", restart)
+        .about("the application commits its offset and epoch, and restarts")
+        .under(&[KIP_320, ORACLE]);
     list.add(Smoke, "restart-without-epoch", Bounds { committed: Commits::OffsetAlone, ..restart })
-        .about("KAFKA-19902: it commits the offset alone")
+        .about("the application commits its offset without an epoch, and restarts (KAFKA-19902)")
         .under(&[KIP_320, ORACLE]);
 }
 
-/// What the thread of KIP-320 weighed for a divergence that one answer does not tell.
+/// Adds the scenarios for the designs in the KIP-320 discussion, where one response cannot locate the divergence.
 pub(super) fn divergence(list: &mut List) {
     let race = Bounds {
         brokers: 3,
         reset: None,
         start: Start { ends: [3, 2, 1], ..read(3, 2, 3) },
         unclean: 2,
-        // A, which has the longest log, does not lead again: that would be S15, which no leader detects.
+        // Broker A has the longest log and may not lead again. That would replace a record undetectably (scenario S15).
         elected: 0b110,
         appends: [0, 0, 2],
         metadata: 2,
@@ -146,7 +149,7 @@ pub(super) fn divergence(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "look-up-then-seek", race)
-        .about("7e: the log is truncated again between the look-up and the first fetch, and written to")
+        .about("the log is truncated and appended to again between findOffsets and the first fetch")
         .under(&["find-offsets", "find-offsets-and-cache"]);
     let several = Bounds {
         brokers: 3,
@@ -158,11 +161,11 @@ pub(super) fn divergence(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Full, "three-brokers", several)
-        .about("the thread's example: two brokers that were not in sync are elected one after the other, and the third leads again")
+        .about("two out-of-sync brokers are elected in turn, then the first leader returns (KIP-320 discussion)")
         .under(&["epoch-cache", ORACLE]);
     let pair = Bounds { unclean: 3, appends: [2, 2, 0], metadata: 3, counts: true, elapses: 1, ..Bounds::BASE };
     list.add(Full, "several-truncations", pair)
-        .about("7: consecutive unclean elections, and what one pair, or the history, tells")
+        .about("compares ways to locate the divergence after three unclean elections")
         .under(&[
             "pair-first-larger-epoch",
             "pair-timestamp",
@@ -174,14 +177,14 @@ pub(super) fn divergence(list: &mut List) {
         ]);
     let bounds = Bounds { commits: 1, restarts: 1, unclean: 2, counts: false, ..pair };
     list.add(Full, "several-truncations-and-restart", bounds)
-        .about("7c, 7d: the same, and the application starts anew")
+        .about("the application commits and restarts around two unclean elections, which loses a cached epoch history")
         .under(&["epoch-cache", "history-kept", ORACLE]);
 }
 
-/// Topics that are created anew, and transactions.
+/// Adds the scenarios for recreated topics and for transactions.
 pub(super) fn others(list: &mut List) {
     list.add(Smoke, "topic-created-anew", RECREATED)
-        .about("8: the topic is deleted and created anew, and its leader epochs start again")
+        .about("the topic is deleted and recreated, so its leader epochs start again at 0")
         .under(&["leader-epoch-alone", "partition-epoch", KIP_320, "franz-go", ORACLE]);
     let transaction = Bounds {
         read_committed: true,
@@ -192,12 +195,12 @@ pub(super) fn others(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "lost-marker", transaction)
-        .about("KAFKA-20716: a marker is lost with a suffix of the log")
+        .about("an unclean election truncates a transaction marker (KAFKA-20716)")
         .under(&[KIP_320, ORACLE]);
     let synced = Start { epoch: 0, ends: [1, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let bounds =
         Bounds { start: synced, clean: 2, unclean: 0, follows: [1, 2, 0], metadata: 2, appends: [0; 3], ..transaction };
     list.add(Smoke, "marker-and-clean-elections", bounds)
-        .about("9: the same under clean elections")
+        .about("a read_committed consumer reads a transaction during clean elections")
         .under(&[KIP_320, ORACLE]);
 }

@@ -1,6 +1,6 @@
-//! States, steps and messages in words, for the explorer, for diagrams and for the terminal.
+//! Formats states, steps and messages as text for the explorer, diagrams and the terminal.
 //!
-//! `0@e1` is the record at offset 0 that was appended in leader epoch 1; `'` marks one of the topic that was created anew.
+//! `0@e1` is the record at offset 0 that was appended in leader epoch 1. A `'` marks a record of the recreated topic.
 
 use std::fmt::{self, Write as _};
 
@@ -15,13 +15,13 @@ use crate::protocols::consumer::message::{
 use crate::protocols::consumer::{Consumer, Done};
 use fencepost_fixtures::KafkaError;
 
-/// A broker's name: A to C.
+/// Returns the name of the broker with index `id`: A, B or C.
 #[must_use]
 pub fn broker(id: u8) -> String {
     char::from(b'A' + id.min(25)).to_string()
 }
 
-/// The broker that a message goes to or comes from.
+/// Returns the broker that sends or receives a message. For metadata, it returns the leader named there.
 #[must_use]
 pub fn place(msg: &Msg) -> u8 {
     match msg {
@@ -35,7 +35,7 @@ pub fn place(msg: &Msg) -> u8 {
     }
 }
 
-/// The broker at which something happens.
+/// Returns the broker that a cluster action concerns.
 #[must_use]
 pub fn place_of_timer(timer: &Timer) -> u8 {
     match timer {
@@ -78,7 +78,7 @@ fn log(log: Log) -> String {
     records(log.iter())
 }
 
-/// A refusal in Kafka's words.
+/// Returns Kafka's name for an error.
 #[must_use]
 pub fn refusal(refusal: Refusal) -> &'static str {
     KafkaError::from(refusal).name()
@@ -161,7 +161,7 @@ fn log_with_gaps(log: Log) -> String {
     records(known)
 }
 
-/// A state, a line a broker, the consumer's, and what is on its way.
+/// Writes a state: one line per broker, then the consumer and the messages in flight.
 pub fn state(state: &WorldState<Consumer>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     let cluster = &state.actors.cluster;
     let elected = cluster.elected();
@@ -179,7 +179,7 @@ pub fn state(state: &WorldState<Consumer>, formatter: &mut fmt::Formatter<'_>) -
     Ok(())
 }
 
-/// A message, in words that fit on an arrow.
+/// Describes a message briefly enough to label an arrow in a diagram.
 #[must_use]
 pub fn message(msg: &Msg) -> String {
     match msg {
@@ -230,7 +230,6 @@ fn target(target: Target) -> String {
     }
 }
 
-/// What happens of its own accord.
 fn timer(timer: &Timer) -> String {
     match timer {
         Timer::Elect(id) => format!("{} is elected", broker(*id)),
@@ -255,7 +254,7 @@ fn timer(timer: &Timer) -> String {
     }
 }
 
-/// An action.
+/// Describes an action in one line, without its effects.
 #[must_use]
 pub fn action(action: &ActionOf<Consumer>) -> String {
     match action {
@@ -271,7 +270,7 @@ pub fn action(action: &ActionOf<Consumer>) -> String {
     }
 }
 
-/// What a step of the consumer makes known to its application.
+/// Describes the results of a step that the application can observe.
 pub(super) fn told(effect: &Effect) -> Vec<String> {
     let mut lines = Vec::new();
     if !effect.records.is_empty() {
@@ -289,7 +288,7 @@ pub(super) fn told(effect: &Effect) -> Vec<String> {
     lines
 }
 
-/// A step: what happened, what became of it, what was said, and the rows it went through.
+/// Describes a step: the action, the actor's new state, its results and messages, and the labels reached.
 #[must_use]
 pub fn step(
     protocol: &Consumer,

@@ -1,5 +1,5 @@
-//! What traces are exported for: each expected violation with its twin, where there are rules that do better, and rows of
-//! the tables of `docs/consumers.md`.
+//! The goals to export as traces: every expected violation, and the coverage labels. A violation gets a twin if some
+//! variant fixes it.
 
 use crate::engine::protocol::Goal;
 use crate::protocols::consumer::labels::Label;
@@ -48,7 +48,7 @@ const UNREPAIRED: &[Broken] = &[
     ("pair-latest/several-truncations", &["P5-ALO"], &["KIP-320"]),
 ];
 
-/// The rows: a configuration, and what is looked for there.
+/// The labels to cover, grouped by the configuration in which the exporter searches for them.
 const ROWS: &Coverage<Label> = &[
     (
         "strict/late-hearing",

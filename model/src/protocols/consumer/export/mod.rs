@@ -1,7 +1,7 @@
-//! Paths of the model as traces, their twins under the rules that are right, and which variants meet them.
+//! Exports paths of the model as traces, with twins that show the fixed behaviour.
 //!
-//! Which variants meet a trace is found when it is made, by making the same choices under each of them: equal steps are a
-//! trace that is met.
+//! To find the variants that pass a trace, the exporter repeats its choices under each variant. A variant passes if it
+//! produces the same steps.
 
 pub mod goals;
 pub mod steps;
@@ -44,7 +44,7 @@ fn under(setting: &Setting, variant: &'static str) -> Setting {
     Setting { variant, rules: rules(variant).expect("every variant has rules"), mutant: Mutant::None, ..*setting }
 }
 
-/// Whether what is said of the consumer's memory differs: variants that remember nothing say nothing of it.
+/// Returns the state without the consumer's epoch history, so that variants without one can be compared.
 fn plain(state: Option<&State>) -> Option<State> {
     let mut state = state?.clone();
     if let Some(consumer) = &mut state.consumer {

@@ -1,102 +1,103 @@
-//! A configuration: the rules, the slip if any, where a behaviour begins, and how much of each kind of thing may happen.
+//! The initial state and bounds of a configuration, and the `Setting` that combines them with rules and a mutant.
 
 use super::mutant::Mutant;
 use super::rules::Rules;
 use crate::protocols::consumer::log::{Epoch, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{MAX_BROKERS, NOBODY, Spec, Target};
 
-/// Where a behaviour begins: after the setup that its trace has. A leads.
+/// The initial state, in which broker A leads. It matches the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Start {
-    /// The epoch in which A leads.
+    /// The initial leader epoch.
     pub epoch: Epoch,
-    /// How many records of that epoch each broker has. A has the most.
+    /// The log end offset of each broker. All records have the initial epoch, and no log is longer than A's.
     pub ends: [u8; MAX_BROKERS],
-    /// Whether A is the only in-sync replica.
+    /// True if A is the only ISR member, so its whole log is committed.
     pub alone: bool,
-    /// A's high watermark, where it is not.
+    /// The high watermark. If `alone` is true, A uses its log end offset instead.
     pub high: u8,
-    /// How many records the consumer has read.
+    /// The number of records that the consumer has already read.
     pub read: u8,
-    /// What the group has committed, if the consumer has not read yet: offset and epoch.
+    /// The group's committed offset and epoch, for a consumer that has not read anything yet.
     pub committed: Option<(Offset, Epoch)>,
-    /// What the application has stored outside of Kafka, in the same way; it has not sought there yet.
+    /// An offset and epoch that the application has stored outside Kafka, and can seek to.
     pub stored: Option<(Offset, Epoch)>,
 }
 
-/// Which offset a consumer commits or stores.
+/// The parts of its position that the application commits or stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Commits {
-    /// Offset and epoch.
+    /// The offset and its leader epoch.
     Pair,
-    /// The offset alone (KAFKA-19902).
+    /// The offset without its leader epoch (KAFKA-19902).
     OffsetAlone,
 }
 
-/// How often each kind of thing may happen in a behaviour.
+/// The initial state, the settings, and the limits on the events in one path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each says whether one kind of thing happens at all")]
 pub struct Bounds {
-    /// Brokers: 2 or 3.
+    /// The number of brokers: 2 or 3.
     pub brokers: u8,
-    /// Where a behaviour begins.
+    /// The initial state of the logs and the consumer.
     pub start: Start,
-    /// `auto.offset.reset`.
+    /// The `auto.offset.reset` policy. `None` stands for `none`.
     pub reset: Option<Spec>,
-    /// `isolation.level=read_committed`.
+    /// True for `isolation.level=read_committed`.
     pub read_committed: bool,
-    /// Records carry no epoch, and no broker has an epoch cache.
+    /// True for the message format before 0.11: records have no leader epoch, and brokers have no epoch cache.
     pub old_format: bool,
-    /// The brokers' `OffsetsForLeaderEpoch` is below version 3.
+    /// True if the brokers lack version 3 of `OffsetsForLeaderEpoch`.
     pub old_brokers: bool,
-    /// The follower that the leader sends the consumer to; [`NOBODY`] for none.
+    /// The preferred read replica that the leader redirects the consumer to, or [`NOBODY`].
     pub preferred: u8,
-    /// Clean elections.
+    /// The maximum number of clean elections.
     pub clean: u8,
-    /// Unclean elections.
+    /// The maximum number of unclean elections.
     pub unclean: u8,
-    /// Who may be elected uncleanly, a bit each.
+    /// The brokers that can win an unclean election, as one bit per broker.
     pub elected: u8,
-    /// Whether a broker hears of its election later than it happens.
+    /// True if a broker learns of its election in a separate, later step.
     pub late_hearing: bool,
-    /// How often each broker takes over what the leader has.
+    /// The maximum number of times that each broker copies the leader's log.
     pub follows: [u8; MAX_BROKERS],
-    /// How many batches each broker may append.
+    /// The maximum number of batches that each broker appends.
     pub appends: [u8; MAX_BROKERS],
-    /// How many records a batch has.
+    /// The number of records per batch.
     pub batch: u8,
-    /// Where a log ends at most.
+    /// The maximum log end offset.
     pub offsets: u8,
-    /// How often the topic is created anew: 0 or 1.
+    /// 1 if the topic can be deleted and recreated, otherwise 0.
     pub recreations: u8,
-    /// Transactions: 0 or 1.
+    /// 1 if a producer can write a transaction, otherwise 0.
     pub transactions: u8,
-    /// How often the consumer hears who leads.
+    /// The maximum number of metadata responses that the consumer receives.
     pub metadata: u8,
-    /// How many metadata responses may be older than the metadata that the consumer has.
+    /// The maximum number of metadata responses that are older than the consumer's own metadata.
     pub stale: u8,
-    /// How often waits run out.
+    /// The maximum number of times that a back-off or request timeout elapses.
     pub elapses: u8,
-    /// How often a connection is lost.
+    /// The maximum number of lost connections.
     pub fails: u8,
-    /// How often the application seeks.
+    /// The maximum number of seeks by the application.
     pub seeks: u8,
-    /// Where to.
+    /// The destinations that the application can seek to.
     pub targets: &'static [Target],
-    /// How often it commits, or stores its position.
+    /// The maximum number of times that the application commits or stores its position.
     pub commits: u8,
-    /// What it commits.
+    /// Selects if a commit includes the leader epoch.
     pub committed: Commits,
-    /// How often it restarts.
+    /// The maximum number of application restarts.
     pub restarts: u8,
-    /// Whether the records that were missed or read twice are counted.
+    /// True to count the records that are missed or read twice.
     pub counts: bool,
-    /// Whether metadata are messages: for the comparison with `ActorModel`, whose actors see their own state only.
+    /// True to send metadata as messages. The comparison with Stateright's `ActorModel` needs this, because its actors
+    /// see only their own state.
     pub told_by_message: bool,
 }
 
 impl Bounds {
-    /// Two brokers; the consumer has read the one record that there is.
+    /// Two brokers that share one record, which the consumer has read, and one unclean election.
     pub const BASE: Self = Self {
         brokers: 2,
         start: Start { epoch: 0, ends: [1, 1, 0], alone: true, high: 1, read: 1, committed: None, stored: None },
@@ -128,61 +129,63 @@ impl Bounds {
         told_by_message: false,
     };
 
-    /// Whether the consumer has been assigned the partition, but has read nothing.
+    /// True if the consumer starts with the partition assigned but has read nothing.
     #[must_use]
     pub fn starts_unread(&self) -> bool {
         self.start.read == 0
     }
 
-    /// The position of the start, as far as reading made it.
+    /// Returns the offset after the last record that the consumer has read at the start.
     #[must_use]
     pub fn read_up_to(&self) -> Offset {
         self.start.read.cast_signed()
     }
 
-    /// The epoch that a client sees of records that have `epoch`.
+    /// Returns the epoch that a client sees on a record appended in `epoch`. It is undefined in the old message format.
     #[must_use]
     pub fn visible(&self, epoch: Epoch) -> Epoch {
         if self.old_format { UNDEFINED } else { epoch }
     }
 }
 
-/// The rules, the slip, and the bounds.
+/// All parameters of a run: the variant, the mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The variant's name.
+    /// The name of the variant being checked.
     pub variant: &'static str,
-    /// Its rules.
+    /// The client rules of that variant.
     pub rules: Rules,
-    /// The slip.
+    /// The planted bug, or [`Mutant::None`].
     pub mutant: Mutant,
-    /// The bounds.
+    /// The initial state, and the limits that make the state space finite.
     pub bounds: Bounds,
 }
 
 impl Setting {
-    /// Whether requests carry the leader epoch that the client knows: what old brokers say of it is not reliable.
+    /// True if requests carry the current leader epoch. With old brokers they do not, because those brokers report
+    /// unreliable epochs.
     #[must_use]
     pub fn fenced(&self) -> bool {
         self.rules.fenced && !self.bounds.old_brokers
     }
 
-    /// Whether the configuration has this slip.
+    /// True if `mutant` is the planted bug.
     #[must_use]
     pub fn has(&self, mutant: Mutant) -> bool {
         self.mutant == mutant
     }
 }
 
-/// A has `a` records, B has `b`, and the consumer has read `read`.
+/// Returns an initial state in which A has `a` records, B has `b`, and the consumer has read `read`.
 pub(crate) const fn read(a: u8, b: u8, read: u8) -> Start {
     Start { epoch: 0, ends: [a, b, 0], alone: true, high: a, read, committed: None, stored: None }
 }
 
-/// Where the logs part, with or without the epoch; the beginning where that is not known.
+/// The seeks that can follow an exception: to the divergent offset with or without its epoch, or to the beginning if
+/// that offset is unknown.
 pub(crate) const REACTS: &[Target] = &[Target::Beginning, Target::Divergence, Target::DivergenceOffset];
 
-/// S20: the new leader lacks a record that the consumer has read.
+/// Bounds in which the new leader lacks a record that the consumer has read (scenario S20).
 pub(crate) const LOST: Bounds =
     Bounds { start: read(2, 1, 2), appends: [1, 2, 0], metadata: 2, stale: 1, ..Bounds::BASE };
 /// The topic is deleted and recreated.

@@ -15,27 +15,27 @@ pub enum Mutant {
     /// No bug.
     #[default]
     None,
-    /// KAFKA-8422: brokers are asked in a version that they do not have.
+    /// KAFKA-8422: the client sends `OffsetsForLeaderEpoch` in a version that the broker lacks.
     VersionIgnored,
-    /// KAFKA-8429: an answer is used for a position that was sought after the question.
+    /// KAFKA-8429: a validation response is applied although the application has called `seek` since the request.
     ReplyAfterSeek,
-    /// KAFKA-9724: with old brokers a position waits for a validation that is never asked for.
+    /// KAFKA-9724: with old brokers, the position waits for a validation request that is never sent.
     OldBrokersAwait,
-    /// KAFKA-9840: an undefined answer leaves the position as it is.
+    /// KAFKA-9840: the position passes validation when the leader returns an undefined epoch and offset.
     UndefinedIgnored,
-    /// KAFKA-10113: the exception names the place where the logs part as the position.
+    /// KAFKA-10113: `LogTruncationException` reports the divergent offset as the fetch position.
     DivergentAsPosition,
-    /// KAFKA-10123: a position that waits for its reset counts as one.
+    /// KAFKA-10123: a partition that awaits an offset reset is treated as if it had a position.
     ResetHasPosition,
-    /// The application is told of a leader epoch that is old or not known.
+    /// `FENCED_LEADER_EPOCH` and `UNKNOWN_LEADER_EPOCH` reach the application instead of being retried.
     EpochErrorThrown,
-    /// Redpanda #11864: an epoch in the future is answered with the log's end.
+    /// Redpanda #11864: `OffsetsForLeaderEpoch` returns the log end offset for a future epoch.
     FutureEpochEndsAtLogEnd,
-    /// Redpanda #11864: the answer about an older epoch names the current one.
+    /// Redpanda #11864: `OffsetsForLeaderEpoch` returns the current epoch instead of the requested older one.
     CurrentEpochAnswered,
-    /// Redpanda #30101: the earliest offset is answered with the leader's epoch.
+    /// Redpanda #30101: `ListOffsets` returns the leader's current epoch with the earliest offset.
     ListsCurrentEpoch,
-    /// Redpanda #5435: a broker that does not lead answers where an epoch ends.
+    /// Redpanda #5435: a broker that is not the leader responds to `OffsetsForLeaderEpoch`.
     FollowerAnswers,
 }
 
@@ -60,7 +60,7 @@ impl Mutant {
     pub fn unseen(self) -> Option<&'static str> {
         match self {
             Self::FollowerAnswers => {
-                Some("a question carries the leader epoch of the broker that it goes to, in which that one does lead")
+                Some("the request carries an epoch in which its broker leads, so a follower fails the epoch check")
             }
             _ => None,
         }
@@ -71,19 +71,19 @@ impl Mutant {
 pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     let bounds = Bounds { start: read(2, 1, 0), unclean: 2, metadata: 2, appends: [0, 1, 0], ..Bounds::BASE };
     list.add(Smoke, "log-start", bounds)
-        .about("Redpanda #30101: the first offset is answered with the leader's epoch")
+        .about("the consumer resets to the earliest offset, and keeps the epoch from ListOffsets (Redpanda #30101)")
         .mutant("list-offsets-epoch", Mutant::ListsCurrentEpoch)
-        .violates(&["P5-calm"], "The first offset comes with the leader's epoch")
+        .violates(&["P5-calm"])
         .citing(&["KIP-320"])
         .under(&["list-offsets-epoch"]);
     let bounds = Bounds { start: Start { epoch: 2, ..read(2, 2, 2) }, unclean: 0, metadata: 1, stale: 0, ..RECREATED };
     list.add(Smoke, "epoch-of-the-deleted-topic", bounds)
-        .about("KAFKA-9840, Redpanda #11864: the leader does not know so late an epoch")
+        .about("a recreated topic's leader lacks the position's higher epoch (KAFKA-9840, Redpanda #11864)")
         .mutant(KIP_320, Mutant::UndefinedIgnored)
-        .violates(&["P5-java", "P5-told"], "An undefined answer leaves the position as it is")
+        .violates(&["P5-java", "P5-told"])
         .citing(&["KAFKA-9840"])
         .mutant(KIP_320, Mutant::FutureEpochEndsAtLogEnd)
-        .violates(&["P5-told", "P5-ALO"], "An epoch in the future is answered with the log's end")
+        .violates(&["P5-told", "P5-ALO"])
         .citing(&["KIP-320"])
         .under(&[KIP_320]);
     let bounds = Bounds {
@@ -94,34 +94,34 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         ..Bounds::BASE
     };
     list.add(Smoke, "answer-after-a-seek", bounds)
-        .about("KAFKA-8429: the application seeks while it is asked where an epoch ends")
+        .about("the application seeks while a validation request is in flight (KAFKA-8429)")
         .mutant(ORACLE, Mutant::ReplyAfterSeek)
-        .violates(&["P5-calm"], "An answer is used for a position that was sought after the question")
+        .violates(&["P5-calm"])
         .citing(&["KAFKA-8429"])
         .under(&[ORACLE]);
     list.add(Smoke, "old-brokers", Bounds { old_brokers: true, ..LOST })
-        .about("KAFKA-8422, KAFKA-9724: brokers can't be asked where an epoch ends")
+        .about("the brokers are too old to validate a position (KAFKA-8422, KAFKA-9724)")
         .mutant(ORACLE, Mutant::VersionIgnored)
         .mutant(ORACLE, Mutant::OldBrokersAwait)
         .under(&[ORACLE]);
     let bounds = Bounds { reset: None, seeks: 1, targets: REACTS, metadata: 1, stale: 0, ..LOST };
     list.add(Smoke, "where-the-logs-part", bounds)
-        .about("KAFKA-10113: what the exception says")
+        .about("checks the position and divergent offset in LogTruncationException (KAFKA-10113)")
         .mutant(ORACLE, Mutant::DivergentAsPosition)
-        .violates(&["P5-exception"], "The exception names the place where the logs part as the position")
+        .violates(&["P5-exception"])
         .citing(&["KAFKA-10113"])
         .under(&[ORACLE]);
     list.add(Smoke, "new-leader-during-a-reset", Bounds { start: read(2, 1, 0), metadata: 2, ..LOST })
-        .about("KAFKA-10123: another leader while the position waits for an offset")
+        .about("the leader changes while an offset reset is pending (KAFKA-10123)")
         .mutant(ORACLE, Mutant::ResetHasPosition)
         .under(&[ORACLE]);
     let bounds =
         Bounds { late_hearing: true, start: read(2, 2, 1), appends: [1, 1, 0], metadata: 2, stale: 1, ..Bounds::BASE };
     list.add(Smoke, "epochs-at-odds", bounds)
-        .about("a leader that does not know yet that it leads, and one that does not know that it does not")
+        .about("the new leader learns of its election late, and the former leader still acts as leader")
         .mutant(ORACLE, Mutant::EpochErrorThrown)
         .mutant(ORACLE, Mutant::CurrentEpochAnswered)
-        .violates(&["P5-calm"], "The answer about an older epoch names the current one")
+        .violates(&["P5-calm"])
         .citing(&["KIP-320"])
         .mutant(ORACLE, Mutant::FollowerAnswers)
         .under(&[ORACLE]);

@@ -1,102 +1,104 @@
-//! What each variant does: the rows in which the rules of `docs/consumers.md` differ.
+//! The client rules in which the variants differ (`docs/consumers.md`).
 
 use fencepost_fixtures::{Protocol, variants};
 
-/// How a position is checked against a new leader (3, 7a to 7c).
+/// The way in which log truncation is detected (`docs/consumers.md` 3 and 7a to 7c).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detection {
-    /// Not at all.
+    /// The position is never checked, as in clients before 2.3.
     None,
-    /// By `OffsetsForLeaderEpoch`, when the client hears of another leader or leader epoch.
+    /// The client sends `OffsetsForLeaderEpoch` whenever the leader or leader epoch changes.
     Validation,
-    /// By the leader, at each fetch: the request carries the epoch of the record before the offset (KIP-320's drafts).
+    /// The leader checks every fetch, which carries the epoch of the record before the fetch offset (drafts of
+    /// KIP-320).
     Leader,
-    /// The same; but a fetch after a seek to an offset carries no epoch (July 2018).
+    /// The leader checks fetches, but a fetch after `seek(offset)` carries no epoch (the draft of July 2018).
     LeaderNotAfterSeek,
 }
 
-/// What an answer to the question for an epoch's end must say.
+/// The condition that an `OffsetsForLeaderEpoch` response must meet to confirm a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Check {
-    /// The end is not below the position (the clients of today).
+    /// The end offset is at least the position's offset. Released clients check only this.
     EndAlone,
-    /// And the epoch is the one that was asked for.
+    /// The end offset is at least the position's offset, and the response has the requested epoch.
     EpochAndEnd,
 }
 
-/// What becomes of a position whose divergence one pair of epoch and offset does not tell: the epoch of the answer is
-/// not the one that was asked for.
+/// The offset at which the client resumes if the response has a different epoch than requested. One offset and epoch
+/// cannot locate the divergence then, so each option is a guess (`docs/consumers.md` 7j).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnePair {
-    /// Where the epoch of the answer ends, if that is below the position; else as if nothing were known.
+    /// The response's end offset if it is below the position. Otherwise the reset policy applies.
     EndOffset,
-    /// Where the leader's first larger epoch starts.
+    /// The start of the leader's next larger epoch, but not beyond the position.
     FirstLargerEpoch,
-    /// Where the leader's first record is that is not older than the last one read.
+    /// The leader's first record whose timestamp is at least that of the last record read.
     Timestamp,
-    /// The beginning.
+    /// The log start offset.
     Earliest,
-    /// The high watermark.
+    /// The leader's high watermark.
     Latest,
 }
 
-/// What the client remembers of the epochs that it read (7c, 7d).
+/// The leader epochs that the client remembers (`docs/consumers.md` 7c and 7d).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum History {
-    /// The epoch of its position.
+    /// Only the epoch of the position.
     OnePair,
-    /// Each epoch with the first offset that it read of it, until it restarts.
+    /// Every epoch that it has read, with the first offset read in it. A restart loses this history.
     Cache,
-    /// The same; the application keeps it with its committed offset.
+    /// Every epoch that it has read, with the first offset. The application stores this history with its commits.
     Kept,
 }
 
-/// What tells a topic from one of the same name (8).
+/// The way in which the client distinguishes a recreated topic from the original (`docs/consumers.md` 8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Identity {
-    /// Nothing: leader epochs alone are compared.
+    /// The client compares only leader epochs, so it cannot distinguish them.
     LeaderEpoch,
-    /// The topic's id, in metadata and in fetches; a position outlives its topic.
+    /// Metadata and fetches carry the topic id (KIP-516), but the position survives the topic's deletion.
     IdOfMetadata,
-    /// The topic's id, which a position carries, and a committed offset too.
+    /// The position and the committed offset also carry the topic id.
     Id,
-    /// An epoch of the partition, which only rises and is compared before the leader epoch (KIP-232).
+    /// Metadata carries a partition epoch that never falls, and is compared before the leader epoch (KIP-232).
     PartitionEpoch,
 }
 
-/// The rules of a variant.
+/// The client rules of one variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a row in which variants differ")]
 pub struct Rules {
-    /// Whether requests carry the leader epoch that the client knows, and metadata that goes back is passed over.
+    /// True if requests carry the current leader epoch, and the client rejects metadata with an older epoch.
     pub fenced: bool,
-    /// How a position is checked.
+    /// The way in which log truncation is detected.
     pub detection: Detection,
-    /// What an answer must say.
+    /// The condition under which a validation response confirms the position.
     pub check: Check,
-    /// Whether records are taken only if the position still has the leader epoch of the request.
+    /// True if the client discards a fetch response when the leader, leader epoch or topic id has changed since the
+    /// request.
     pub late_fetch_checked: bool,
-    /// Whether an undefined answer means that nothing can be told, and the position stays.
+    /// True if the client keeps its position when the leader returns an undefined epoch or end offset.
     pub undefined_is_fine: bool,
-    /// Whether an epoch that was committed counts as seen although no metadata came before.
+    /// True if a committed offset's epoch sets the last seen epoch even before the first metadata arrives.
     pub committed_is_seen: bool,
-    /// What is remembered.
+    /// The leader epochs that the client remembers.
     pub history: History,
-    /// Whether the application looks an offset up, and seeks to it.
+    /// True if the application calls the proposed `findOffsets` after a truncation, and seeks to the result.
     pub finds_offsets: bool,
-    /// Whether the application seeks to the nearest place.
+    /// True if the application uses the proposed `seekToNearest`.
     pub seeks_nearest: bool,
-    /// Whether a position that `ListOffsets` gave has the epoch of its answer.
+    /// True if a position from `ListOffsets` takes the response's leader epoch.
     pub listed_epoch: bool,
-    /// What tells topics apart.
+    /// The way in which the client recognises a recreated topic.
     pub identity: Identity,
-    /// What is done where one pair does not tell.
+    /// The offset at which the client resumes if one offset and epoch cannot locate the divergence.
     pub one_pair: OnePair,
 }
 
-/// The name of the variant against which the others are held.
+/// The name of the fixed variant, which has all known fixes.
 pub const ORACLE: &str = "strict";
-/// The Java client.
+/// The name of the variant that models the Java client, from 2.3 to 4.4.
 pub const KIP_320: &str = "kip-320";
 
 /// The rules of a variant, derived from the table of variants.
@@ -149,7 +151,7 @@ impl From<variants::ConsumerRules> for Rules {
 }
 
 impl Rules {
-    /// Whether the leader sees truncations.
+    /// True if the leader detects truncation during fetches, instead of the client during validation.
     #[must_use]
     pub fn leader_detects(&self) -> bool {
         matches!(self.detection, Detection::Leader | Detection::LeaderNotAfterSeek)

@@ -16,7 +16,7 @@ use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::producer::Producer;
 
 impl Hash for Actors {
-    /// The topics are the same in every state.
+    /// Skips `topics`, which is the same in every state.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.broker.hash(hasher);
         for consumer in self.consumers.iter().filter(|consumer| consumer.life != Life::Unused) {
@@ -28,7 +28,7 @@ impl Hash for Actors {
 }
 
 impl Hash for Coordinator {
-    /// Seven words: all of this is hashed for every state that is generated.
+    /// Packs the state into seven 64-bit words.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         assert!(self.group_epoch < MISSING && self.script_version < 8, "the epochs fit their bits");
         for member in &self.members {
@@ -87,7 +87,7 @@ impl Member {
 }
 
 impl Hash for Consumer {
-    /// Two words, and a third where something rare has happened.
+    /// Writes one 64-bit word, and a second only if a rarely used field is set.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let flags = u8::from(self.waiting)
             | u8::from(self.unreported) << 1
@@ -134,7 +134,7 @@ impl Hash for Assignor {
 }
 
 impl Hash for Msg {
-    /// One word a message: all messages in flight are hashed for every state that is generated.
+    /// Packs a message into one 64-bit word.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let (kind, word) = match *self {
             Self::Heartbeat(Heartbeat { slot, seq, epoch, owned, topics, full }) => (

@@ -1,12 +1,15 @@
-//! What the coverage counts: which rows of the tables a step went through, and what it changed.
+//! Coverage labels: one for each branch of the coordinator's decisions, and for each change of member state.
 //!
-//! The handlers mark rows on a [`Trail`] as they decide. A label that no configuration reaches is reported by `check`. So
-//! rows that no client of the model can meet have none: requests that are malformed, of an older version, of no member,
-//! or to a group that does not exist. Traces in `fixtures/written` cover those.
+//! Handlers record labels in a [`Trail`], and `check` reports any label that no configuration reaches. Branches that
+//! the model's clients cannot reach therefore have no label: malformed requests, old request versions, requests without
+//! a member id, and requests for an unknown group. Traces in `fixtures/written` cover those.
 
 use strum::{EnumString, IntoStaticStr, VariantNames};
 
-/// A row of a decision table, or a change of state. Append new labels, and never reword one: trace ids derive from them.
+/// A branch of a decision, or a change of state. Its text starts with the section of `docs/fencing.md` that has the
+/// rule.
+///
+/// Append new labels, and never reword a text: trace ids derive from them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
@@ -35,12 +38,15 @@ pub enum Label {
     EpochAbove,
     #[strum(serialize = "2.3 row 3: the epoch is the member epoch")]
     EpochEqual,
+    /// The heartbeat has the previous member epoch and reports only assigned partitions, so it is accepted.
     #[strum(serialize = "2.3 row 4: the previous epoch, and all that is owned is assigned")]
     EpochPrevious,
     #[strum(serialize = "2.3 row 4: an older epoch that is not the previous one: FENCED_MEMBER_EPOCH")]
     EpochNotPrevious,
+    /// The heartbeat has the previous member epoch but omits its owned partitions, so it is fenced.
     #[strum(serialize = "2.3 row 4: the previous epoch without an owned set: FENCED_MEMBER_EPOCH")]
     EpochPreviousSilent,
+    /// The heartbeat has the previous member epoch but reports a partition that is not assigned, so it is fenced.
     #[strum(serialize = "2.3 row 4: the previous epoch, owning what is not assigned: FENCED_MEMBER_EPOCH")]
     EpochPreviousForeign,
     #[strum(serialize = "2.4 a first subscription raises the group epoch")]
@@ -55,38 +61,55 @@ pub enum Label {
     TargetDelayed,
     #[strum(serialize = "2.4 row 5: nothing to reconcile")]
     ReconcileSkipped,
+    /// The heartbeat response includes the assignment.
     #[strum(serialize = "2.4 row 7: the answer carries the assignment")]
     AnswerWithAssignment,
+    /// The heartbeat response omits the assignment.
     #[strum(serialize = "2.4 row 7: the answer carries no assignment")]
     AnswerWithout,
+    /// A STABLE member starts to move towards a newer target.
     #[strum(serialize = "2.5 STABLE behind the target: NEXT")]
     StableNext,
+    /// A STABLE member at the target epoch changes its subscription.
     #[strum(serialize = "2.5 STABLE at the target, subscription changed: STRIP")]
     StableStrip,
+    /// A member changes its subscription before it has acknowledged a revocation.
     #[strum(serialize = "2.5 UNREVOKED, still reported, subscription changed: STRIP")]
     UnrevokedStrip,
+    /// A member has not yet acknowledged its revocation, so nothing changes.
     #[strum(serialize = "2.5 UNREVOKED, still reported: waits")]
     UnrevokedWaits,
+    /// A newer target must wait, because the member has not yet acknowledged its revocation.
     #[strum(serialize = "2.5 UNREVOKED, still reported, a newer target is ignored")]
     UnrevokedWaitsNewer,
+    /// A member acknowledges its revocation and moves on.
     #[strum(serialize = "2.5 UNREVOKED, given up: NEXT")]
     UnrevokedNext,
+    /// An UNRELEASED member checks if the partitions that it waits for are free.
     #[strum(serialize = "2.5 UNRELEASED: NEXT")]
     UnreleasedNext,
+    /// Reconciliation starts a revocation.
     #[strum(serialize = "2.5 NEXT: partitions are asked back")]
     NextRevokes,
+    /// Partitions are dropped without a revocation, because the client does not report them as owned.
     #[strum(serialize = "2.5 NEXT: what is to be given up is not reported any more")]
     NextRevokedAlready,
+    /// Reconciliation assigns free partitions.
     #[strum(serialize = "2.5 NEXT: partitions are granted")]
     NextGrants,
+    /// Part of the member's target still belongs to another member.
     #[strum(serialize = "2.5 NEXT: partitions are still another's")]
     NextBlocked,
+    /// A partition that was pending revocation is assigned to the same member again.
     #[strum(serialize = "2.5 NEXT: a partition that was asked back is granted anew")]
     NextRegrants,
+    /// The subscription changed, but the member has no partition of an unsubscribed topic.
     #[strum(serialize = "2.5 STRIP: nothing of an unsubscribed topic")]
     StripNothing,
+    /// The member must revoke the partitions of an unsubscribed topic.
     #[strum(serialize = "2.5 STRIP: partitions are asked back")]
     StripRevokes,
+    /// Partitions of an unsubscribed topic are dropped at once, because the client does not report them as owned.
     #[strum(serialize = "2.5 STRIP: partitions that are not reported are taken away")]
     StripDrops,
     #[strum(serialize = "2.5 from STABLE to STABLE")]
@@ -117,32 +140,40 @@ pub enum Label {
     StaticLeft,
     #[strum(serialize = "2.6 a static member leaves for a while")]
     StaticLeftForNow,
+    /// A static member leaves temporarily while it has partitions pending revocation.
     #[strum(serialize = "2.6 a static member leaves for a while in a revocation")]
     StaticLeftUnrevoked,
+    /// The last member is removed from the group.
     #[strum(serialize = "2.8 the last member goes")]
     GroupEmptied,
     #[strum(serialize = "2.9 a session timer runs out")]
     SessionExpired,
     #[strum(serialize = "2.9 a rebalance timer runs out")]
     RebalanceExpired,
+    /// A rebalance timeout expires after the member epoch has changed, so the member stays.
     #[strum(serialize = "2.9 a rebalance timer of an older epoch runs out")]
     RebalanceOutdated,
     #[strum(serialize = "2.4 the assignment interval is over")]
     IntervalOver,
     #[strum(serialize = "3.3 row 3: the member does not exist: UNKNOWN_MEMBER_ID")]
     CommitUnknown,
+    /// A commit has the current member epoch, and the member owns the partition.
     #[strum(serialize = "3.3 row 5: the member epoch, by the owner")]
     CommitEqualOwner,
+    /// A commit has the current member epoch, and no member owns the partition.
     #[strum(serialize = "3.3 row 5: the member epoch, of a partition that the member does not own")]
     CommitEqualNotOwner,
+    /// A commit has the current member epoch, but another member owns the partition.
     #[strum(serialize = "3.3 row 5: the member epoch, of a partition that another member owns")]
     CommitEqualOthers,
     #[strum(serialize = "3.3 row 6: above the member epoch: stale")]
     CommitAbove,
+    /// The strict check or the revocation epoch rejects a commit with an older epoch.
     #[strum(serialize = "3.3 row 7: an older epoch: stale under the rule in force")]
     CommitOlderStale,
     #[strum(serialize = "3.3 row 7: an older epoch, not below the assignment epoch")]
     CommitOlderAccepted,
+    /// A commit with an older epoch is accepted for a partition that is pending revocation.
     #[strum(serialize = "3.3 row 7: an older epoch, of a partition that was asked back")]
     CommitOlderPending,
     #[strum(serialize = "3.3 row 7: an older epoch, of a partition that is not the member's: stale")]
@@ -157,6 +188,7 @@ pub enum Label {
     TxnStaged,
     #[strum(serialize = "3.4 a marker makes staged offsets the committed ones")]
     MarkerCommits,
+    /// A COMMIT marker keeps a non-transactional commit that is newer than the staged offset.
     #[strum(serialize = "3.4 a marker meets a newer plain commit, which stays")]
     MarkerOlder,
     #[strum(serialize = "3.4 a marker drops staged offsets")]
@@ -179,32 +211,33 @@ pub enum Label {
     FailedOver,
     #[strum(serialize = "4.3 another broker takes over, writes above the high watermark are lost")]
     FailedOverLoss,
+    /// A new coordinator uses the member epoch for assignment epochs that are missing from the records.
     #[strum(serialize = "3.7 assignment epochs are missing from the records: the member epoch stands in")]
     LoadedWithoutEpochs,
     #[strum(serialize = "3.8 an older broker takes over")]
     RolledBack,
 }
 
-/// The labels' names.
+/// The text of each label, indexed by its discriminant.
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
-/// The rows that one step went through, a bit a label.
+/// The set of labels that one step reached, as one bit per label.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Trail(pub u128);
 
 impl Trail {
-    /// Notes a row.
+    /// Adds `label` to the set.
     pub fn mark(&mut self, label: Label) {
         self.0 |= 1 << label as u8;
     }
 
-    /// Whether a row was noted.
+    /// True if the step reached `label`.
     #[must_use]
     pub fn has(self, label: Label) -> bool {
         self.0 >> label as u8 & 1 == 1
     }
 
-    /// The indices of the rows, ascending.
+    /// Returns the indices of the reached labels in ascending order.
     pub fn iter(self) -> impl Iterator<Item = u16> {
         (0..128).filter(move |index| self.0 >> index & 1 == 1)
     }

@@ -24,7 +24,7 @@ impl Reads for Fencing {
     }
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
-        // S10 compares the loaded state with the epochs that the clients know.
+        // `commits-survive-fail-over` (S10) compares the loaded state with the clients' epochs.
         if matches!(action, Action::Timeout(_, Timer::FailOver { .. })) { Scope::Everything } else { Scope::Own }
     }
 
@@ -50,7 +50,7 @@ impl Reads for Fencing {
     fn actor_view(&self, state: &ActorState) -> Option<View> {
         match state {
             ActorState::Broker(broker) => Some(View::Coordinator(broker.now)),
-            // S4' asks whether the client has kept the partition.
+            // `held-partition-commit-accepted` (S4') checks that the client has kept the partition.
             ActorState::Consumer(_) if self.setting.bounds.grip => None,
             _ => Some(View::Nothing),
         }

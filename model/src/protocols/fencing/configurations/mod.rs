@@ -13,7 +13,7 @@ use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
 
-/// The rules of a variant by name.
+/// Returns the rules of the fencing variant with this name, or `None` if there is no such variant.
 #[must_use]
 pub fn rules(variant: &str) -> Option<FencingRules> {
     match find(ProtocolName::Fencing, variant)?.rules {

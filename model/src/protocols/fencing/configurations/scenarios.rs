@@ -1,7 +1,7 @@
 //! The fencing scenarios: the base, and larger bounds in one dimension at a time.
 //!
-//! Each larger bound is exhausted under the oracle, which has to hold there, and under the shipped rule where that is
-//! about the dimension.
+//! Each larger scenario is searched exhaustively under the fixed variant. It also runs under a Kafka release if that
+//! dimension matters for the release's rules.
 
 use fencepost_fixtures::variants::Release;
 
@@ -30,7 +30,7 @@ pub(super) fn base(list: &mut List) {
         .under(&EIGHT);
 }
 
-/// Larger bounds, one dimension at a time.
+/// Adds the scenarios that extend the base bounds in one dimension each.
 pub(super) fn larger(list: &mut List) {
     for variant in ["kafka-4.4", ORACLE] {
         list.add(Smoke, "one-lost-answer", Bounds { give_ups: 1, ..SMALL })
@@ -75,7 +75,7 @@ pub(super) fn larger(list: &mut List) {
     clients(list);
 }
 
-/// The budget of the base, raised one number at a time.
+/// Adds scenarios with more commits, partitions, members or target changes than the base.
 fn spent(list: &mut List) {
     let base = Bounds::BASE;
     for variant in [ORACLE, "kafka-4.4"] {
@@ -113,7 +113,7 @@ fn spent(list: &mut List) {
         .under(&[ORACLE]);
 }
 
-/// Faults in pairs: a lost answer with a timer, timers with commits.
+/// Adds scenarios that combine faults, such as a lost response and a timeout, or a timeout and a commit.
 fn faults(list: &mut List) {
     let narrow = Bounds { topics: ONE_PARTITION, ..SMALL };
     list.add(Smoke, "one-lost-answer-and-rebalance-timer", Bounds { give_ups: 1, rebalances: 1, ..narrow })
@@ -143,11 +143,11 @@ fn faults(list: &mut List) {
         .under(&[ORACLE]);
 }
 
-/// What members do of their own accord: static ones that restart, subscriptions that change, a group that is full.
+/// Adds scenarios for static members, subscription changes and a full group.
 fn members(list: &mut List) {
     let narrow = Bounds { topics: ONE_PARTITION, ..SMALL };
     list.add(Smoke, "full-group", Bounds { members: 3, outside: 1, max_size: 2, ..narrow })
-        .about("a full group rejects a third member; the error is fatal for the client, so L5 fails")
+        .about("a full group rejects a third member with a fatal error, so fenced-client-rejoins (L5) fails")
         .under(&[ORACLE]);
     list.add(Full, "two-static-members", Bounds { statics: 3, leaves: 1, restarts: 1, sessions: 1, ..narrow })
         .about("two static members restart with new member ids, and sessions time out")
@@ -178,23 +178,23 @@ fn members(list: &mut List) {
         ..SMALL
     };
     list.add(Smoke, "alone-with-smaller-subscription", bounds)
-        .about("a single member unsubscribes before it applies its assignment; a delayed join restores the partition at the same target epoch (S6 fails)")
+        .about("a single member unsubscribes before it applies its assignment; a delayed join restores the partition at the same target epoch, so group-epochs-monotonic (S6) fails")
         .under(&[ORACLE]);
     let bounds =
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, interval: true, targets: 0, commits: 1, ..SMALL };
     list.add(Smoke, "two-subscriptions-and-interval", bounds)
-        .about("a subscription changes back during the assignment interval, so a revoked partition returns at the same epoch (S6 fails)")
+        .about("a subscription changes back during the assignment interval, and a revoked partition returns at the same epoch, so group-epochs-monotonic (S6) fails")
         .under(&[ORACLE]);
     let bounds = Bounds { statics: 1, leaves: 1, restarts: 1, give_ups: 1, targets: 0, ..narrow };
     list.add(Smoke, "static-restart-and-lost-answer", bounds)
         .about("a delayed heartbeat carries a static member's previous member id")
         .under(&[ORACLE]);
     list.add(Smoke, "two-subscriptions", Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, ..SMALL })
-        .about("a subscription changes back")
+        .about("a member changes its subscription twice")
         .under(&[ORACLE]);
 }
 
-/// Other releases: one that takes over, and what older ones do alone.
+/// Adds scenarios for a fail-over to an older release, and for behaviour that only older releases have.
 fn releases(list: &mut List) {
     let upgrade = Bounds { other: Some(Release::V4_2), fail_overs: 2, targets: 1, ..Bounds::BASE };
     let reason =
@@ -210,11 +210,11 @@ fn releases(list: &mut List) {
         .under(&["kafka-4.3"]);
     let bounds = Bounds { sessions: 1, give_ups: 1, targets: 0, topics: ONE_PARTITION, ..SMALL };
     list.add(Smoke, "session-timer-and-lost-answer", bounds)
-        .about("KAFKA-19233: a removed client cannot rejoin if its join response is lost")
+        .about("a removed client cannot rejoin if its join response is lost (KAFKA-19233)")
         .under(&["kafka-4.0"]);
 }
 
-/// The client rules that KIP-1251 rejected (5): with no answer lost, and with one lost.
+/// Adds scenarios for the client rules that KIP-1251 rejected (`docs/fencing.md` 5), with and without a lost response.
 fn clients(list: &mut List) {
     let base = Bounds { answers: true, ..ONE_TARGET };
     for variant in ["client-exclusion", "client-listener"] {

@@ -1,4 +1,4 @@
-//! A member's heartbeat (2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
+//! Heartbeat handling (`docs/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
@@ -12,7 +12,7 @@ use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::reconciliation::reconcile;
 
 impl Coordinator {
-    /// `ConsumerGroupHeartbeat` with an epoch of 0 or more (2.1 to 2.5).
+    /// Handles a `ConsumerGroupHeartbeat` with an epoch of 0 or more. An error leaves the state unchanged.
     pub fn heartbeat(
         &mut self,
         setting: &Setting,
@@ -24,6 +24,7 @@ impl Coordinator {
         let result = self.accept_heartbeat(setting, rules, request, trail);
         if result.is_err() {
             *self = before;
+            // Mutant: `RefusalBumps` raises the group epoch, although a rejected request must change nothing.
             if setting.mutant == Mutant::RefusalBumps {
                 self.group_epoch += 1;
             }
@@ -83,17 +84,19 @@ impl Coordinator {
             member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
             member.heard = false;
             if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
-                // A broker before 4.3 writes the record without assignment epochs (3.8).
+                // A broker older than 4.3 writes the member's record without assignment epochs (3.8).
                 member.grant(member.owned(), MISSING);
             }
         } else {
+            // The member is unchanged, so a running rebalance timer keeps its deadline and may now expire.
+            // Mutant: `RebalanceRestarts` restarts the timer at every heartbeat, so it never expires.
             let member = &mut self.members[index];
             member.heard = member.armed != 0 && setting.mutant != Mutant::RebalanceRestarts;
         }
         // The assignment is sent if it changed, or if the client may have lost it (steps 6 and 7).
         let member = &mut self.members[index];
         member.timed = true;
-        // Before 4.3 there are no assignment epochs that could differ.
+        // A changed assignment epoch also counts as a change, but only since 4.3, which introduced those epochs.
         let carries = request.epoch == 0
             || request.full
             || member.assigned != before.assigned
@@ -105,7 +108,8 @@ impl Coordinator {
         Ok(answer)
     }
 
-    /// 2.2 and 2.3: the member that heartbeats, made where it joins.
+    /// Returns the slot of the heartbeat's member after checking its ids and epoch. A join creates the member if
+    /// necessary (`docs/fencing.md` 2.2).
     fn find_or_create(
         &mut self,
         setting: &Setting,
@@ -121,7 +125,7 @@ impl Coordinator {
         let exists = known.is_some_and(|member| member.exists());
         let resident = if instance == 0 { None } else { self.static_member(instance) };
         let max_size = setting.bounds.max_size;
-        // Only 4.4 lets a known instance back into a full group.
+        // A full group readmits a static member with a known instance id. Of the modelled releases, only 4.4 does so.
         let known_instance = resident.is_some() && rules.release >= Release::V4_4;
         if !known_instance && max_size > 0 && !exists && self.slots().count() >= usize::from(max_size) {
             trail.mark(Label::GroupFull);
@@ -177,7 +181,7 @@ impl Coordinator {
         self.members[usize::from(slot)] = Member {
             epoch: 0,
             instance,
-            // Nothing that an earlier member of this id sent is accepted by a revocation epoch.
+            // Start the revocation epoch here, so that commits from an earlier member with this id are rejected.
             mark: self.group_epoch,
             timed: true,
             ..Member::NONE
@@ -195,6 +199,7 @@ impl Coordinator {
         let member = self.member(request.slot);
         let fenced = Err(KafkaError::FencedMemberEpoch);
         let received = request.epoch;
+        // Mutant: `RejoinFenced` fences a known member that rejoins, as releases before 4.2 do.
         let rejoins = rules.release >= Release::V4_2 && setting.mutant != Mutant::RejoinFenced;
         // A client that was fenced or lost the response to its join knows no epoch, and must be able to return.
         if received == 0 && rejoins {
@@ -204,12 +209,14 @@ impl Coordinator {
         // The coordinator has no record of this epoch, so the client's assignment cannot be trusted.
         if received > member.epoch {
             trail.mark(Label::EpochAbove);
+            // Mutant: `NewerHeartbeat` accepts the unknown epoch.
             return if setting.mutant == Mutant::NewerHeartbeat { Ok(()) } else { fenced };
         }
         if received == member.epoch {
             trail.mark(Label::EpochEqual);
             return Ok(());
         }
+        // Mutant: `OlderHeartbeat` accepts every older epoch, without the checks below.
         if setting.mutant == Mutant::OlderHeartbeat {
             return Ok(());
         }
@@ -224,7 +231,7 @@ impl Coordinator {
                 return Ok(());
             }
         };
-        // Before 4.2 a join is an older epoch like any other: it may be the previous one.
+        // Before 4.2, epoch 0 is treated like any older epoch, so it passes if it is the previous epoch.
         if received == 0 && member.previous == 0 {
             trail.mark(Label::EpochPrevious);
             return Ok(());
@@ -233,7 +240,7 @@ impl Coordinator {
         fenced
     }
 
-    /// 2.7: the member id `new` takes over what the static member `old` had.
+    /// Moves the state and target of the static member `old` to the member id `new` (`docs/fencing.md` 2.7).
     fn replace(&mut self, old: u8, new: u8) {
         let (from, to) = (usize::from(old), usize::from(new));
         let mut member = self.members[from];
@@ -249,7 +256,7 @@ impl Coordinator {
         }
     }
 
-    /// The assignment interval is over (2.4 row 4).
+    /// Ends the assignment interval, so that the next heartbeat can compute a new target (KIP-1263).
     pub fn expire_interval(&mut self, trail: &mut Trail) {
         trail.mark(Label::IntervalOver);
         self.interval_runs = false;

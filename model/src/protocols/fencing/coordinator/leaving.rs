@@ -1,4 +1,4 @@
-//! Members that go: by themselves, for a while, or removed by a timer (2.6, 2.8, 2.9).
+//! Leave requests, and the removal of members after a timeout (`docs/fencing.md` 2.6, 2.8 and 2.9).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::{FencingRules, Release};
@@ -11,7 +11,8 @@ use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
 
 impl Coordinator {
-    /// A leave: `ConsumerGroupHeartbeat` with epoch -1 or -2 (2.6).
+    /// Handles a `ConsumerGroupHeartbeat` with epoch -1 (leave) or -2 (a static member's temporary leave). Returns the
+    /// epoch for the response.
     pub fn leave(
         &mut self,
         setting: &Setting,
@@ -63,6 +64,9 @@ impl Coordinator {
                 });
                 let member = &mut self.members[usize::from(slot)];
                 member.epoch = AWAY;
+                // The client has stopped consuming, so its pending partitions are free. It keeps the assigned ones for
+                // its return.
+                // Mutant: `StaticLeaveKeepsPending` keeps the pending partitions too, which blocks their next owner.
                 if setting.mutant != Mutant::StaticLeaveKeepsPending {
                     member.pending = Partitions::NONE;
                 }
@@ -76,17 +80,20 @@ impl Coordinator {
         }
     }
 
-    /// 2.8.
+    /// Removes a member and frees its partitions (`docs/fencing.md` 2.8).
     fn remove(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
         let before = *self.member(slot);
         self.members[usize::from(slot)] = Member::NONE;
         self.target[usize::from(slot)] = Partitions::NONE;
+        // A higher group epoch triggers a new target, which reassigns the member's partitions.
+        // Mutant: `RemovalSilent` keeps the epoch, so those partitions stay unassigned.
         if setting.mutant != Mutant::RemovalSilent {
             self.group_epoch += 1;
         }
         if self.is_empty() {
             trail.mark(Label::GroupEmptied);
-            // KAFKA-20442: from 4.4 on the target of an empty group catches up.
+            // No heartbeat will compute a target for an empty group, so the target epoch catches up here (KAFKA-20442).
+            // Mutant: `EmptyGroupLags` leaves the target epoch behind.
             if rules.release >= Release::V4_4 && setting.mutant != Mutant::EmptyGroupLags {
                 self.assignment_epoch = self.group_epoch;
                 self.interval_runs = false;
@@ -95,13 +102,14 @@ impl Coordinator {
         self.note_ownership(&before, slot);
     }
 
-    /// A session timer runs out (2.9).
+    /// Removes a member whose session timeout has expired.
     pub fn expire_session(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
         trail.mark(Label::SessionExpired);
         self.remove(setting, rules, slot, trail);
     }
 
-    /// A rebalance timer runs out (2.9). Where the member's epoch is not that of its arming any more, nothing happens.
+    /// Removes a member whose rebalance timeout has expired. If the member epoch has changed since the timer started,
+    /// the timer is outdated and the member stays.
     pub fn expire_rebalance(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
         let member = self.member(slot);
         if member.epoch == member.armed {

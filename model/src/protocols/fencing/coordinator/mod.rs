@@ -1,7 +1,8 @@
-//! The group coordinator's state (section 1).
+//! The group coordinator's state (`docs/fencing.md` 1).
 //!
-//! Its handlers take a request, return a response or an error, and mark each row that they take on a trail. An error leaves the
-//! state unchanged. Offsets are in [`super::commit`], and fail-overs in [`super::fail_over`].
+//! Each handler takes a request, returns a response or an error, and records the coverage label of every branch that it
+//! takes in a `Trail`. An error leaves the state unchanged. Offsets are in [`super::commit`], and fail-overs in
+//! [`super::fail_over`].
 
 use serde::{Deserialize, Serialize};
 
@@ -12,56 +13,57 @@ use super::partitions::{MAX_PARTITIONS, Partitions};
 mod heartbeat;
 mod leaving;
 
-/// The epoch of a member that is not in the group.
+/// The member epoch that marks a member as not in the group. A leave request also carries it.
 pub const ABSENT: i8 = -1;
-/// The epoch of a static member that left for a while.
+/// The member epoch of a static member that has left temporarily.
 pub const AWAY: i8 = -2;
 
-/// The state of a member (1.2).
+/// A member's reconciliation state (Kafka's `MemberState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[repr(u8)]
 pub enum Phase {
-    /// It has what the target gives it.
+    /// The member has all partitions of the target at its member epoch.
     #[default]
     Stable,
-    /// It has not given up what was asked back.
+    /// The member must revoke partitions before it can advance to the target's epoch.
     Unrevoked,
-    /// It waits for what others have not given up.
+    /// The member has advanced its epoch, but waits for partitions that other members still own.
     Unreleased,
 }
 
-/// A member (1.2).
+/// The coordinator's record of one member (`ConsumerGroupMember`; `docs/fencing.md` 1.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
-    /// The member epoch; [`ABSENT`] or [`AWAY`].
+    /// The member epoch, or one of the special values [`ABSENT`] and [`AWAY`].
     pub epoch: i8,
-    /// The member epoch before the last update.
+    /// The member epoch before its last update. A client that lost one response still has this epoch.
     pub previous: i8,
-    /// The state.
+    /// The reconciliation state.
     pub phase: Phase,
-    /// The partitions it may use.
+    /// The partitions that the member may consume.
     pub assigned: Partitions,
-    /// The partitions asked back.
+    /// The partitions pending revocation. The member owns them until it reports their release.
     pub pending: Partitions,
-    /// The assignment epoch of each partition it owns; 0 elsewhere.
+    /// The assignment epoch of each owned partition, by partition index. It is 0 for other partitions.
     pub since: [i8; MAX_PARTITIONS],
-    /// The revocation epoch, where the rules have one (5, alternative 3).
+    /// The revocation epoch, which the `revocation-epoch-*` variants use: they accept only commits with a higher epoch.
+    /// [`Mutant::AckMissed`] stores the last target epoch that it handled here instead.
     pub mark: i8,
-    /// The topics subscribed to.
+    /// The subscribed topics, as a bit set.
     pub topics: u8,
-    /// The instance, from 1; 0 for a dynamic member.
+    /// The instance id of a static member, numbered from 1. It is 0 for a dynamic member.
     pub instance: u8,
-    /// The epoch at which the rebalance timer was armed; 0 where it is not.
+    /// The member epoch at which the rebalance timer started, or 0 if the timer is not running.
     pub armed: i8,
-    /// Whether a heartbeat was accepted since. Clients heartbeat more often than the rebalance timer runs out, so it
-    /// can't before that.
+    /// True if a heartbeat was accepted after the rebalance timer started. The timer can expire only then, because the
+    /// heartbeat interval is shorter than the rebalance timeout.
     pub heard: bool,
-    /// Whether the session timer runs. It always does, but for a mutant.
+    /// True if the session timer is running. Only [`Mutant::TimersNotArmed`] leaves a live member without one.
     pub timed: bool,
 }
 
 impl Member {
-    /// No member.
+    /// The value of a slot that has no member.
     pub const NONE: Self = Self {
         epoch: ABSENT,
         previous: ABSENT,
@@ -77,106 +79,108 @@ impl Member {
         timed: false,
     };
 
-    /// Whether it is in the group, be it for a while away.
+    /// True if the member is in the group. This includes a static member that has left temporarily.
     #[must_use]
     pub fn exists(&self) -> bool {
         self.epoch != ABSENT
     }
 
-    /// What nobody else may be given.
+    /// Returns the assigned and pending partitions. No other member may receive them.
     #[must_use]
     pub fn owned(&self) -> Partitions {
         self.assigned | self.pending
     }
 
-    /// `set_epoch` of 2.5.
+    /// Sets the member epoch and saves the old one as the previous epoch, even if they are equal.
     pub(super) fn set_epoch(&mut self, epoch: i8) {
         self.previous = self.epoch;
         self.epoch = epoch;
     }
 
-    /// Sets the assignment epoch of partitions.
+    /// Sets the assignment epoch of each of `partitions`.
     pub(super) fn grant(&mut self, partitions: Partitions, epoch: i8) {
         for partition in partitions.iter() {
             self.since[usize::from(partition)] = epoch;
         }
     }
 
-    /// The assignment epoch of a partition that is released is gone (3.7).
+    /// Clears the assignment epochs of partitions that the member no longer owns.
     pub(super) fn forget_released(&mut self) {
         self.grant(!self.owned(), 0);
     }
 }
 
-/// A heartbeat as it reaches the coordinator.
+/// The fields of a heartbeat request that the coordinator reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeartbeatRequest {
-    /// The member.
+    /// The sender's member id.
     pub slot: u8,
-    /// The epoch.
+    /// The client's member epoch, or 0 to join.
     pub epoch: i8,
-    /// The owned set.
+    /// The partitions that the client reports as owned, or `None` if the request omits the field.
     pub owned: Option<Partitions>,
-    /// The subscription, where the request says.
+    /// The subscribed topics as a bit set, or `None` if the request omits the field.
     pub topics: Option<u8>,
-    /// Whether all fields are there.
+    /// True for a full request, which sets every optional field. Its response always includes the assignment.
     pub full: bool,
-    /// The instance, from 1; 0 for none.
+    /// The instance id of a static member, numbered from 1. It is 0 for a dynamic member.
     pub instance: u8,
 }
 
-/// The answer to a heartbeat.
+/// A successful heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeartbeatAnswer {
-    /// The member epoch.
+    /// The member epoch after reconciliation.
     pub epoch: i8,
-    /// The assignment, where the answer carries it.
+    /// The member's assigned partitions, or `None` if the response omits the assignment.
     pub assigned: Option<Partitions>,
 }
 
-/// The coordinator's state (1.1), with the ghosts that its properties need.
+/// The coordinator's state for one group (`docs/fencing.md` 1.1), plus the ghost state that only properties read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Coordinator {
-    /// The members by id.
+    /// The members, indexed by slot (member id).
     pub members: [Member; MAX_SLOTS],
-    /// The group epoch.
+    /// The group epoch. It rises whenever the assignor's input changes.
     pub group_epoch: i8,
-    /// The epoch of the target.
+    /// The target epoch: the group epoch for which `target` was computed.
     pub assignment_epoch: i8,
-    /// The target, by member.
+    /// The target assignment, indexed by slot.
     pub target: [Partitions; MAX_SLOTS],
-    /// What the assignor will answer, by member. Not the coordinator's own: it stands for the world outside.
+    /// The assignment that the assignor will return when it next runs, indexed by slot. It is part of the environment,
+    /// not of Kafka's state.
     pub script: [Partitions; MAX_SLOTS],
-    /// How often the assignor's answer has changed. The world outside, too.
+    /// The number of changes to `script`. It is part of the environment, and stands for a change of topic metadata.
     pub script_version: u8,
-    /// The change that the group's metadata hash takes into account.
+    /// The `script_version` that the group epoch already reflects. It stands for the group's metadata hash.
     pub noted_version: u8,
-    /// Whether the assignment interval runs.
+    /// True while the assignment interval delays the next target.
     pub interval_runs: bool,
-    /// Whether the broker is of the other release.
+    /// True if the current broker runs the release in [`super::bounds::Bounds::other`].
     pub other: bool,
-    /// Partitions whose owner the bookkeeping has lost; only under [`Mutant::RegrantForgetsOwner`].
+    /// Partitions that have an owner but look free. Only [`Mutant::RegrantForgetsOwner`] adds any.
     pub forgotten: Partitions,
-    /// The commit that is stored for each partition; 0 for none.
+    /// The id of each partition's stored commit, or 0 for none.
     pub committed: [u8; MAX_PARTITIONS],
-    /// The commit that waits for the producer's marker; 0 for none.
+    /// The id of each partition's transactional commit that waits for its marker, or 0 for none.
     pub staged: [u8; MAX_PARTITIONS],
-    /// Partitions whose plain commit has a higher log offset than the staged one.
+    /// Partitions with a non-transactional commit that is later in the log than the staged one.
     pub newer: Partitions,
-    /// Ghost of S9: partitions whose owner has read the committed offset since it was granted.
+    /// Ghost state for `new-owner-sees-commits` (S9): the partitions whose current owner has fetched the committed
+    /// offset since it received them.
     pub fetched: Partitions,
-    /// Ghost of S10: the last commit of each partition that was acknowledged.
+    /// Ghost state for `commits-survive-fail-over` (S10): the id of each partition's last acknowledged commit.
     pub acknowledged: [u8; MAX_PARTITIONS],
-    /// Session timers that ran out.
+    /// The number of session timeouts so far.
     pub sessions: u8,
-    /// Rebalance timers that ran out.
+    /// The number of rebalance timeouts so far.
     pub rebalances: u8,
-    /// Fail-overs.
+    /// The number of fail-overs so far.
     pub fail_overs: u8,
 }
 
 impl Coordinator {
-    /// A coordinator without a group.
+    /// Returns the state before the group is created.
     #[must_use]
     pub fn empty() -> Self {
         Self {
@@ -201,47 +205,49 @@ impl Coordinator {
         }
     }
 
-    /// The member `slot`.
+    /// Returns the member in `slot`. An unused slot holds [`Member::NONE`].
     #[must_use]
     pub fn member(&self, slot: u8) -> &Member {
         &self.members[usize::from(slot)]
     }
 
-    /// Whether the group exists. It is not deleted within a behaviour.
+    /// True once the first member has joined. The model never deletes the group.
     #[must_use]
     pub fn group_exists(&self) -> bool {
         self.group_epoch > 0
     }
 
-    /// The ids of the members.
+    /// Returns the slots of the current members in ascending order.
     pub fn slots(&self) -> impl Iterator<Item = u8> + '_ {
         (0..).zip(&self.members).filter(|(_, member)| member.exists()).map(|(slot, _)| slot)
     }
 
-    /// Whether the group has no members.
+    /// True if the group has no members.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.members.iter().all(|member| !member.exists())
     }
 
-    /// The static member with this instance id.
+    /// Returns the slot of the static member with this instance id.
     #[must_use]
     pub fn static_member(&self, instance: u8) -> Option<u8> {
         self.slots().find(|slot| self.member(*slot).instance == instance)
     }
 
-    /// What members other than `slot` own.
+    /// Returns the partitions that other members own. They are not free for the member in `slot`.
     #[must_use]
     pub fn owned_by_others(&self, setting: &Setting, slot: u8) -> Partitions {
         let mut owned = Partitions::NONE;
         for other in self.slots().filter(|other| *other != slot) {
             let member = self.member(other);
+            // A pending partition still counts, because its owner may be consuming it.
+            // Mutant: `PendingIsFree` treats it as free.
             owned = owned | if setting.mutant == Mutant::PendingIsFree { member.assigned } else { member.owned() };
         }
         owned
     }
 
-    /// The member that owns a partition.
+    /// Returns the slot of the member that has `partition` assigned or pending revocation.
     #[must_use]
     pub fn owner(&self, partition: u8) -> Option<u8> {
         self.slots().find(|slot| self.member(*slot).owned().contains(partition))

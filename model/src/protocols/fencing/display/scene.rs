@@ -1,4 +1,4 @@
-//! Members against partitions, with their epochs, the committed offsets and the commits in flight.
+//! Draws a state as a table of members and partitions, with epochs, committed offsets and commits in flight.
 
 use super::text::{client, member, phase};
 use crate::engine::protocol::Walk;

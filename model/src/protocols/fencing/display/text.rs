@@ -1,4 +1,4 @@
-//! States, steps and messages in words, for the explorer, for diagrams and for the terminal.
+//! Formats states, steps and messages as text for the explorer, diagrams and the terminal.
 
 use std::fmt::{self, Write as _};
 
@@ -13,7 +13,7 @@ use crate::protocols::fencing::message::{Commit, Fetch, Heartbeat, Msg, Timer};
 use crate::protocols::fencing::partitions::{Partitions, Topics};
 use crate::protocols::fencing::properties::clients;
 
-/// The name of a member: a letter for the consumer, and a number for each id after its first.
+/// Returns the name of the member in `slot`: the consumer's letter, plus a number after a restart (`a`, `a2`).
 #[must_use]
 pub fn member(members: u8, slot: u8) -> String {
     let consumer = char::from(b'a' + slot % members);
@@ -31,7 +31,7 @@ pub(super) fn phase(phase: Phase) -> &'static str {
     }
 }
 
-/// Partitions with their assignment epochs: `t-0@2`.
+/// Formats partitions with their assignment epochs, as in `t-0@2`.
 fn since(topics: Topics, partitions: Partitions, member: &Member) -> String {
     if partitions.is_empty() {
         return "nothing".to_owned();
@@ -122,7 +122,7 @@ pub(super) fn client(topics: Topics, consumer: &Consumer) -> String {
     words
 }
 
-/// A whole state.
+/// Writes a state: the coordinator, each client, and the messages in flight.
 pub fn state(state: &WorldState<Fencing>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     let members = u8::try_from(clients(state).count()).unwrap_or(1).max(1);
     let topics = state.actors.topics;
@@ -152,7 +152,7 @@ pub fn state(state: &WorldState<Fencing>, formatter: &mut fmt::Formatter<'_>) ->
     Ok(())
 }
 
-/// The name of an actor.
+/// Returns the display name of the actor with index `id`.
 #[must_use]
 pub fn actor(protocol: &Fencing, id: u8) -> String {
     match protocol.role(id) {
@@ -163,7 +163,7 @@ pub fn actor(protocol: &Fencing, id: u8) -> String {
     }
 }
 
-/// A message by name.
+/// Describes a message and its main fields in one line.
 #[must_use]
 pub fn message(setting: &Setting, msg: &Msg) -> String {
     let topics = setting.bounds.topics;
@@ -222,7 +222,7 @@ fn message_words(members: u8, msg: &Msg, partitions: impl Fn(Partitions) -> Stri
     }
 }
 
-/// An action in a few words.
+/// Describes an action in one line, without its effects.
 #[must_use]
 pub fn action(protocol: &Fencing, action: &ActionOf<Fencing>) -> String {
     let setting = &protocol.setting;
@@ -270,7 +270,7 @@ pub fn action(protocol: &Fencing, action: &ActionOf<Fencing>) -> String {
     }
 }
 
-/// A step: what happened, and what became of it.
+/// Describes an action, the members that it changed, and the outcome if it delivered a commit.
 #[must_use]
 pub fn step(
     protocol: &Fencing,

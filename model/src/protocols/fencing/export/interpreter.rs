@@ -1,7 +1,7 @@
-//! A trace's operations on the model's coordinator: request in, answer out, and what can be observed afterwards.
+//! Runs a trace's operations on the model's coordinator, and reports the responses and the observable state.
 //!
-//! Rendering a path, deciding for which variants a trace holds, and probing for refusals are all this. It knows names
-//! and offsets, which the model does not; everything else is the model's own coordinator.
+//! The exporter uses it to render a path, to find the variants that pass a trace, and to try probes. It adds only the
+//! names and offset values that the model lacks. All decisions come from the model's coordinator.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,7 @@ use crate::protocols::fencing::labels::Trail;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics};
 
-/// The model's coordinator behind the vocabulary of a trace.
+/// An adapter that lets the model's coordinator execute trace operations.
 #[derive(Clone, Debug)]
 pub struct Interpreter {
     setting: Setting,
@@ -30,28 +30,28 @@ pub struct Interpreter {
     coordinator: Coordinator,
     held: Option<Held>,
     held_configured: bool,
-    /// What waits for the high watermark, in order.
+    /// The responses that wait for the high watermark, in order.
     waiting: Vec<(MessageName, Completion)>,
     members: Vec<MemberName>,
     instances: Vec<String>,
-    /// The last member of each instance id, and the members that another one replaced; only for
-    /// [`Mutant::ReplacedAccepted`].
+    /// The latest member of each instance id. `replaced` holds the earlier ones. Only [`Mutant::ReplacedAccepted`]
+    /// needs them.
     holders: BTreeMap<u8, u8>,
     replaced: BTreeSet<u8>,
     offsets: Vec<BTreeMap<TopicPartition, Offset>>,
     producer: Option<ProducerName>,
 }
 
-/// What an operation led to.
+/// The result of one operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reply {
-    /// The answer that was given at once.
+    /// The immediate response, if the operation succeeded without waiting for the high watermark.
     pub answer: Option<Answer>,
-    /// The error that was given at once.
+    /// The error, if the request was rejected.
     pub error: Option<KafkaError>,
-    /// Earlier requests that were answered now.
+    /// The responses to earlier requests that this operation completed.
     pub completes: BTreeMap<MessageName, Completion>,
-    /// The rows that it went through.
+    /// The coverage labels of the branches taken.
     pub trail: Trail,
 }
 
@@ -62,7 +62,7 @@ fn unsupported(what: &str) -> String {
 }
 
 impl Interpreter {
-    /// An empty coordinator. `mixed` says whether brokers of several releases take part.
+    /// Creates a coordinator without a group. `mixed` is true if the trace fails over between releases.
     pub fn new(configure: &Configure, rules: FencingRules, mutant: Mutant, mixed: bool) -> Result<Self, String> {
         let mut topics = Topics { t: 0, u: 0 };
         for (name, count) in &configure.topics {
@@ -70,7 +70,7 @@ impl Interpreter {
             match name.as_str() {
                 "t" => topics.t = count,
                 "u" => topics.u = count,
-                _ => return Err(unsupported("topic but t and u")),
+                _ => return Err(unsupported("topics other than t and u")),
             }
         }
         if topics.count() > 4 {
@@ -102,14 +102,14 @@ impl Interpreter {
         })
     }
 
-    /// The coordinator.
+    /// Returns the coordinator's latest state.
     #[must_use]
     pub fn coordinator(&self) -> &Coordinator {
         &self.coordinator
     }
 
-    /// Whether the broker keeps assignment epochs, so that they can be observed (3.7). What can be observed is settled
-    /// with the first broker of a trace.
+    /// True if the trace's first broker runs 4.3 or later, so that assignment epochs can be observed. A fail-over does
+    /// not change this.
     #[must_use]
     pub fn shows_assignment_epochs(&self) -> bool {
         self.setting.rules.release >= Release::V4_3
@@ -155,7 +155,7 @@ impl Interpreter {
         u8::try_from(at + 1).unwrap_or(u8::MAX)
     }
 
-    /// Runs one operation. The error says what the model can't express.
+    /// Runs one operation. Fails if the operation uses a feature that the model lacks.
     pub fn apply(&mut self, operation: &Operation) -> Result<Reply, String> {
         let mut reply = Reply::default();
         let lagged = self.held.as_ref().is_some_and(|held| held.lags(&self.coordinator));
@@ -193,7 +193,7 @@ impl Interpreter {
                 (&fetch.id, decision)
             }
             Operation::Expire(Expire { timer: Timer::OffsetsRetention, .. }) => {
-                return Err(unsupported("retention of offsets"));
+                return Err(unsupported("offset expiration"));
             }
             Operation::Expire(expire) => {
                 self.expire(expire, &mut reply.trail);
@@ -201,7 +201,7 @@ impl Interpreter {
             }
             Operation::Replicate(replicate) => {
                 if replicate.through.is_some() {
-                    return Err(unsupported("high watermark within what is held"));
+                    return Err(unsupported("partial replication of held writes"));
                 }
                 if let Some(held) = &mut self.held {
                     self.coordinator.replicate(held, &mut reply.trail);
@@ -293,7 +293,7 @@ impl Interpreter {
         Ok(Some(Answer { epoch: Some(Epoch(i32::from(epoch))), ..Answer::default() }))
     }
 
-    /// The request, its number, and the partitions whose metadata is too long.
+    /// Returns the coordinator's request, a new commit id, and an error for each partition whose metadata is too long.
     fn request(
         &mut self,
         member: &MemberName,
@@ -331,7 +331,8 @@ impl Interpreter {
         let Commit { member, epoch, offsets, instance, version, .. } = commit;
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { version: *version, instance: instance.is_some(), ..request };
-        // Which ids are one static member's, the model's coordinator knows by their numbers, which are others here.
+        // The coordinator recognises a replaced static member by its slot, but slots are numbered differently here. So
+        // the interpreter detects that case itself, and applies the equivalent mutant.
         let slips = self.setting.mutant == Mutant::ReplacedAccepted && self.replaced.contains(&request.slot);
         let mutant = if slips { Mutant::UnknownAccepted } else { self.setting.mutant };
         let setting = Setting { mutant, ..self.setting };
@@ -355,7 +356,7 @@ impl Interpreter {
     fn fetch(&mut self, fetch: &Fetch, trail: &mut Trail) -> Result<Decision, String> {
         let epoch = i8::try_from(fetch.epoch.0).unwrap_or(i8::MIN);
         let slot = fetch.member.as_ref().map_or(NO_MEMBER, |member| self.slot(member));
-        // What is not stable is read at the high watermark, the membership too.
+        // Without `require_stable`, the fetch reads both offsets and membership as of the high watermark.
         let replicated = match (&self.held, fetch.require_stable) {
             (Some(held), false) => Some(held.replicated),
             _ => None,
@@ -405,13 +406,13 @@ impl Interpreter {
         }
     }
 
-    /// The model's own member, if it was ever named.
+    /// Returns the coordinator's record for `name`, or `None` if the name has no slot yet.
     #[must_use]
     pub fn named(&self, name: &MemberName) -> Option<&Member> {
         self.coordinator.members.get(usize::from(self.slot(name)))
     }
 
-    /// The member as it can be observed; `None` where it is not in the group.
+    /// Returns the observable state of a member, or `None` if it is not in the group.
     #[must_use]
     pub fn member(&self, name: &MemberName) -> Option<MemberState> {
         let slot = usize::from(self.slot(name));
@@ -437,7 +438,7 @@ impl Interpreter {
         })
     }
 
-    /// The group as it can be observed; `None` where there is none.
+    /// Returns the observable state of the group, or `None` if the group does not exist.
     #[must_use]
     pub fn group(&self) -> Option<GroupState> {
         let coordinator = &self.coordinator;
@@ -458,7 +459,7 @@ impl Interpreter {
         })
     }
 
-    /// Everything that can be observed: all members that were ever named, the group, the offsets.
+    /// Returns the whole observable state: the group, its offsets, and every member that the trace has named.
     #[must_use]
     pub fn observe(&self) -> State {
         let topics = self.setting.bounds.topics;

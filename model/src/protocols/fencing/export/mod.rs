@@ -1,7 +1,9 @@
-//! Paths of the model as traces: what reaches the coordinator becomes a step, everything else stays in the model.
+//! Exports paths of the model as traces. Each input to the coordinator becomes a step, and client-side actions are
+//! omitted.
 //!
-//! The answers come from the [`interpreter`], the model's own coordinator behind the trace's vocabulary; after each step
-//! it is held against the coordinator of the path, so that a trace cannot say something that the model did not do.
+//! The expected responses come from the [`interpreter`], which runs trace operations on the model's coordinator. After
+//! each step, its state is compared with the coordinator's state on the path. A trace therefore cannot expect something
+//! that the model did not do.
 
 pub mod goals;
 pub mod interpreter;
@@ -29,13 +31,13 @@ use crate::protocols::exporter::{Exporter, Rendered};
 
 pub use replay::meets;
 
-/// The variant whose behaviour is right, and under which twins are made.
+/// The name of the fixed variant, which has all known fixes. Twins are generated with it.
 pub const ORACLE: &str = "assignment-epoch-owned";
 
 type Behaved = Behaviour<Vocabulary>;
 
-/// The path with what comes of it for ever, where the property is about that: a client that is not in the group asks
-/// once more to be.
+/// Returns the path to export. If the goal's violation is a client that cannot rejoin (L1, L5), the path gains one more
+/// heartbeat from that client, so that the trace shows the rejection.
 fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> States<Fencing> {
     let mut path = walk.to_vec();
     let last = walk.last().map(|(state, _)| state);
@@ -56,7 +58,8 @@ fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> State
     path
 }
 
-/// What a trace ends with that is no step of the model: a timer that should have been there runs out (L6).
+/// Ends a trace for `crashed-client-removed` (L6) with the session timeout of the crashed member. The model cannot take
+/// this step, because the timer is missing there.
 fn close(goal: &Goal, rendering: &mut Rendering<'_>, walk: &Walk<Fencing>) -> Result<(), String> {
     let last = walk.last().filter(|_| goal.aim == Aim::Violation("L6"));
     let Some(slot) = last.and_then(|(state, _)| properties::departed(state)) else { return Ok(()) };
@@ -64,7 +67,7 @@ fn close(goal: &Goal, rendering: &mut Rendering<'_>, walk: &Walk<Fencing>) -> Re
     rendering.step(Operation::Expire(Expire { timer: TimerName::Session, member }))
 }
 
-/// The delivery that does the harm, where the property is about what could be delivered now.
+/// Returns the commit in flight whose delivery shows the violation, if the property is about such commits.
 fn harm(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> Option<Envelope<Msg>> {
     let Aim::Violation(property) = goal.aim else { return None };
     let (state, _) = walk.last()?;
@@ -156,7 +159,9 @@ impl Exporter for Fencing {
         for action in prolonged(goal, world, walk).into_iter().filter_map(|(_, action)| action) {
             repeat(action);
         }
-        let averted = harm(goal, world, walk).is_some_and(|envelope| !repeat(Action::Deliver(envelope)));
+        if let Some(envelope) = harm(goal, world, walk) {
+            repeat(Action::Deliver(envelope));
+        }
         let mut rendering = Rendering::new(&fixed.protocol.setting, false)?;
         rendering.follow(&repetition.walk)?;
         close(goal, &mut rendering, walk)?;
@@ -164,7 +169,7 @@ impl Exporter for Fencing {
             return Err("no request reaches the coordinator, so there is nothing to replay".to_owned());
         }
         let same = meets(&Self::render(Some(goal), world, walk)?.behaviour, fixed_rules(), Mutant::None)?;
-        Ok((!same).then(|| Rendered { averted, ..Rendered::new(rendering.behaviour) }))
+        Ok((!same).then(|| Rendered::new(rendering.behaviour)))
     }
 
     /// Commits must also have the same number, and targets the same assignment.

@@ -1,4 +1,4 @@
-//! The model's members, partitions, messages and timers in the words of a trace.
+//! Translates the model's members, partitions, messages and timers into the names and operations of a trace.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,7 @@ use crate::protocols::fencing::initial_state::{SetupStep, setup};
 use crate::protocols::fencing::message::{self, Msg, Timer};
 use crate::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U};
 
-/// The rebalance timeout of a heartbeat that says everything.
+/// The rebalance timeout that a full heartbeat carries.
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 
 fn released(release: Release) -> &'static str {
@@ -33,7 +33,7 @@ fn released(release: Release) -> &'static str {
     }
 }
 
-/// Names of what the model numbers.
+/// Translates the model's indices and messages for one configuration.
 pub(super) struct Naming<'a> {
     pub(super) setting: &'a Setting,
 }
@@ -54,7 +54,7 @@ impl Naming<'_> {
         set.iter().map(|index| self.setting.bounds.topics.name(index)).collect()
     }
 
-    /// The number of a commit stands for its offset.
+    /// Returns the offsets of a commit. Each is 10 times the commit's id.
     fn offsets(&self, commit: &message::Commit) -> BTreeMap<TopicPartition, Offset> {
         let offset = Offset::plain(i64::from(commit.id) * 10);
         self.partitions(commit.partitions).into_iter().map(|partition| (partition, offset.clone())).collect()
@@ -82,7 +82,7 @@ impl Naming<'_> {
     fn heartbeat(&self, heartbeat: &message::Heartbeat) -> Result<Heartbeat, String> {
         let joins = heartbeat.epoch == 0;
         let all = self.setting.bounds.topics.all();
-        // A join subscribes to all topics and gives a timeout where the trace says neither.
+        // In a trace, a join defaults to all topics and to a rebalance timeout, so both can be omitted.
         let topics = match heartbeat.topics {
             Some(topics) if joins && topics == all => None,
             None if heartbeat.full && !joins => Some(Self::topics(all)?),
@@ -157,7 +157,7 @@ impl Naming<'_> {
                     Some(_) => Some(variant_name(&self.setting.rules)?),
                     None => None,
                 };
-                // The same broker's rules are not named.
+                // The step names a variant only if the release changes.
                 let same = other == now.actors.broker.now.other;
                 let variant = if same { None } else { variant };
                 Operation::FailOver(FailOver { variant: variant.map(str::to_owned) })
@@ -166,7 +166,7 @@ impl Naming<'_> {
         }))
     }
 
-    /// What a step of the model is to the coordinator.
+    /// Returns the trace operation for an action, or `None` if the action is no input to the coordinator.
     pub(super) fn operation(
         &self,
         state: &WorldState<Fencing>,
@@ -184,7 +184,7 @@ pub(super) fn producer() -> Result<ProducerName, String> {
     "p".parse()
 }
 
-/// Names a request that may have to wait for the high watermark.
+/// Gives the next id (`r1`, `r2`, ...) to a request whose response may have to wait for the high watermark.
 pub(super) fn name(operation: &mut Operation, number: &mut u32) -> Result<(), String> {
     let id: &mut Option<MessageName> = match operation {
         Operation::Heartbeat(heartbeat) => &mut heartbeat.id,

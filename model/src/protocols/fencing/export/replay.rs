@@ -1,4 +1,4 @@
-//! For which rules a trace holds: the model's own coordinator replays it.
+//! Replays a trace on the model's coordinator, to find the variants that pass it.
 
 use fencepost_fixtures::fencing::{FailOver, MemberState, Operation, State};
 use fencepost_fixtures::variants::FencingRules;
@@ -7,7 +7,7 @@ use super::Behaved;
 use super::interpreter::{Interpreter, Reply};
 use crate::protocols::fencing::mutant::Mutant;
 
-/// Whether a rule set meets every expectation of a behaviour.
+/// True if a coordinator with these rules and this mutant meets every expectation of `behaviour`.
 pub fn meets(behaviour: &Behaved, rules: FencingRules, mutant: Mutant) -> Result<bool, String> {
     let over = |operation: &Operation| matches!(operation, Operation::FailOver(FailOver { variant: Some(_) }));
     let mixed = behaviour.steps.iter().any(|step| over(&step.operation));
@@ -42,8 +42,8 @@ pub fn meets(behaviour: &Behaved, rules: FencingRules, mutant: Mutant) -> Result
     Ok(true)
 }
 
-/// Whether what can be observed is what is expected: partial by entity, complete within one. Of a broker that keeps no
-/// assignment epochs only the partitions are compared.
+/// True if the observed state matches `expected`. Parts that `expected` omits are not compared, but each listed part
+/// must match in full. Assignment epochs are ignored for a broker that has none.
 fn shows(interpreter: &Interpreter, expected: &State) -> bool {
     let seen = interpreter.observe();
     let epochs = interpreter.shows_assignment_epochs();

@@ -18,16 +18,17 @@ use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::{Fencing, configurations};
 use crate::protocols::rendering::bare_step;
 
-/// The most refusals that one step asks for: more would hide what it is about.
-const REFUSALS_A_STEP: usize = 4;
+/// The maximum number of rejected probes per step. More would obscure the step itself.
+const MAX_REFUSALS_PER_STEP: usize = 4;
 
-/// A trace in the making.
+/// A trace under construction.
 pub(super) struct Rendering<'a> {
     pub(super) naming: Naming<'a>,
     interpreter: Interpreter,
-    /// Kafka as shipped, for a trace that both shall meet.
+    /// A second interpreter with the rules of `kafka-4.4`, for a trace that both variants must pass.
     companion: Option<Interpreter>,
-    /// Whether refusals are asked beside the steps, and those that were.
+    /// True if steps get probes: extra requests that must be rejected. `asked` holds the errors and labels probed so
+    /// far.
     pub(super) asks: bool,
     asked: BTreeSet<(KafkaError, u128)>,
     number: u32,
@@ -86,7 +87,8 @@ impl<'a> Rendering<'a> {
         Ok(())
     }
 
-    /// What can be observed. A broker that knows no assignment epochs has none to show.
+    /// Returns the observable state. Members with missing assignment epochs are omitted, because an older broker cannot
+    /// report them.
     pub(super) fn seen(&self) -> State {
         let mut seen = self.interpreter.observe();
         seen.members
@@ -94,11 +96,12 @@ impl<'a> Rendering<'a> {
         seen
     }
 
-    /// The refusals that are new to this trace, a row and an error each.
+    /// Returns probes that the coordinator rejects in this state. A trace gets one probe per combination of error and
+    /// labels.
     fn refusals(&mut self, seen: &State) -> Result<Vec<Refusal<Vocabulary>>, String> {
         let mut refuse = Vec::new();
         for operation in probes(&self.naming, seen)? {
-            if !self.asks || refuse.len() == REFUSALS_A_STEP {
+            if !self.asks || refuse.len() == MAX_REFUSALS_PER_STEP {
                 break;
             }
             let Ok(Reply { error: Some(error), trail, .. }) = self.interpreter.clone().apply(&operation) else {
@@ -116,7 +119,7 @@ impl<'a> Rendering<'a> {
         Ok(refuse)
     }
 
-    /// Follows the path, and holds the interpreter against its coordinator.
+    /// Adds a step for each coordinator input on the path. Fails if the interpreter's state diverges from the model's.
     pub(super) fn follow(&mut self, walk: &Walk<Fencing>) -> Result<(), String> {
         for (at, (state, action)) in walk.iter().enumerate() {
             let Some(action) = action else { break };
@@ -127,7 +130,8 @@ impl<'a> Rendering<'a> {
             let told = self.interpreter.coordinator();
             let mut alike = true;
             for slot in 0..self.naming.setting.bounds.slots() {
-                // The interpreter numbers members as they are named, which is another order where some start again.
+                // Compare by name: the interpreter numbers members by first appearance, which may differ from the
+                // model's slots.
                 let (one, other) = (self.interpreter.named(&self.naming.member(slot)?), model.member(slot));
                 alike &= one.map_or(!other.exists(), |one| {
                     (one.epoch, one.phase, one.assigned, one.pending, one.since)
@@ -135,7 +139,7 @@ impl<'a> Rendering<'a> {
                 });
             }
             if !alike || told.group_epoch != model.group_epoch || told.assignment_epoch != model.assignment_epoch {
-                return Err(format!("the trace and the model part at step {}", self.behaviour.steps.len()));
+                return Err(format!("the trace and the model differ at step {}", self.behaviour.steps.len()));
             }
         }
         Ok(())
@@ -146,7 +150,8 @@ fn mixed(setting: &Setting) -> bool {
     setting.bounds.other.is_some()
 }
 
-/// What changed from one observation to the next, whole by entity.
+/// Returns the parts of the state that changed, or `None` if none did. A changed member, group or offset map appears in
+/// full.
 fn changes(before: &State, after: &State) -> Option<State> {
     let mut changed = State::default();
     for (member, state) in &after.members {
@@ -166,7 +171,8 @@ fn changes(before: &State, after: &State) -> Option<State> {
     (changed != State::default()).then_some(changed)
 }
 
-/// Requests that somebody might send in any state, of which those that are refused are worth asking.
+/// Returns candidate probes for a state: requests with a wrong epoch, partition or member id. The caller keeps those
+/// that are rejected.
 fn probes(naming: &Naming<'_>, seen: &State) -> Result<Vec<Operation>, String> {
     let mut probes = Vec::new();
     let heartbeat = |member: &MemberName, epoch: i32, owned: Option<BTreeSet<TopicPartition>>, instance| {

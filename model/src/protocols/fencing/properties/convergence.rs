@@ -1,4 +1,4 @@
-//! Quiescent states, and what must be true in them: L1 to L6.
+//! The definition of a quiescent state, and the checks for the liveness properties (L1 to L6) that must hold there.
 
 use fencepost_fixtures::variants::Release;
 
@@ -13,7 +13,8 @@ use crate::protocols::fencing::fail_over::rules_of;
 use crate::protocols::fencing::message::Timer;
 use crate::protocols::fencing::partitions::Partitions;
 
-/// Whether a member's client will never do anything about it.
+/// True if the member can never finish reconciling: its client has stopped, has a new member id, or is stuck with no
+/// rebalance timeout left.
 fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let bounds = &world.protocol.setting.bounds;
     let consumer = bounds.consumer(slot);
@@ -22,14 +23,15 @@ fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     client.slot != slot || client.life != Life::Active || stuck
 }
 
-/// Whether a member that is UNREVOKED holds nobody up: its client will never do anything about it, and a static member
-/// that left for a while has nothing left to give up (2.6).
+/// True if an UNREVOKED member is exempt from `revocation-ends` (L2), because its client will never acknowledge the
+/// revocation. A static member that left temporarily is exempt only if its pending partitions were freed.
 fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let member = now(state).member(slot);
     lost_cause(world, state, slot) && (member.epoch != AWAY || member.pending.is_empty())
 }
 
-/// A client that is not in the group and asks to be, where its next heartbeat leads nowhere (L5).
+/// Returns the first running consumer that is not in the group at its own epoch. In a quiescent state, it violates
+/// `fenced-client-rejoins` (L5).
 #[must_use]
 pub fn outsider(state: &State) -> Option<u8> {
     let outside = |client: &Consumer| {
@@ -38,13 +40,14 @@ pub fn outsider(state: &State) -> Option<u8> {
     clients(state).find(|(_, client)| outside(client)).map(|(consumer, _)| consumer)
 }
 
-/// The member id of a client that crashed and is a member all the same (L6).
+/// Returns the member id of a crashed client that is still in the group, for `crashed-client-removed` (L6).
 #[must_use]
 pub fn departed(state: &State) -> Option<u8> {
     let crashed = |client: &Consumer| client.life == Life::Crashed && member_of(state, client.slot).exists();
     clients(state).find(|(_, client)| crashed(client)).map(|(_, client)| client.slot)
 }
 
+/// True if some member can never finish reconciling, so the group cannot be expected to converge.
 pub(super) fn hopeless(world: &World<Fencing>, state: &State) -> bool {
     now(state).slots().any(|slot| lost_cause(world, state, slot))
 }
@@ -128,7 +131,7 @@ pub(super) fn owners_get_through(world: &World<Fencing>, state: &State) -> bool 
     })
 }
 
-/// Whether nothing is left to happen but heartbeats that change nothing, commits and fetches.
+/// True if the only remaining actions are commits, offset fetches and heartbeats that change nothing.
 #[must_use]
 pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     let setting = &world.protocol.setting;
@@ -137,7 +140,7 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     }
     let mut busy = false;
     state.actors.broker.timers(setting, &mut |timer| {
-        // The session timer of a member that heartbeats is a fault that need not happen; any other runs out some day.
+        // A live member's session timeout is an optional fault. Every other timer must eventually fire.
         busy |= !matches!(timer, Timer::Session(slot) if heartbeats(world, state, slot));
     });
     state.actors.producer.timers(&mut |_| busy = true);
@@ -152,13 +155,13 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     !busy && clients(state).all(|(index, client)| client.life != Life::Active || heartbeat_is_idle(world, state, index))
 }
 
-/// Whether a member's client is there to keep its session.
+/// True if a running client sends heartbeats with this member id.
 fn heartbeats(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let client = &state.actors.consumers[usize::from(world.protocol.setting.bounds.consumer(slot))];
     client.slot == slot && client.life == Life::Active
 }
 
-/// Whether a heartbeat of the consumer, handled and answered, leads back to the same state.
+/// True if a heartbeat round trip changes neither the coordinator nor the consumer.
 fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> bool {
     let setting = &world.protocol.setting;
     let mut client = state.actors.consumers[usize::from(consumer)];

@@ -1,4 +1,4 @@
-//! The properties about commits in flight: S3, S4, S7, S9 and S11.
+//! The properties that judge commits in flight, such as `no-zombie-commit` (S3, S4, S7, S9 and S11).
 //!
 //! They need no ghost state. Each asks whether a commit that could be delivered now would be wrongly accepted or rejected.
 
@@ -15,7 +15,7 @@ use crate::protocols::fencing::fail_over::{MISSING, rules_of};
 use crate::protocols::fencing::labels::Trail;
 use crate::protocols::fencing::message::{Commit, Msg};
 
-/// The commits in flight to the coordinator, each with whether it is transactional.
+/// Returns the commits in flight to the coordinator. The flag is true for a transactional commit.
 pub fn commits(state: &State) -> impl Iterator<Item = (Commit, bool)> + '_ {
     state.network.iter().filter_map(|envelope| match envelope.msg {
         Msg::Commit(commit) => Some((commit, false)),
@@ -79,7 +79,7 @@ pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<
     offence.find(world, state)
 }
 
-/// Whether a commit that is in flight would be accepted now.
+/// True if the coordinator would accept this commit if it arrived now.
 pub(super) fn accepted(world: &World<Fencing>, state: &State, (commit, transactional): (Commit, bool)) -> bool {
     accepts(world, now(state), &commit_request(&commit, transactional))
 }
@@ -90,12 +90,13 @@ pub(super) fn accepts(world: &World<Fencing>, coordinator: &Coordinator, request
     coordinator.check_commit(setting, &rules, request, &mut Trail::default()).is_ok()
 }
 
-/// Whether another member owns one of the commit's partitions.
+/// True if another member owns one of the commit's partitions.
 pub(super) fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
     coordinator.slots().any(|slot| slot != commit.slot && coordinator.member(slot).owned().meets(commit.partitions))
 }
 
-/// Whether a commit lies between assignment epoch and member epoch for each of its partitions.
+/// True if the member owns all of the commit's partitions, and the commit's epoch lies between each assignment epoch
+/// and the member epoch.
 pub(super) fn legal(coordinator: &Coordinator, commit: &Commit) -> bool {
     let member = coordinator.member(commit.slot);
     member.exists()
@@ -118,7 +119,7 @@ pub(super) fn held_throughout(world: &World<Fencing>, state: &State, commit: &Co
             .all(|partition| client.grip >> (2 * partition) & 3 == commit.grip >> (2 * partition) & 3)
 }
 
-/// Whether one of the commit's partitions was granted to its member after it was stamped.
+/// True if the commit's epoch is below the assignment epoch of one of its partitions, so it predates that assignment.
 pub(super) fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
     let member = coordinator.member(commit.slot);
     member.exists()
@@ -132,14 +133,15 @@ pub(super) fn gone(coordinator: &Coordinator, commit: &Commit) -> bool {
     !coordinator.member(commit.slot).exists()
 }
 
-/// Whether a commit is for a partition whose owner, another member, has read already.
+/// True if another member owns one of the commit's partitions and has already fetched its committed offset.
 fn late(coordinator: &Coordinator, commit: &Commit) -> bool {
     (commit.partitions & coordinator.fetched)
         .iter()
         .any(|partition| coordinator.owner(partition).is_some_and(|owner| owner != commit.slot))
 }
 
-/// S9, but for the fetch itself: a commit of an earlier owner that could still come, after the owner has read.
+/// True if a former owner's commit, in flight or staged, could still take effect after the new owner's offset fetch.
+/// This violates `new-owner-sees-commits` (S9).
 pub(super) fn fetched_too_early(world: &World<Fencing>, state: &State) -> bool {
     let coordinator = now(state);
     if coordinator.fetched.is_empty() {

@@ -1,4 +1,4 @@
-//! The properties of section 8: what must hold in every state, at every step, and where nothing moves any more.
+//! The safety and liveness properties of the fencing protocol (`docs/fencing.md` 8).
 
 mod convergence;
 mod in_flight;
@@ -26,23 +26,24 @@ use crate::engine::world::WorldState;
 
 type State = WorldState<Fencing>;
 
-/// The properties about steps, by their place in [`CLAIMS`].
+/// The bits in `WorldState::violated` for properties that are checked on steps. Each bit is the property's index in
+/// [`CLAIMS`].
 pub mod bit {
-    /// S2.
+    /// The bit for `release-before-handover`.
     pub const S2: u32 = 1 << 1;
-    /// S6.
+    /// The bit for `group-epochs-monotonic`.
     pub const S6: u32 = 1 << 7;
-    /// S8.
+    /// The bit for `rejection-changes-nothing`.
     pub const S8: u32 = 1 << 9;
-    /// S9.
+    /// The bit for `new-owner-sees-commits`.
     pub const S9: u32 = 1 << 10;
-    /// S10.
+    /// The bit for `commits-survive-fail-over`.
     pub const S10: u32 = 1 << 11;
-    /// S12.
+    /// The bit for `latest-commit-wins`.
     pub const S12: u32 = 1 << 13;
-    /// S13.
+    /// The bit for `no-implicit-release`.
     pub const S13: u32 = 1 << 14;
-    /// L6.
+    /// The bit for `crashed-client-removed`.
     pub const L6: u32 = 1 << 20;
 }
 
@@ -82,7 +83,7 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("L6", "crashed-client-removed"),
 ];
 
-/// S1 to S13 and L1 to L6.
+/// All fencing properties: safety (S1 to S13), then liveness (L1 to L6).
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {
         id: "S1",
@@ -297,7 +298,7 @@ fn member_of(state: &State, slot: u8) -> &Member {
     now(state).member(slot)
 }
 
-/// The consumers of the configuration.
+/// Returns the configuration's consumers, each with its index.
 pub fn clients(state: &State) -> impl Iterator<Item = (u8, &Consumer)> + '_ {
     (0..).zip(&state.actors.consumers).filter(|(_, consumer)| consumer.life != Life::Unused)
 }

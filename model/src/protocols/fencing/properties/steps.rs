@@ -1,4 +1,4 @@
-//! The properties that are about a step and not about a state: S2, S6, S8, S9, S10, S12, S13 and L6.
+//! The properties that compare the states before and after a step (S2, S6, S8, S9, S10, S12, S13 and L6).
 
 use super::{State, bit, clients, now};
 use crate::engine::world::{Action, ActionOf};
@@ -12,7 +12,7 @@ use crate::protocols::fencing::labels::Trail;
 use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
 use crate::protocols::fencing::partitions::Partitions;
 
-/// The properties about steps that a step violates.
+/// Returns the properties that a step violates, as a mask of [`bit`] values.
 #[must_use]
 pub fn step_violations(protocol: &Fencing, before: &State, action: &ActionOf<Fencing>, after: &State) -> u32 {
     let (old, new) = (&before.actors.broker, &after.actors.broker);
@@ -39,11 +39,11 @@ pub fn step_violations(protocol: &Fencing, before: &State, action: &ActionOf<Fen
                     }
                 }
                 Msg::Fetch(fetch) if new.now.fetched != old.now.fetched => {
-                    // The owner has read: what it read is what was acknowledged last, or newer.
+                    // The owner has just fetched the offset. The fetch itself must not change the committed offsets.
                     if new.now.committed != old.now.committed {
                         violated |= bit::S9;
                     }
-                    // An answer to a member of an older epoch is not the owner's.
+                    // Only a fetch with the current member epoch may succeed.
                     if new.now.member(fetch.slot).epoch != fetch.epoch {
                         violated |= bit::S9;
                     }
@@ -62,7 +62,7 @@ pub fn step_violations(protocol: &Fencing, before: &State, action: &ActionOf<Fen
     }
 }
 
-/// Whether the coordinator refused what it was sent.
+/// True if the coordinator rejected `msg` in this step.
 fn refused(protocol: &Fencing, before: &State, msg: &Msg, src: u8, after: &State) -> bool {
     match msg {
         Msg::Heartbeat(_) => {
@@ -79,7 +79,7 @@ fn refused(protocol: &Fencing, before: &State, msg: &Msg, src: u8, after: &State
     }
 }
 
-/// S2 and S13.
+/// Checks `release-before-handover` (S2) and `no-implicit-release` (S13).
 fn hand_over(protocol: &Fencing, old: &Coordinator, new: &Coordinator, msg: Option<Msg>, timer: Option<Timer>) -> u32 {
     let bounds = &protocol.setting.bounds;
     let mut violated = 0;
@@ -92,7 +92,7 @@ fn hand_over(protocol: &Fencing, old: &Coordinator, new: &Coordinator, msg: Opti
         if before.assigned == after.assigned && before.pending == after.pending {
             continue;
         }
-        // Given up, or given up and granted anew at once.
+        // The partitions that the coordinator released, including any that it assigned back in the same step.
         let lost = before.owned().minus(after.owned()) | (before.pending & after.assigned);
         if !lost.is_empty() {
             let given_up = match (msg, timer) {
@@ -124,13 +124,14 @@ fn hand_over(protocol: &Fencing, old: &Coordinator, new: &Coordinator, msg: Opti
     violated
 }
 
-/// L6: what a removed member had can only become another's where the group epoch rises.
+/// Checks the second half of `crashed-client-removed` (L6): a removal must raise the group epoch, or no new target
+/// reassigns the member's partitions.
 fn removal(old: &Coordinator, new: &Coordinator) -> u32 {
     let removed = old.slots().any(|slot| !new.member(slot).exists());
     if removed && new.group_epoch == old.group_epoch { bit::L6 } else { 0 }
 }
 
-/// S6.
+/// Checks `group-epochs-monotonic` (S6).
 fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
     if old.members == new.members && old.group_epoch == new.group_epoch && old.assignment_epoch == new.assignment_epoch
     {
@@ -155,7 +156,7 @@ fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
     if holds { 0 } else { bit::S6 }
 }
 
-/// S10, at a fail-over.
+/// Checks `commits-survive-fail-over` (S10) on a fail-over step.
 fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
     let setting = &protocol.setting;
     let (old, new) = (now(before), now(after));
@@ -168,7 +169,7 @@ fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
                 if to.exists() { to.epoch >= client.epoch } else { !from.exists() || new.group_epoch > client.epoch };
         }
     }
-    // What is accepted after loading would have been accepted where it was written.
+    // The new coordinator must accept no commit that the replicated state would have rejected.
     let Some(held) = &before.actors.broker.held else { return 0 };
     let log = &held.replicated;
     let rules = rules_of(setting, new);

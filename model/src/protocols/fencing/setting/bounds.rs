@@ -1,74 +1,74 @@
-//! A configuration: the rules, the slip if any, and how much of each kind of thing may happen.
+//! The bounds that make the model finite, and the `Setting` that combines them with rules and a mutant.
 
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::mutant::Mutant;
 use crate::protocols::fencing::partitions::Topics;
 
-/// The most members that a configuration can have, counting each id of a static member that restarts.
+/// The maximum number of member ids in a configuration. Each restart of a static member uses another id.
 pub const MAX_SLOTS: usize = 4;
 
-/// How often each kind of thing may happen in a behaviour. What is not budgeted (heartbeats, answers, reconciliations)
-/// may happen for ever, and leads to finitely many states.
+/// Limits on the size of the group and on the events in one path. Heartbeats, responses and reconciliations need no
+/// limit, because they lead to finitely many states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// Consumers.
+    /// The number of consumers.
     pub members: u8,
-    /// Partitions.
+    /// The number of partitions in each topic.
     pub topics: Topics,
-    /// Changes of the target.
+    /// The maximum number of changes to the target assignment.
     pub targets: u8,
-    /// Commits of each consumer.
+    /// The maximum number of offset commits per consumer.
     pub commits: u8,
-    /// Whether a commit takes all partitions that the consumer holds, instead of one.
+    /// True if a commit covers all of the consumer's partitions instead of one.
     pub wide_commits: bool,
-    /// Whether commits are answered. A free client does nothing about the answer, so it is left out where no
-    /// property asks for it.
+    /// True if commits get responses. The default client ignores them, so most configurations omit them to save states.
     pub answers: bool,
-    /// How often each consumer stops waiting for a heartbeat's answer.
+    /// The maximum number of heartbeat timeouts per consumer.
     pub give_ups: u8,
-    /// How often each consumer stops waiting for a commit's answer.
+    /// The maximum number of commit timeouts per consumer.
     pub commit_give_ups: u8,
-    /// Whether taking a new partition is a step of its own, after the answer that grants it.
+    /// True if the client takes a new partition in a separate step, after the response that assigns it.
     pub assign_step: bool,
-    /// Offset fetches of each consumer.
+    /// The maximum number of offset fetches per consumer.
     pub fetches: u8,
-    /// Transactions of each consumer.
+    /// The maximum number of transactions. Only the first consumer has a producer.
     pub transactions: u8,
-    /// Fail-overs. Where there are some, answers wait for the high watermark.
+    /// The maximum number of coordinator fail-overs. If it is positive, responses wait for the high watermark.
     pub fail_overs: u8,
-    /// Session timers that run out.
+    /// The maximum number of session timeouts in the group.
     pub sessions: u8,
-    /// Rebalance timers that run out.
+    /// The maximum number of rebalance timeouts in the group.
     pub rebalances: u8,
-    /// How often each consumer leaves.
+    /// The maximum number of leave requests per consumer.
     pub leaves: u8,
-    /// How often each consumer that left comes back under the same id.
+    /// The maximum number of times per consumer that it rejoins with the same member id after a leave.
     pub returns: u8,
-    /// How often the first consumer stops for ever.
+    /// 1 if the first consumer can crash, otherwise 0.
     pub crashes: u8,
-    /// How often each static consumer starts again under another id.
+    /// The maximum number of restarts per static consumer. Each restart uses a new member id.
     pub restarts: u8,
-    /// Changes of the first consumer's subscription.
+    /// The maximum number of changes to the first consumer's subscription.
     pub subscriptions: u8,
-    /// Whether a new target waits for the assignment interval.
+    /// True if a new target waits for the assignment interval (KIP-1263).
     pub interval: bool,
-    /// Which consumers are static, a bit each.
+    /// The consumers that are static members, as one bit per consumer.
     pub statics: u8,
-    /// How many consumers are not in the group at first. They join when they like.
+    /// The number of consumers that start outside the group. They can join at any time.
     pub outside: u8,
-    /// Whether the first consumer never gives anything up.
+    /// True if the first consumer never revokes a partition.
     pub stuck: bool,
-    /// The release of the brokers that may take over, beside the first one's.
+    /// A second Kafka release that the coordinator can fail over to.
     pub other: Option<Release>,
-    /// `group.consumer.max.size`, 0 for none.
+    /// `group.consumer.max.size`, or 0 for no limit.
     pub max_size: u8,
-    /// Whether the client's hold on a partition is followed, for S4'.
+    /// True to count each client's partition releases, which `held-partition-commit-accepted` (S4') needs.
     pub grip: bool,
 }
 
 impl Bounds {
-    /// Two members, two partitions, two targets, one commit each: what exhibits everything in section 8's table.
+    /// Two members, two partitions, two target changes and one commit per member. This is enough to tell the commit
+    /// checks apart.
     pub const BASE: Self = Self {
         members: 2,
         topics: Topics { t: 2, u: 0 },
@@ -98,45 +98,47 @@ impl Bounds {
         grip: false,
     };
 
-    /// The number of a consumer's member id after `restarts` restarts: a member id is a slot at the coordinator.
+    /// Returns the slot of a consumer after `restarts` restarts. A slot is the model's member id, and indexes the
+    /// coordinator's members.
     #[must_use]
     pub fn slot(&self, consumer: u8, restarts: u8) -> u8 {
         consumer + self.members * restarts
     }
 
-    /// The consumer that has the member id `slot`.
+    /// Returns the index of the consumer that uses the member id `slot`.
     #[must_use]
     pub fn consumer(&self, slot: u8) -> u8 {
         slot % self.members
     }
 
-    /// How many member ids there are.
+    /// Returns the number of possible member ids, including those after restarts.
     #[must_use]
     pub fn slots(&self) -> u8 {
         self.members * (1 + self.restarts)
     }
 
-    /// Whether a consumer is a static member.
+    /// True if `consumer` is a static member.
     #[must_use]
     pub fn is_static(&self, consumer: u8) -> bool {
         self.statics >> consumer & 1 == 1
     }
 
-    /// Whether offsets are part of the state: where nobody reads them and none can be lost, they are not.
+    /// True if the state includes committed offsets. They are omitted when no fetch, transaction, fail-over or
+    /// multi-partition commit depends on them.
     #[must_use]
     pub fn tracks_offsets(&self) -> bool {
         self.fetches > 0 || self.transactions > 0 || self.fail_overs > 0 || self.wide_commits
     }
 }
 
-/// The rules, the slip if any, and the bounds.
+/// All parameters of a run: the rules, the mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The rule set.
+    /// The rules of the variant being checked.
     pub rules: FencingRules,
-    /// The slip.
+    /// The planted bug, or [`Mutant::None`].
     pub mutant: Mutant,
-    /// The bounds.
+    /// The limits that make the state space finite.
     pub bounds: Bounds,
 }
 

@@ -19,7 +19,7 @@ impl Hash for Controller {
             hasher.write(&image.image());
         }
         let ghosts = u8::from(self.unclean) | u8::from(self.beyond) << 1 | self.last_lost << 2;
-        // The length keeps the records apart from what follows.
+        // Hashing the number of records separates them from the bytes that follow.
         let length = u8::try_from(self.log.len()).unwrap_or(u8::MAX);
         hasher.write(&self.spent);
         hasher.write_u16(u16::from_le_bytes([ghosts, length]));
@@ -98,7 +98,7 @@ impl Hash for Broker {
 }
 
 impl Image {
-    /// The bytes that are hashed.
+    /// Returns the fields as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; 16] {
         let [a, b, c, d] = self.broker_epochs;
@@ -124,7 +124,7 @@ impl Image {
 }
 
 impl Future {
-    /// The bytes that are hashed besides the log's and the epochs'.
+    /// Returns the fields other than `log` and `epochs` as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; 4] {
         [

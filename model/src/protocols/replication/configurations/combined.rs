@@ -1,4 +1,4 @@
-//! The larger rows: what was looked at alone, together, and one dimension at a time deep.
+//! Larger configurations, which combine several faults or raise one bound, and clusters of mixed versions.
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
@@ -8,7 +8,7 @@ use crate::protocols::replication::rules::KAFKA;
 
 const BELOW: &str = "kip-320-below-ibp-2.0";
 
-/// One dimension at a time.
+/// Adds configurations that each explore one kind of event in more depth.
 #[allow(clippy::too_many_lines, reason = "it is a table")]
 pub(super) fn larger(list: &mut List) {
     let bounds = Bounds {
@@ -20,7 +20,7 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::THREE
     };
     list.add(Full, "three-records", bounds)
-        .about("three brokers, an election by preference, three records")
+        .about("three brokers, one preferred leader election and three records")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds {
         preferred: 1,
@@ -33,7 +33,7 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::THREE
     };
     list.add(Full, "one-record-by-one", bounds)
-        .about("metadata one by one: what S14 needs is not there")
+        .about("brokers apply one metadata record at a time, so lost-ack cannot occur")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds {
         chosen: 3,
@@ -43,18 +43,18 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::THREE
     };
     list.add(Full, "three-epochs", bounds)
-        .about("three brokers, three elections of anybody, a record that all have")
+        .about("three brokers share one record, and any ISR member can win each of three elections")
         .under(&[ORACLE]);
     list.add(Full, "two-failures", Bounds { fences: 2, epochs: 3, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE })
-        .about("two brokers of three are taken for dead")
+        .about("the controller fences two of three brokers")
         .under(&[ORACLE]);
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [1, 0, 0, 0], fails: [1, 1, 0, 0], ..Bounds::THREE };
     list.add(Full, "late-requests", bounds)
-        .about("followers give requests up, which the leader handles later")
+        .about("followers' requests time out, and the leader still handles them later")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { chosen: 1, epochs: 1, shrinks: 1, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE };
     list.add(Full, "leaves-and-joins", bounds)
-        .about("members lag, leave and come back, and a new leader decides on it")
+        .about("lagging replicas leave and rejoin the ISR while the leader changes")
         .under(&[ORACLE]);
     let bounds = Bounds {
         crashes: [1, 1, 0, 0],
@@ -66,7 +66,7 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "two-brokers-crash", bounds)
-        .about("two brokers: either crashes and comes back, the high watermark as it was written")
+        .about("each of two brokers can crash and restart from its checkpointed high watermark")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds {
         crashes: [1, 1, 0, 0],
@@ -78,12 +78,12 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Full, "two-brokers-lossy", bounds)
-        .about("two brokers: either crashes, and may lose all that it has")
+        .about("each of two brokers can crash and lose its whole log")
         .under(&[ORACLE]);
     let bounds =
         Bounds { fences: 1, unfences: 1, shutdowns: 1, unclean: 1, epochs: 4, writes: [1, 1, 0, 0], ..Bounds::BASE };
     list.add(Full, "unclean-elections", bounds)
-        .about("two brokers: unclean elections, and a shutdown")
+        .about("two brokers with an unclean election and a controlled shutdown")
         .under(&[ORACLE]);
     let bounds = Bounds {
         shutdowns: 1,
@@ -95,7 +95,7 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "controlled-shutdown", bounds)
-        .about("4.7: the leader leaves in an orderly way, stops, and comes back")
+        .about("the leader performs a controlled shutdown, stops and restarts")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds {
         min_isr: 2,
@@ -111,7 +111,7 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "last-known-leader", bounds)
-        .about("4.7: nobody is in sync or eligible any more, since both lost their disks")
+        .about("both brokers lose their logs, so the ISR and the eligible leader replicas become empty")
         .under(&[ORACLE]);
     let bounds = Bounds {
         chosen: 1,
@@ -125,22 +125,23 @@ pub(super) fn larger(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Full, "comes-to-rest", bounds)
-        .about("P7: two brokers until nothing moves any more")
+        .about("two brokers run until they are idle; the ISR and the high watermark must recover")
         .under(&[KAFKA, ORACLE]);
 }
 
-/// Mixed versions (2.12), and a damaged `leader-epoch-checkpoint` (1.4, 1.8).
+/// Adds clusters of mixed versions (`docs/replication.md` 2.12) and a damaged `leader-epoch-checkpoint` (1.9).
 pub(super) fn mixed(list: &mut List) {
     let diverged = Bounds { chosen: 2, epochs: 2, writes: [2, 1, 0, 0], ..Bounds::BASE };
     let back = Bounds { start: Start { leader: 1, ..diverged.start }, writes: [1, 2, 0, 0], ..diverged };
-    // A broker of 2.0 does not mark its epoch yet. One that does asks for an epoch that the old one can't know.
+    // `EpochNotMarked` stands for Kafka 2.0 here, which caches no empty epochs. A later broker can request the end of
+    // an empty epoch that the old leader never saw.
     for (name, mutant, bounds) in [
         ("old-broker-lost-message", Mutant::None, LOST_MESSAGE),
         ("old-broker-lost-message", Mutant::EpochNotMarked, LOST_MESSAGE),
         ("old-broker-fast-fail-over", Mutant::None, diverged),
     ] {
         list.add(Smoke, name, bounds)
-            .about("2.12 (a): A is older and answers without an epoch, B asks in version 0")
+            .about("broker A predates KIP-279, so B uses OffsetsForLeaderEpoch v0, whose response has no epoch")
             .with_broker(0, "kip-101")
             .mutant(BELOW, mutant);
     }
@@ -150,13 +151,13 @@ pub(super) fn mixed(list: &mut List) {
         ("protocol-raised-at-a-fast-fail-over-back", back),
     ] {
         list.add(Smoke, name, bounds)
-            .about("2.12 (c): A's inter-broker protocol is raised, B's is not yet")
+            .about("a rolling upgrade has raised the inter-broker protocol on broker A but not yet on B")
             .with_broker(0, "kip-320")
             .under(&[BELOW]);
     }
     let bounds = Bounds { start: Start { records: 1, ..diverged.start }, writes: [0; 4], shrinks: 2, ..diverged };
     list.add(Smoke, "old-leader-refuses", bounds)
-        .about("2.12 (e): B asks in version 1, which A, that is older, refuses")
+        .about("broker B sends an OffsetsForLeaderEpoch version that the older broker A rejects")
         .with_broker(0, "kip-101")
         .under(&["kip-320"]);
     let damaged = Bounds {
@@ -172,6 +173,6 @@ pub(super) fn mixed(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Full, "epoch-checkpoint-damaged", damaged)
-        .about("1.8: a broker comes up with a damaged leader-epoch-checkpoint")
+        .about("a broker restarts with a damaged leader-epoch-checkpoint file")
         .under(&[ORACLE]);
 }

@@ -1,20 +1,19 @@
-//! Batches of two records, and message formats before 0.11: cuts inside a batch (2.8), and leaders whose records have no
-//! epoch (2.12 d).
+//! Configurations for truncation inside a batch (`docs/replication.md` 2.8) and for message formats before 0.11 (2.12).
 //!
-//! Who has an old format keeps no epochs, whatever the records are that it copies. So it truncates to its high watermark,
-//! which may lie inside a batch.
+//! A broker with an old message format keeps no leader epochs, even if the records that it copies have them. It
+//! therefore truncates to its high watermark, which can lie inside a batch.
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
 
-/// The rows.
+/// Adds the configurations with old message formats or batches of two records.
 pub(super) fn formats(list: &mut List) {
     list.add(Smoke, "lost-message-in-an-old-format", Bounds { old_formats: 0b01, ..LOST_MESSAGE })
-        .about("2.12 (d): the leader's message format has no epochs, so that the high watermark is all there is (S1)")
+        .about("the leader's message format has no epochs, so a follower truncates to its high watermark")
         .under(&["kip-320", ORACLE]);
     list.add(Smoke, "lost-message-in-old-formats", Bounds { old_formats: 0b11, ..LOST_MESSAGE })
-        .about("2.12 (d): nobody's message format has epochs")
+        .about("both brokers use a message format without leader epochs")
         .under(&[ORACLE]);
     let bounds = Bounds {
         start: Start { leader: 1, ..Bounds::BASE.start },
@@ -25,7 +24,7 @@ pub(super) fn formats(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "format-goes-back", bounds)
-        .about("KAFKA-7601: a leader of an old format follows one whose records have epochs")
+        .about("a leader with an old message format succeeds one that wrote leader epochs (KAFKA-7601)")
         .under(&["kip-320", ORACLE]);
     let bounds = Bounds {
         start: Start { leader: 1, records: 1, isr: 0b10, checkpointed: true },
@@ -41,10 +40,10 @@ pub(super) fn formats(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "middle-of-a-batch", bounds)
-        .about("2.8: a follower of an old format comes back with a high watermark inside a batch of its leader")
+        .about("a follower without epochs restarts with its high watermark inside one of the leader's batches")
         .under(&[ORACLE, "batch-base-after-cut"]);
     let bounds = Bounds { chosen: 3, epochs: 3, writes: [4, 2, 0, 0], pairs: 0b11, offsets: 6, ..Bounds::BASE };
     list.add(Full, "batches-of-two", bounds)
-        .about("2.8: with epochs every cut is at the border of a batch")
+        .about("batches have two records, and truncation by leader epoch never splits one")
         .under(&["kip-320", ORACLE]);
 }

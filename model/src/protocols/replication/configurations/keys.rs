@@ -60,24 +60,24 @@ impl Tunable for Replication {
                 .kafka_switch("unclean.leader.election.enable"),
             Key::number("fences", &mut bounds.fences, 0..=6, "Times that the controller fences a broker"),
             Key::set("fenced", &mut bounds.fenced, BROKERS, "Brokers that can be fenced"),
-            Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that it unfences a broker"),
+            Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that the controller unfences a broker"),
             Key::number("shutdowns", &mut bounds.shutdowns, 0..=4, "Controlled shutdowns")
                 .kafka_switch("controlled.shutdown.enable"),
             Key::per_broker("crashes", &mut bounds.crashes, 6, "Crashes of each broker"),
-            Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead"),
+            Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead of crashing"),
             Key::set("damages", &mut bounds.damages, BROKERS, "Brokers whose epoch checkpoint can be damaged"),
             Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts"),
             Key::set("lossy", &mut bounds.lossy, BROKERS, "Brokers that can lose unflushed records in a crash"),
             Key::number("flushed", &mut bounds.flushed, 0..=8, "Offset below which records survive a crash"),
             Key::per_broker("fails", &mut bounds.fails, 7, "Request timeouts of each broker"),
-            Key::number("shrinks", &mut bounds.shrinks, 0..=4, "Times that the lag time passes at each leader"),
+            Key::number("shrinks", &mut bounds.shrinks, 0..=4, "Times that each leader checks for lagging followers"),
             Key::flag("expires", &mut bounds.expires, "A waiting fetch can time out"),
             Key::flag("checkpoints", &mut bounds.checkpoints, "Running brokers checkpoint the high watermark"),
             Key::number("batch", &mut bounds.batch, 1..=255, "Metadata records that a broker applies at once"),
             Key::set("pairs", &mut bounds.pairs, BROKERS, "Brokers that append batches of two records"),
             Key::set("old_formats", &mut bounds.old_formats, BROKERS, "Brokers whose records have no leader epoch"),
             Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk"),
-            Key::number("outages", &mut bounds.outages, 0..=15, "Outages of that disk"),
+            Key::number("outages", &mut bounds.outages, 0..=15, "Outages of the disk that a replica moves to"),
         ]
     }
 

@@ -1,4 +1,6 @@
-//! Moves of a replica to another disk of its broker: the future replica's rules that the review of KIP-279 weighed (2.10).
+//! Configurations in which a replica moves to another disk of its broker.
+//!
+//! They compare the truncation rules for future replicas from the review of KIP-279 (`docs/replication.md` 2.10).
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
@@ -8,7 +10,7 @@ use crate::protocols::replication::rules::KAFKA;
 const MARKED: &str = "future-replica-marked";
 const ASKS_ONCE: &str = "future-replica-asks-once";
 
-/// The rows.
+/// Adds the configurations with a future replica.
 pub(super) fn moves(list: &mut List) {
     let bounds = Bounds {
         start: Start { leader: 1, ..Bounds::BASE.start },
@@ -21,15 +23,15 @@ pub(super) fn moves(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Smoke, "disk-away", bounds)
-        .about("2.10 (Jun Rao): the current replica truncates while the future one's disk is away, so that the mark is lost")
+        .about("the current replica truncates while the future replica's disk is offline (review of KIP-279)")
         .under(&[MARKED, ORACLE]);
     let bounds = Bounds { chosen: 2, epochs: 2, writes: [2, 2, 0, 0], offsets: 2, moves: 0b10, ..Bounds::BASE };
     list.add(Smoke, "epoch-that-the-current-replica-lost", bounds)
-        .about("2.10: the future replica's epoch is not the current one's any more, and one question is not enough")
+        .about("the current replica lacks the future replica's latest epoch, so one lookup is not enough")
         .under(&[ASKS_ONCE, ORACLE]);
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [2, 1, 0, 0], moves: 0b11, outages: 1, ..Bounds::BASE };
     list.add(Full, "both-move", bounds)
-        .about("2.10: both replicas move, a disk goes away, and another leader is elected")
+        .about("both replicas move to another disk while a disk goes offline and the leader changes")
         .under(&[MARKED, ASKS_ONCE, ORACLE]);
     let bounds = Bounds {
         min_isr: 2,

@@ -1,6 +1,7 @@
-//! Three brokers and all faults at once: beyond what can be exhausted, so that these rows are random walks of a seed.
+//! Configurations with three brokers and all faults. They are too large to exhaust, so they use seeded random walks.
 //!
-//! A walk that meets no violation proves nothing; what is pinned is that these walks meet none, and how many states they see.
+//! Walks that find no violation prove nothing. The matrix only records their result and the number of states that they
+//! visit.
 
 use crate::engine::protocol::Tier::Full;
 use crate::engine::protocol::Walks;
@@ -10,7 +11,7 @@ use crate::protocols::replication::rules::KAFKA;
 
 const WALKS: Walks = Walks { seed: 7, number: 5_000, steps: 100 };
 
-/// The rows.
+/// Adds the configurations that are checked by random walks.
 pub(super) fn simulated(list: &mut List) {
     let faults = Bounds {
         preferred: 1,
@@ -29,20 +30,20 @@ pub(super) fn simulated(list: &mut List) {
         ..Bounds::THREE
     };
     list.add(Full, "three-brokers-all-faults", faults)
-        .about("three brokers: elections, failures, shutdowns, restarts, requests that are given up")
+        .about("three brokers with elections, fencing, shutdowns, crashes and request timeouts")
         .sampled(WALKS)
         .under(&[KAFKA, ORACLE]);
     list.add(Full, "three-brokers-lossy", Bounds { elr: true, lossy: 0b111, damages: 0, ..faults })
-        .about("the same, where a crash loses records, with eligible leader replicas")
+        .about("three brokers with all faults, crashes that lose records, and eligible leader replicas")
         .sampled(WALKS)
         .under(&[ORACLE]);
     list.add(Full, "three-brokers-unclean", Bounds { unclean: 1, lossy: 0b111, ..faults })
-        .about("the same, with unclean elections")
+        .about("three brokers with all faults, crashes that lose records, and an unclean election")
         .sampled(WALKS)
         .under(&[ORACLE]);
     let bounds = Bounds { crashes: [0; 4], stops: 0, moves: 0b111, outages: 1, pairs: 0b001, ..faults };
     list.add(Full, "three-brokers-move", bounds)
-        .about("the same without crashes, while replicas move to other disks")
+        .about("three brokers move their replicas to other disks, with all faults except crashes")
         .sampled(WALKS)
         .under(&[ORACLE]);
 }

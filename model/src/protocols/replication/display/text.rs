@@ -1,6 +1,6 @@
-//! States, steps and messages in words, for the explorer, for diagrams and for the terminal.
+//! Formats states, steps and messages for the explorer, for diagrams and for the terminal.
 //!
-//! `0:A0@e1` is the record at offset 0: the first that A wrote, appended in leader epoch 1.
+//! `0:A0@e1` is the record at offset 0. It is the first record that broker A wrote, and has leader epoch 1.
 
 use std::fmt::{self, Write as _};
 
@@ -16,13 +16,13 @@ use crate::protocols::replication::replica_state::{Entry, Phase, Role};
 use crate::protocols::replication::{Done, Replication};
 use fencepost_fixtures::KafkaError;
 
-/// A broker's name: A to D.
+/// Returns a broker's name, from A to D.
 #[must_use]
 pub fn broker(id: u8) -> String {
     char::from(b'A' + id.min(25)).to_string()
 }
 
-/// An actor's name.
+/// Returns a broker's name, or `controller`.
 #[must_use]
 pub fn actor(protocol: &Replication, id: u8) -> String {
     match protocol.part(id) {
@@ -48,7 +48,7 @@ pub(super) fn end(end: Offset) -> String {
     if end == UNDEFINED { "?".to_owned() } else { end.to_string() }
 }
 
-/// The records of a log with their offsets.
+/// Formats a log's records with their offsets.
 fn log(log: &Log) -> String {
     let records: Vec<String> = log
         .iter()
@@ -141,7 +141,7 @@ fn image(image: &Image) -> String {
     words
 }
 
-/// A state, a line an actor, and what is on its way.
+/// Writes one line for each actor and one for each message in flight.
 pub fn state(state: &WorldState<Replication>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     let brokers = state.actors.count;
     writeln!(formatter, "controller: {}", image(&state.actors.controller.now))?;
@@ -164,7 +164,7 @@ pub fn state(state: &WorldState<Replication>, formatter: &mut fmt::Formatter<'_>
     Ok(())
 }
 
-/// A message, in words that fit on an arrow.
+/// Formats a message briefly enough to label an arrow in a sequence diagram.
 #[must_use]
 pub fn message(msg: &Msg) -> String {
     match msg {
@@ -210,7 +210,7 @@ pub fn message(msg: &Msg) -> String {
     }
 }
 
-/// What happens at an actor of its own accord.
+/// Describes a local event as a phrase that follows the actor's name.
 fn timer(timer: &Timer) -> String {
     match timer {
         Timer::Apply(after) => format!("applies metadata: {}", image(after)),
@@ -240,7 +240,7 @@ fn timer(timer: &Timer) -> String {
     }
 }
 
-/// An action.
+/// Describes an action in one line.
 #[must_use]
 pub fn action(protocol: &Replication, action: &ActionOf<Replication>) -> String {
     match action {
@@ -255,7 +255,7 @@ pub fn action(protocol: &Replication, action: &ActionOf<Replication>) -> String 
     }
 }
 
-/// What a broker's step makes known outside, besides messages.
+/// Describes a step's truncations below the high watermark and its produce responses.
 fn told(effect: &Effect) -> Vec<String> {
     let offsets = |bits: u8| (0..8).filter(move |offset| bits >> offset & 1 == 1);
     let below =
@@ -266,7 +266,7 @@ fn told(effect: &Effect) -> Vec<String> {
     below.chain(acked).chain(few).chain(disowned).collect()
 }
 
-/// A step: what happened, what became of the actor, what it said, and the rows it went through.
+/// Describes a step: the action, the actor's new state, its outputs and the coverage labels that it reached.
 #[must_use]
 pub fn step(
     protocol: &Replication,

@@ -1,7 +1,7 @@
-//! Paths of the model as traces, their twins under the oracle, and which variants meet them.
+//! Exports paths of the model as traces, together with their twins under the fixed variant.
 //!
-//! Which variants meet a trace is found when it is made, by making the same choices under each of them: equal steps are a
-//! trace that is met.
+//! To find the variants that pass a trace, the exporter repeats the trace's choices under each variant. A variant
+//! passes if it produces the same steps.
 
 pub mod goals;
 pub mod steps;
@@ -92,7 +92,7 @@ fn meets(
     Ok(rendering.steps.len() == trace.steps.len())
 }
 
-/// What a step asks and what comes of it, without its note.
+/// Returns the parts of a step that are compared to decide if a twin differs from its counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     let state: Option<State> = step.state.clone();
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.completes.clone(), state)

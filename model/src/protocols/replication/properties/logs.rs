@@ -28,7 +28,8 @@ pub(super) fn committed_agree(state: &State) -> bool {
     })
 }
 
-/// Whether a log has what was committed, of the offsets in `of`, from its start up.
+/// Returns true if `log` has every committed record from its start offset on. `of` selects which of each leader's
+/// committed offsets to check.
 fn holds(log: &Log, state: &State, of: fn(&Broker) -> u8) -> bool {
     state.actors.brokers().iter().all(|broker| {
         let offsets = of(broker);
@@ -45,7 +46,7 @@ pub(super) fn leader_is_complete(state: &State, of: fn(&Broker) -> u8) -> bool {
     !leader.leads() || leader.leader_epoch != now.epoch || holds(&leader.log, state, of)
 }
 
-/// A broker that came up and has not registered yet has not returned.
+/// Returns true if the controller has registered the broker's current epoch, which is false just after a restart.
 pub(super) fn has_returned(state: &State, id: u8, broker: &Broker) -> bool {
     state.actors.controller.now.broker_epochs[usize::from(id)] == broker.broker_epoch
 }
@@ -90,10 +91,12 @@ pub(super) fn is_covered(state: &State, leader: &Broker) -> bool {
         })
 }
 
-/// The controller's leader, if it answers at all, answers with no less than any leader before it.
+/// Returns true unless the current leader would report a latest offset below one that an earlier leader committed.
 pub(super) fn latest_is_monotone(world: &World<Replication>, state: &State) -> bool {
     let now = &state.actors.controller.now;
     let Some(leader) = state.actors.brokers().get(usize::from(now.leader)) else { return true };
+    // A new leader's high watermark lags, so it withholds the latest offset until it reaches the epoch start (KIP-207).
+    // Mutant: `LatestAtOnce` reports it immediately.
     let at_once = world.protocol.setting.has(Mutant::LatestAtOnce);
     let answers = leader.leads() && leader.leader_epoch == now.epoch && (at_once || leader.high >= leader.epoch_start);
     !answers || leader.high >= committed_end(state)

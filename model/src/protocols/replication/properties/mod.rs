@@ -1,9 +1,13 @@
-//! The properties of section 9: what must hold in every state, at every step, and where nothing moves any more, each under
-//! exactly its assumption.
+//! The safety and convergence properties of replication (`docs/replication.md` 9).
 //!
-//! **CL**: no election was unclean, and no crash lost a record. **LOSSY**: no election was unclean; a replica that lost
-//! records was out of the in-sync set before it came back, or, with eligible leader replicas, fewer than min ISR last
-//! members did. **ANY**: whatever happens. What an assumption excludes has happened on the path, not merely been allowed.
+//! Each property makes one of three assumptions:
+//!
+//! - **CL**: no election was unclean, and no crash lost a record.
+//! - **LOSSY**: no election was unclean, and each replica that lost records had left the ISR before it returned. With
+//!   eligible leader replicas, fewer than `min.insync.replicas` ISR or ELR members may also lose records.
+//! - **ANY**: no restriction.
+//!
+//! An assumption fails only once the excluded event has happened on the path. Bounds that merely allow it do not count.
 //!
 //! The monitor records violations inside a step in [`Broker::wrong`](super::broker::Broker::wrong).
 
@@ -30,7 +34,7 @@ use crate::engine::world::{World, WorldState};
 
 type State = WorldState<Replication>;
 
-/// The properties about steps, by their place in [`CLAIMS`].
+/// The bits of the properties that are checked on steps. Each bit's index is the property's position in [`CLAIMS`].
 mod bit_of {
     pub(super) const P3_EXACT: u32 = 1 << 7;
     pub(super) const P4A: u32 = 1 << 8;
@@ -73,6 +77,7 @@ fn under_lossy(world: &World<Replication>, state: &State) -> bool {
     lossy(world, state) && state.actors.brokers().iter().any(|broker| broker.committed_end() > 0)
 }
 
+/// Returns true if no broker's monitor has recorded the violation `fault`.
 fn right(state: &State, fault: u8) -> bool {
     state.actors.brokers().iter().all(|broker| broker.wrong & fault == 0)
 }
@@ -100,7 +105,7 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("P7c", "watermark-reaches-end"),
 ];
 
-/// P1 to P7.
+/// All properties of the replication model, P1a to P7c.
 pub static CLAIMS: &[Claim<Replication>] = &[
     Claim {
         id: "P1a",

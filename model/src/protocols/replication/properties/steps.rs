@@ -6,7 +6,7 @@ use crate::protocols::replication::Replication;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::message::{Fetched, Msg};
 
-/// The properties about steps that a step violates.
+/// Returns the properties that this step violates, as bits indexed by position in [`CLAIMS`](super::CLAIMS).
 #[must_use]
 pub fn step_violations(before: &State, action: &ActionOf<Replication>, after: &State) -> u32 {
     let id = match action {

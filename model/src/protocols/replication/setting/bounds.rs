@@ -1,102 +1,103 @@
-//! A configuration: the rules of each broker, the slip if any, and how much of each kind of thing may happen.
+//! The bounds that make the model finite, and the [`Setting`] that combines them with rules and a mutant.
 
 use super::mutant::Mutant;
 use super::rules::Rules;
 use crate::protocols::replication::controller::bit;
 use crate::protocols::replication::log::MAX_BROKERS;
 
-/// How brokers learn of the controller's records.
+/// Selects how metadata reaches the brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Metadata {
-    /// A broker reads the controller's log, from where it is up to any later record, in one step.
+    /// A broker reads the controller's log directly, and can advance to any later record in one step.
     Log,
-    /// Each record is a message to each broker, and late ones are passed over. The states of the actors are the same
-    /// (a test shows it), but there are more messages in flight: this is for the comparison with `ActorModel`, whose
-    /// actors see their own state only.
+    /// The controller sends each record to each broker as a message, and brokers ignore outdated ones.
+    ///
+    /// The actors reach the same states as with [`Self::Log`], but more messages are in flight. This mode exists for
+    /// the comparison with Stateright's `ActorModel`, in which an actor can only read its own state.
     Messages,
 }
 
-/// Where a behaviour begins: after the setup that its trace has.
+/// The initial state of the cluster. An exported trace reaches it through its setup steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Start {
-    /// Who leads, in epoch 0. The first replica is the preferred one.
+    /// The leader in epoch 0. The preferred replica is always broker 0.
     pub leader: u8,
-    /// Records of epoch 0 that it has appended, and that everybody has, committed, and knows to be committed.
+    /// The number of records from epoch 0. Every ISR member has them, below its high watermark.
     pub records: u8,
-    /// The in-sync replicas, a bit each. A broker that is not among them has not heard of the partition yet.
+    /// The initial ISR, as a bit mask. Other brokers start without the partition's metadata.
     pub isr: u8,
-    /// Whether the high watermarks are written down.
+    /// True if the initial high watermarks are already checkpointed.
     pub checkpointed: bool,
 }
 
-/// How often each kind of thing may happen in a behaviour.
+/// The size of the cluster, and limits on each kind of event on a path. Sets of brokers are bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(clippy::struct_excessive_bools, reason = "each says whether one kind of thing happens at all")]
+#[allow(clippy::struct_excessive_bools, reason = "each flag enables one kind of event")]
 pub struct Bounds {
-    /// Brokers: 1 to 4.
+    /// The number of brokers, from 1 to 4.
     pub brokers: u8,
-    /// `min.insync.replicas`.
+    /// The topic's `min.insync.replicas`.
     pub min_isr: u8,
-    /// Whether eligible leader replicas are kept (KIP-966).
+    /// True if the controller tracks eligible leader replicas (KIP-966).
     pub elr: bool,
-    /// Where a behaviour begins.
+    /// The initial state.
     pub start: Start,
-    /// How many records each broker may append.
+    /// The number of records that each broker may append as the leader, in addition to the initial ones.
     pub writes: [u8; MAX_BROKERS],
-    /// Where a log ends at most: nothing is produced at this offset or above.
+    /// The maximum log end offset.
     pub offsets: u8,
-    /// The last leader epoch: no election after it.
+    /// The leader epoch at which the controller stops starting elections. A broker restart can still cause one.
     pub epochs: u8,
-    /// Elections by preference.
+    /// The maximum number of preferred leader elections.
     pub preferred: u8,
-    /// Elections of whom the operator names, out of the in-sync replicas.
+    /// The maximum number of elections that make an arbitrary ISR member the leader.
     pub chosen: u8,
-    /// Unclean elections.
+    /// The maximum number of unclean elections.
     pub unclean: u8,
-    /// How often the controller takes a broker for dead, and of which ones it may, a bit each.
+    /// The maximum number of times that the controller fences a broker.
     pub fences: u8,
-    /// See `fences`.
+    /// The brokers that the controller may fence.
     pub fenced: u8,
-    /// How often a fenced broker is taken for alive again.
+    /// The maximum number of times that the controller unfences a broker.
     pub unfences: u8,
-    /// Controlled shutdowns.
+    /// The maximum number of controlled shutdowns.
     pub shutdowns: u8,
-    /// How often each broker may go down.
+    /// The maximum number of crashes and clean stops of each broker.
     pub crashes: [u8; MAX_BROKERS],
-    /// Which brokers may stop in an orderly way instead, a bit each.
+    /// The brokers that may stop cleanly instead of crashing.
     pub stops: u8,
-    /// Which brokers may find their `leader-epoch-checkpoint` damaged when they come up, a bit each.
+    /// The brokers that may restart with a damaged `leader-epoch-checkpoint` file.
     pub damages: u8,
-    /// Whether a broker that went down comes up again.
+    /// True if a stopped broker may restart.
     pub restarts: bool,
-    /// Which brokers may lose records by a crash, a bit each, down to the offset `flushed`.
+    /// The brokers that may lose unflushed records in a crash.
     pub lossy: u8,
-    /// See `lossy`.
+    /// The offset below which records are flushed, and so survive every crash.
     pub flushed: u8,
-    /// How often each broker may give up a request.
+    /// The maximum number of request timeouts at each broker.
     pub fails: [u8; MAX_BROKERS],
-    /// How often the lag time passes at a leader.
+    /// The maximum number of times that `replica.lag.time.max.ms` elapses at each leader.
     pub shrinks: u8,
-    /// Whether the wait time of parked fetches runs out.
+    /// True if a delayed fetch may reach its maximum wait time.
     pub expires: bool,
-    /// Whether high watermarks are written down; else only a clean stop does.
+    /// True if a running broker may checkpoint its high watermark. Otherwise, only a clean stop does so.
     pub checkpoints: bool,
-    /// How many records a broker may pass over in one step: 1 is "one by one".
+    /// The maximum number of metadata records that a broker applies in one step.
     pub batch: u8,
-    /// How brokers learn of the controller's records.
+    /// Selects how metadata reaches the brokers.
     pub metadata: Metadata,
-    /// Which brokers append batches of two records, a bit each. The others append single ones.
+    /// The brokers that append batches of two records. The others append batches of one.
     pub pairs: u8,
-    /// Which brokers have a message format before 0.11, a bit each: what they append has no epoch, and they keep none.
+    /// The brokers with a message format before 0.11. Their records have no leader epoch, and they keep no epoch cache.
     pub old_formats: u8,
-    /// Of which brokers the replica moves to another disk, once, a bit each.
+    /// The brokers that may move their replica to another disk, once each.
     pub moves: u8,
-    /// How often the disk of a future replica goes offline.
+    /// The maximum number of times that each future replica's disk goes offline.
     pub outages: u8,
 }
 
 impl Bounds {
-    /// Two brokers, one record, and nothing that happens to them.
+    /// Two brokers and one record, without elections or faults.
     pub const BASE: Self = Self {
         brokers: 2,
         min_isr: 1,
@@ -130,7 +131,7 @@ impl Bounds {
         outages: 0,
     };
 
-    /// Three brokers.
+    /// [`Self::BASE`] with three brokers and a `min.insync.replicas` of 2.
     pub const THREE: Self = Self {
         brokers: 3,
         min_isr: 2,
@@ -138,7 +139,7 @@ impl Bounds {
         ..Self::BASE
     };
 
-    /// The effective `min.insync.replicas` (4.6).
+    /// Returns `min.insync.replicas`, limited to the number of replicas as in Kafka.
     #[must_use]
     pub fn effective_min_isr(&self) -> u32 {
         u32::from(self.min_isr.min(self.brokers))
@@ -154,10 +155,10 @@ pub(crate) const fn led_by(leader: u8, records: u8, isr: u8) -> Start {
     Start { leader, records, isr, checkpointed: false }
 }
 
-/// S1: a follower truncates, and leads next.
+/// Bounds in which a follower truncates and then becomes the leader (scenario S1).
 pub(crate) const LOST_MESSAGE: Bounds =
     Bounds { chosen: 2, fences: 1, epochs: 3, writes: [1, 0, 0, 0], ..Bounds::BASE };
-/// S13: a response arrives after its sender has become the leader again.
+/// Bounds in which a response arrives after its sender has become the leader again (scenario S13).
 pub(crate) const LATE_RESPONSE: Bounds = Bounds {
     start: led_by(2, 0, 0b111),
     preferred: 2,
@@ -168,21 +169,21 @@ pub(crate) const LATE_RESPONSE: Bounds = Bounds {
     ..Bounds::THREE
 };
 
-/// The rules, the slip, and the bounds.
+/// Everything that defines a run: each broker's rules, a mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The rules of each broker.
+    /// The rules of each broker, indexed by broker id.
     pub rules: [Rules; MAX_BROKERS],
-    /// The variant of each broker that does not run the configuration's.
+    /// In a cluster of mixed versions, the variant of each broker that does not run the configuration's variant.
     pub others: [Option<&'static str>; MAX_BROKERS],
-    /// The slip.
+    /// The planted bug, or [`Mutant::None`].
     pub mutant: Mutant,
-    /// The bounds.
+    /// The limits that make the model finite.
     pub bounds: Bounds,
 }
 
 impl Setting {
-    /// The rules of a broker.
+    /// Returns the rules that `broker` follows.
     #[must_use]
     pub fn rules(&self, broker: u8) -> &Rules {
         &self.rules[usize::from(broker)]
@@ -193,13 +194,13 @@ impl Setting {
         Self { rules: std::array::from_fn(|id| self.others[id].map_or(rules, |_| self.rules[id])), ..self }
     }
 
-    /// Whether a broker has a message format without epochs.
+    /// Returns true if `broker` uses a message format without leader epochs.
     #[must_use]
     pub fn is_old_format(&self, broker: u8) -> bool {
         self.bounds.old_formats & bit(broker) != 0
     }
 
-    /// Whether the configuration has this slip.
+    /// Returns true if `mutant` is planted in this configuration.
     #[must_use]
     pub fn has(&self, mutant: Mutant) -> bool {
         self.mutant == mutant

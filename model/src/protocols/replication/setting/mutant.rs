@@ -14,58 +14,58 @@ pub enum Mutant {
     /// No bug.
     #[default]
     None,
-    /// KAFKA-7415: a leader notes its epoch only when it appends.
+    /// A leader caches its epoch on its first append instead of on election (KAFKA-7415).
     EpochNotMarked,
-    /// KAFKA-10706: a truncation that cuts nothing leaves the epochs as they are.
+    /// A truncation that removes no records leaves empty epochs in the cache (KAFKA-10706).
     CacheNotCleaned,
-    /// KAFKA-7164: a follower whose leader stays the same does not begin anew.
+    /// A follower skips truncation if a new epoch has the same leader (KAFKA-7164).
     FollowsNewLeaderOnly,
-    /// KAFKA-7128: a replica joins the in-sync set at the high watermark.
+    /// A replica joins the ISR at the high watermark, even below the leader's epoch start (KAFKA-7128).
     EpochStartIgnored,
-    /// KAFKA-13141: a fetch that diverges counts as the follower's position.
+    /// The leader records the offset of a diverging fetch as the follower's position (KAFKA-13141).
     #[strum(serialize = "diverging-fetch-counted")]
     DivergingCounted,
-    /// KAFKA-14704: the high watermark of a diverging answer is taken.
+    /// A follower takes the high watermark from a diverging fetch response (KAFKA-14704).
     DivergingHighWatermark,
-    /// KIP-497: the high watermark does not wait for a replica that is being added.
+    /// The high watermark does not wait for a replica that is being added to the ISR (KIP-497).
     CommittedIsr,
-    /// KIP-903: broker epochs are compared nowhere.
+    /// Neither the leader nor the controller checks the broker epochs of ISR members (KIP-903).
     BrokerEpochUnchecked,
-    /// KAFKA-13916: a fenced broker may join the in-sync set.
+    /// A fenced broker can join the ISR (KAFKA-13916).
     FencedMayJoin,
-    /// 4.7 row 6: an old proposal is applied.
+    /// The controller accepts an AlterPartition request with an outdated partition epoch.
     PartitionEpochUnchecked,
-    /// KAFKA-15583: the high watermark rises below min.insync.replicas.
+    /// The high watermark advances while the ISR is smaller than min.insync.replicas (KAFKA-15583).
     HighWatermarkBelowMinIsr,
-    /// KIP-966: no eligible leader replicas, the last in-sync replica stays the only one.
+    /// The controller keeps no eligible leader replicas, so only the last ISR member can lead (KIP-966).
     NoElr,
-    /// Redpanda #11864: an epoch in the future is answered with the log's end.
+    /// A lookup of an epoch that is newer than the log returns the log end offset (Redpanda #11864).
     FutureEpochEndsAtLogEnd,
-    /// Redpanda #5435: a broker that does not lead answers where an epoch ends.
+    /// A broker that is not the leader serves OffsetsForLeaderEpoch requests (Redpanda #5435).
     #[strum(serialize = "follower-answers-epoch-end")]
     FollowerAnswers,
-    /// 4.7: a new life registers while the old one leads, and goes on in its epoch.
+    /// A restarted leader registers without being fenced first, and continues in its old leader epoch.
     RegistersUnfenced,
-    /// KAFKA-7152: a member that has everything counts as lagging.
+    /// The leader removes a follower from the ISR although it has every record (KAFKA-7152).
     #[strum(serialize = "equal-end-lags")]
     LagUnseenAtEqualEnd,
-    /// KIP-207: a new leader tells clients a latest offset below what they were told before.
+    /// A new leader reports the latest offset before its high watermark reaches its epoch start (KIP-207).
     LatestAtOnce,
-    /// KAFKA-15510: an empty answer makes the follower forget its last fetched epoch.
+    /// An empty fetch response clears the follower's last fetched epoch (KAFKA-15510).
     LastEpochLost,
-    /// Review of KIP-279: an answer without an epoch means the high watermark.
+    /// A follower truncates to its high watermark if the response has no epoch (review of KIP-279).
     NoEpochToHighWatermark,
-    /// Review of KIP-279: where the follower knows no epoch, the high watermark is meant.
+    /// A follower truncates to its high watermark if it cannot look up the response's epoch (review of KIP-279).
     UnknownEpochToHighWatermark,
-    /// Review of KIP-279: the offset is bounded by the high watermark.
+    /// A follower keeps no records above its high watermark if the response has no epoch (review of KIP-279).
     MinWithHighWatermark,
-    /// Review of KIP-279: a step of the loop is not bounded by the log's end.
+    /// An intermediate truncation offset is not limited to the follower's log end offset (review of KIP-279).
     StepUnbounded,
-    /// Review of KIP-279: the loop ends after its first round.
+    /// A follower stops truncating after one response, even if it lacks that epoch (review of KIP-279).
     OneRound,
-    /// KAFKA-7786: an answer about epochs is used although the leader epoch has changed.
+    /// A follower uses an OffsetsForLeaderEpoch response from an earlier leader epoch (KAFKA-7786).
     AnswerOfAnyEpoch,
-    /// Review of KIP-279: a future replica's high watermark is not bounded by its own log's end.
+    /// A future replica's high watermark can exceed its log end offset (review of KIP-279).
     #[strum(serialize = "future-high-watermark-unbounded")]
     FutureHighUnbounded,
 }
@@ -91,21 +91,19 @@ impl Mutant {
     pub fn unseen(self) -> Option<&'static str> {
         match self {
             Self::FutureEpochEndsAtLogEnd => {
-                Some("a leader that marks its epoch is asked by replicas for none above it; by consumers it is")
+                Some("a leader caches its epoch on election, so only consumers ever request a newer one")
             }
-            Self::FencedMayJoin => Some("a dead replica in the set makes writers wait until the lag time has passed"),
+            Self::FencedMayJoin => Some("a fenced ISR member only delays writes until replica.lag.time.max.ms elapses"),
             Self::FollowerAnswers => {
-                Some("a follower's question carries its leader epoch, in which the broker that it asks does lead")
+                Some("a follower only sends the request to the leader of the epoch that the request carries")
             }
-            Self::LagUnseenAtEqualEnd => {
-                Some("the in-sync set is smaller than need be, which nothing promises against")
-            }
+            Self::LagUnseenAtEqualEnd => Some("the ISR becomes smaller than necessary, which no property forbids"),
             Self::UnknownEpochToHighWatermark => {
-                Some("a follower without an epoch does not ask, and a leader answers with none above what it was asked")
+                Some("a follower without epochs sends no request, and a response never exceeds the requested epoch")
             }
-            Self::StepUnbounded => Some("the follower's own epochs end within its log, since loading trims them"),
+            Self::StepUnbounded => Some("a follower's epochs never end beyond its log, because startup trims them"),
             Self::LastEpochLost => {
-                Some("within an epoch nothing diverges once a fetch was answered, and the next begins from the cache")
+                Some("logs cannot diverge after an epoch's first successful fetch, and a new epoch resets the value")
             }
             _ => None,
         }
@@ -116,90 +114,75 @@ impl Mutant {
 #[allow(clippy::too_many_lines, reason = "it is a table")]
 pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     list.add(Smoke, "lost-message", LOST_MESSAGE)
-        .about("S1: what an answer without an epoch means")
+        .about("a follower truncates by an OffsetsForLeaderEpoch response without an epoch, and then leads (S1)")
         .mutant("kip-320-below-ibp-2.0", Mutant::NoEpochToHighWatermark)
-        .violates(
-            &["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"],
-            "An answer without an epoch is taken for the high watermark",
-        )
+        .violates(&["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"])
         .citing(&["KIP-279"])
         .mutant("kip-320-below-ibp-2.0", Mutant::MinWithHighWatermark)
-        .violates(
-            &["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"],
-            "An answer without an epoch is bounded by the high watermark",
-        )
+        .violates(&["P1b", "P1c", "P1d", "P3'", "P4b", "P4d", "P4e"])
         .citing(&["KIP-279"])
         .under(&["kip-320-below-ibp-2.0"]);
     let bounds = Bounds { chosen: 4, epochs: 4, writes: [2, 2, 0, 0], offsets: 3, ..Bounds::BASE };
     list.add(Full, "several-elections", bounds)
-        .about("S4: one exchange is not enough")
+        .about("after four elections, a follower needs several requests to find the divergence (S4)")
         .mutant("kip-320", Mutant::OneRound)
-        .violates(
-            &["P1a", "P1b", "P1c", "P1d", "P2a", "P2b", "P3", "P4e"],
-            "The search for where the logs part ends after its first answer",
-        )
+        .violates(&["P1a", "P1b", "P1c", "P1d", "P2a", "P2b", "P3", "P4e"])
         .citing(&["KIP-279"])
         .under(&["kip-320", ORACLE]);
     list.add(Smoke, "leader-without-records", Bounds { chosen: 2, epochs: 2, writes: [1, 1, 0, 0], ..Bounds::BASE })
-        .about("S5 (KAFKA-7415): a leader has not written in its epoch")
+        .about("a follower requests an epoch's end from a leader that has written nothing (KAFKA-7415, S5)")
         .mutant("kip-320", Mutant::EpochNotMarked)
-        .violates(&["P1c", "P4b"], "A leader that has not written in its epoch does not know that epoch")
+        .violates(&["P1c", "P4b"])
         .citing(&["KAFKA-7415"])
         .under(&["kip-320", ORACLE]);
     let bounds = Bounds { chosen: 2, epochs: 2, writes: [1, 1, 0, 0], expires: true, ..Bounds::BASE };
     list.add(Smoke, "leader-without-records-on-fetch", bounds)
-        .about("S5 where fetches carry the last epoch: the same refusal again and again")
+        .about("a follower sends its last fetched epoch to a leader that has written nothing (KAFKA-7415, S5)")
         .mutant(ORACLE, Mutant::EpochNotMarked)
         .under(&[ORACLE]);
     let bounds = Bounds { chosen: 2, epochs: 2, writes: [0; 4], start: led_by(0, 1, 0b11), ..Bounds::BASE };
     list.add(Smoke, "empty-epochs", bounds)
-        .about("S6 (KAFKA-10706): both have an empty epoch that the other has not")
+        .about("the leader and the follower each have an empty epoch that the other lacks (KAFKA-10706, S6)")
         .mutant(ORACLE, Mutant::CacheNotCleaned)
-        .violates(
-            &["P7b"],
-            "A truncation that cuts nothing leaves an empty epoch, and the follower asks for it for ever",
-        )
+        .violates(&["P7b"])
         .citing(&["KAFKA-10706"])
         .under(&[ORACLE]);
     let bounds = Bounds { chosen: 1, preferred: 1, epochs: 2, writes: [3, 0, 0, 0], offsets: 2, ..Bounds::THREE };
     list.add(Full, "missed-epoch", bounds)
-        .about("S7 (KAFKA-7164): a follower misses an epoch, and its leader leads again")
+        .about("a follower misses an election, and its previous leader is re-elected (KAFKA-7164, S7)")
         .mutant("kip-320", Mutant::FollowsNewLeaderOnly)
-        .violates(
-            &["P1c", "P2a", "P2b", "P3"],
-            "A follower that misses an epoch goes on with a leader that it followed before",
-        )
+        .violates(&["P1c", "P2a", "P2b", "P3"])
         .citing(&["KAFKA-7164"])
         .under(&["kip-320", ORACLE]);
     let bounds = Bounds { start: led_by(0, 0, 0b011), chosen: 1, epochs: 1, ..Bounds::THREE };
     list.add(Smoke, "joins-at-high-watermark", bounds)
-        .about("S9 (KAFKA-7128): a new leader's high watermark lags")
+        .about("a replica catches up to a new leader's high watermark, which still lags (KAFKA-7128, S9)")
         .mutant(ORACLE, Mutant::EpochStartIgnored)
-        .violates(&["P1c"], "A replica joins the in-sync set at a high watermark that lags")
+        .violates(&["P1c"])
         .citing(&["KAFKA-7128"])
         .under(&[ORACLE]);
     list.add(Smoke, "diverging-fetch", Bounds { chosen: 1, epochs: 1, writes: [1, 1, 0, 0], ..Bounds::BASE })
-        .about("S11 (KAFKA-13141): where a log that diverges ends")
+        .about("a follower fetches from the end of a log that diverges from the leader's (KAFKA-13141, S11)")
         .mutant(ORACLE, Mutant::DivergingCounted)
-        .violates(&["P1c", "P4b"], "The end of a log that diverges counts as the follower's position")
+        .violates(&["P1c", "P4b"])
         .citing(&["KAFKA-13141"])
         .under(&[ORACLE]);
     let bounds = Bounds { fences: 1, fenced: 0b01, epochs: 1, writes: [1, 1, 0, 0], ..Bounds::BASE };
     list.add(Smoke, "diverging-high-watermark", bounds)
-        .about("S12 (KAFKA-14704): the high watermark of a diverging answer")
+        .about("a diverging fetch response carries a high watermark above the divergence (KAFKA-14704, S12)")
         .mutant(ORACLE, Mutant::DivergingHighWatermark)
-        .violates(&["P4e"], "The high watermark of a diverging answer is taken before the truncation")
+        .violates(&["P4e"])
         .citing(&["KAFKA-14704"])
         .under(&[ORACLE]);
     list.add(Full, "late-epoch-end", LATE_RESPONSE)
-        .about("KAFKA-7786: an answer about epochs comes late, when its leader leads again")
+        .about("an OffsetsForLeaderEpoch response arrives after its sender was re-elected (KAFKA-7786)")
         .mutant("kip-320", Mutant::AnswerOfAnyEpoch)
         .under(&["kip-320", ORACLE]);
     let bounds = Bounds { start: led_by(0, 0, 0b01), shrinks: 1, writes: [1, 0, 0, 0], ..Bounds::BASE };
     list.add(Smoke, "maximal-set", bounds)
-        .about("S17 (KIP-497): the controller has added a replica, and the leader does not know yet")
+        .about("the controller has added a replica to the ISR, but its response is delayed (KIP-497, S17)")
         .mutant(ORACLE, Mutant::CommittedIsr)
-        .violates(&["P1c", "P4b"], "The high watermark does not wait for a replica that is being added")
+        .violates(&["P1c", "P4b"])
         .citing(&["KIP-497"])
         .under(&[ORACLE]);
     let bounds = Bounds {
@@ -212,9 +195,9 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         ..Bounds::BASE
     };
     list.add(Smoke, "wiped-replica", bounds)
-        .about("S18 (KIP-903): a proposal arrives after the replica that it adds has lost its disk")
+        .about("a request to add a replica to the ISR arrives after that replica lost its log (KIP-903, S18)")
         .mutant(ORACLE, Mutant::BrokerEpochUnchecked)
-        .violates(&["P1c"], "A proposal arrives after the replica that it adds has lost its disk")
+        .violates(&["P1c"])
         .citing(&["KIP-903"])
         .under(&[ORACLE]);
     let bounds = Bounds {
@@ -231,14 +214,14 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         ..Bounds::BASE
     };
     list.add(Smoke, "last-replica-standing", bounds)
-        .about("S19 (KIP-966): the last in-sync replica loses power")
+        .about("the last in-sync replica loses power and its unflushed records (KIP-966, S19)")
         .mutant(ORACLE, Mutant::NoElr)
         .mutant(ORACLE, Mutant::HighWatermarkBelowMinIsr)
-        .violates(&["P1b", "P1c", "P4d"], "The high watermark rises below min.insync.replicas")
+        .violates(&["P1b", "P1c", "P4d"])
         .citing(&["KIP-966", "KAFKA-15583"])
         .under(&[ORACLE]);
     list.add(Smoke, "visible-end", Bounds { chosen: 1, epochs: 1, writes: [1, 0, 0, 0], ..Bounds::BASE })
-        .about("KIP-207: a new leader's high watermark lags, and a client asks for the latest offset")
+        .about("a client requests the latest offset while a new leader's high watermark lags (KIP-207)")
         .mutant(ORACLE, Mutant::LatestAtOnce)
         .under(&[ORACLE]);
     let bounds = Bounds {
@@ -251,20 +234,20 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         ..Bounds::BASE
     };
     list.add(Smoke, "goes-on-in-its-epoch", bounds)
-        .about("4.7: a leader that lost records comes back in the epoch that it led")
+        .about("a leader loses records in a crash and restarts before the controller has fenced it")
         .mutant(ORACLE, Mutant::RegistersUnfenced)
         .under(&[ORACLE]);
     let bounds =
         Bounds { fences: 1, fenced: 0b010, unfences: 1, epochs: 0, writes: [2, 0, 0, 0], shrinks: 1, ..Bounds::THREE };
     list.add(Full, "old-proposal", bounds)
-        .about("4.7 row 6: a proposal arrives after the set has changed")
+        .about("an AlterPartition request arrives after the controller has changed the ISR")
         .mutant(ORACLE, Mutant::PartitionEpochUnchecked)
         .under(&[ORACLE]);
     let bounds = Bounds { start: Start { records: 2, ..Bounds::BASE.start }, moves: 0b01, ..Bounds::BASE };
     list.add(Smoke, "takes-over", bounds)
-        .about("2.10: a move of the leader's replica, to its end")
+        .about("the leader moves its replica to another disk, and the future replica replaces it")
         .mutant(ORACLE, Mutant::FutureHighUnbounded)
-        .violates(&["P4a"], "A future replica takes the current one's high watermark")
+        .violates(&["P4a"])
         .citing(&["PR #4882", "ReplicaAlterLogDirsThread"])
         .under(&[ORACLE]);
 }

@@ -4,120 +4,120 @@
 
 use fencepost_fixtures::{Protocol, variants};
 
-/// How a follower finds where its log parts from the leader's.
+/// The method by which a follower finds where its log diverges from the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Truncation {
-    /// It does not: it cuts at its high watermark (2.3).
+    /// The follower compares nothing and truncates to its high watermark, as before KIP-101.
     HighWatermark,
-    /// It asks where its latest epoch ends, once, and gets an offset (KIP-101, 2.4).
+    /// The follower requests the end of its latest epoch once, and receives only an offset (KIP-101).
     AsksOnce,
-    /// It asks until the answer is an epoch that it knows (KIP-279, 2.5).
+    /// The follower repeats that request until the response has an epoch that is in its own log (KIP-279).
     AsksOn,
-    /// Its fetches carry the epoch of its last record, and the leader compares (KIP-595, 2.6).
+    /// Each fetch carries the last fetched epoch, and the leader reports any divergence (KIP-595).
     OnFetch,
 }
 
-/// What a fetch tells the leader of the epoch that it is meant for (3.1).
+/// The epoch that a fetch carries so that the leader can detect a stale follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fence {
-    /// Nothing.
+    /// The fetch carries no epoch for this purpose.
     None,
-    /// The epoch of the last record, which the leader looks up in its log: KIP-320's first try.
+    /// The epoch of the follower's last record, which the leader looks up in its log (the first draft of KIP-320).
     Expected,
-    /// The leader epoch that the follower is in (KIP-320).
+    /// The follower's current leader epoch (KIP-320).
     Current,
 }
 
-/// What a reply must have in common with the follower's entry, to be taken (2.6).
+/// The fields of a fetch request that must still match the fetcher's state for the response to be accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyMatch {
-    /// The fetch offset (before KAFKA-18991).
+    /// Only the fetch offset, as before KAFKA-18991.
     Offset,
-    /// The fetch offset and the leader epoch.
+    /// Both the fetch offset and the current leader epoch.
     OffsetAndEpoch,
 }
 
-/// What a leader that is elected again keeps of what it knew of the followers (4.2).
+/// The handling of stored follower positions when a leader is re-elected without becoming a follower in between.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RemoteState {
-    /// Everything.
+    /// The leader keeps the positions, as in Kafka 4.4.
     Kept,
-    /// Everything, if the epoch is exactly the old one + 1; else nothing.
+    /// The leader keeps the positions only if the leader epoch increased by exactly one.
     KeptIfNext,
-    /// Nothing.
+    /// The leader always resets the positions.
     Forgotten,
 }
 
-/// What a leader makes of a record whose partition epoch it has from the controller's answer already (4.2).
+/// The handling of a metadata record whose partition epoch the leader already has from an `AlterPartition` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KnownRecord {
-    /// It takes it as any other, and forgets the proposal that it has made since.
+    /// The leader applies the record as usual, which discards any ISR change that it has proposed since.
     DropsProposal,
-    /// It says nothing new: the proposal stays.
+    /// The leader keeps its pending ISR change, because the record contains nothing new.
     KeepsProposal,
 }
 
-/// How a future replica truncates (2.10).
+/// The method by which a future replica truncates (`docs/replication.md` 2.10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FutureReplica {
-    /// By asking the current replica until both know the epoch, as any follower.
+    /// It looks up epochs in the current replica until both have the same one, like a follower under KIP-279.
     Asks,
-    /// To where the current replica truncated, and not otherwise.
+    /// It truncates only when the current replica does, to the same offset.
     Marked,
-    /// By asking once, for an offset without its epoch.
+    /// It looks up its latest epoch once, and uses only the end offset.
     AsksOnce,
 }
 
-/// Where a follower fetches on after a cut inside a batch (2.8).
+/// The offset from which a follower fetches after truncating inside a batch (`docs/replication.md` 2.8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BatchCut {
-    /// At the offset to which it was told to truncate.
+    /// The truncation offset, as in Kafka.
     Target,
-    /// At the base of the batch that was cut.
+    /// The base offset of the removed batch.
     Base,
 }
 
-/// The rules of one broker.
+/// The protocol rules that one broker follows. They differ between variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(clippy::struct_excessive_bools, reason = "each says whether there is one rule")]
+#[allow(clippy::struct_excessive_bools, reason = "each flag enables one rule")]
 pub struct Rules {
-    /// How a follower truncates.
+    /// The method by which a follower finds the offset to truncate to.
     pub truncation: Truncation,
-    /// Whether a leader notes its epoch when it is elected, not only when it appends (KAFKA-7415).
+    /// True if a leader caches its epoch on election instead of on its first append (KAFKA-7415).
     pub marks: bool,
-    /// What a fetch tells of its epoch.
+    /// The epoch that a fetch carries for fencing.
     pub fence: Fence,
-    /// Whether `OffsetsForLeaderEpoch` carries the follower's leader epoch.
+    /// True if `OffsetsForLeaderEpoch` requests carry the current leader epoch.
     pub asks_fenced: bool,
-    /// Whether `OffsetsForLeaderEpoch` is sent in version 0, whose answer has no epoch.
+    /// True if the broker sends `OffsetsForLeaderEpoch` v0, whose response has no epoch.
     pub asks_v0: bool,
-    /// Which replies are taken.
+    /// The condition for accepting a fetch response.
     pub reply: ReplyMatch,
-    /// What a leader that is elected again keeps.
+    /// The handling of follower positions when a leader is re-elected.
     pub remote: RemoteState,
-    /// Whether a follower appends nothing from an epoch above its own (KAFKA-18723).
+    /// True if a follower skips fetched batches from an epoch above its current leader epoch (KAFKA-18723).
     pub cuts_newer: bool,
-    /// What a record does that is known already.
+    /// The handling of metadata that the leader already has.
     pub known_record: KnownRecord,
-    /// How a future replica truncates.
+    /// The method by which a future replica truncates.
     pub future: FutureReplica,
-    /// Where a follower fetches on after a cut inside a batch.
+    /// The fetch offset after a truncation inside a batch.
     pub batch_cut: BatchCut,
 }
 
 impl Rules {
-    /// Whether a fetch carries the epoch of the last record, for the leader to compare.
+    /// Returns true if fetches carry the last fetched epoch, so that the leader can detect divergence.
     #[must_use]
     pub fn compares(&self) -> bool {
         self.truncation == Truncation::OnFetch || self.fence == Fence::Expected
     }
 }
 
-/// The name of the oracle.
+/// The name of the fixed variant.
 pub const ORACLE: &str = "proposal-kept";
-/// The name of the repair of S14 alone.
+/// The name of the variant that fixes only the finding `lost-ack` (scenario S14).
 pub const RENEWED: &str = "remote-state-renewed";
-/// The name of what Kafka 4.4 does.
+/// The name of the variant that behaves like Kafka 4.4.
 pub const KAFKA: &str = "kafka-4.4";
 
 /// The rules of a variant, derived from the table of variants.

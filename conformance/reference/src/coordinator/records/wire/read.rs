@@ -1,14 +1,14 @@
-//! Reading Kafka's primitive types from bytes that nobody vouches for.
+//! Reads Kafka's primitive types from untrusted bytes.
 
 use crate::coordinator::records::{Fault, Part, RecordError, Uuid};
 
-/// What is left of the key or the value of a record.
+/// A cursor over a record's key or value.
 ///
-/// Every method takes the name of the field that it reads, for the error.
+/// Each method takes the field's name for use in errors.
 #[derive(Debug)]
 pub(in crate::coordinator::records) struct Reader<'a> {
     part: Part,
-    /// All bytes up to the end of what may be read now: of the part, or of a tagged field.
+    /// The input, up to the end of the key or value. While a tagged field is being read, it ends with that field.
     bytes: &'a [u8],
     at: usize,
 }
@@ -80,7 +80,7 @@ impl<'a> Reader<'a> {
         self.malformed(field, Fault::VarintTooLong)
     }
 
-    /// A string with a length of two bytes.
+    /// Reads a string with a two-byte length.
     pub(in crate::coordinator::records) fn string(&mut self, field: &'static str) -> Result<String> {
         let string = self.nullable_string(field)?;
         self.not_null(field, string)
@@ -144,13 +144,13 @@ impl<'a> Reader<'a> {
         field: &'static str,
         mut element: impl FnMut(&mut Self) -> Result<T>,
     ) -> Result<Option<Vec<T>>> {
-        // The count reserves no memory: each element is paid for with the bytes that it is read from.
+        // Nothing is reserved up front, so a corrupt count cannot cause a large allocation.
         self.compact_length(field)?.map(|count| (0..count).map(|_| element(self)).collect()).transpose()
     }
 
-    /// A structure that may be null, as it stands in a tagged field: 0 for null, or 1 and its fields.
+    /// Reads a nullable structure in a tagged field: 0 for null, or 1 followed by the fields.
     ///
-    /// Kafka takes any positive number for 1, and a negative one for 0; it writes none of them.
+    /// Kafka also reads any positive prefix as 1 and any negative one as 0, but never writes those.
     pub(in crate::coordinator::records) fn nullable_struct<T>(
         &mut self,
         field: &'static str,
@@ -163,8 +163,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The tagged fields at the end of a flexible structure. `known` reads the field with the given tag, or reads
-    /// nothing and says `false` when there is none: then its bytes are skipped.
+    /// Reads the tagged fields at the end of a flexible structure. `known` either reads the field with the given tag
+    /// and returns `true`, or returns `false` to have it skipped.
     pub(in crate::coordinator::records) fn tagged_fields(
         &mut self,
         mut known: impl FnMut(&mut Self, u32) -> Result<bool>,
@@ -192,12 +192,12 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// The tagged fields at the end of a flexible structure whose schema has none.
+    /// Skips the tagged fields of a structure whose schema defines none.
     pub(in crate::coordinator::records) fn skip_tagged_fields(&mut self) -> Result<()> {
         self.tagged_fields(|_, _| Ok(false))
     }
 
-    /// Everything must have been read.
+    /// Fails if any input remains.
     pub(in crate::coordinator::records) fn end(&self, field: &'static str) -> Result<()> {
         match self.left() {
             0 => Ok(()),
@@ -223,7 +223,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// No element and no tagged field is shorter than a byte, so no length is greater than what is left.
+    /// Rejects a length above the number of remaining bytes. Every element takes at least one byte.
     fn possible_length(&self, field: &'static str, length: u32) -> Result<usize> {
         match usize::try_from(length) {
             Ok(possible) if possible <= self.left() => Ok(possible),

@@ -1,9 +1,9 @@
-//! Writing Kafka's primitive types.
+//! Writes Kafka's primitive types.
 
 use super::LONGEST_STRING;
 use crate::coordinator::records::{RecordError, Uuid};
 
-/// The bytes of a key or a value, as they grow.
+/// A buffer for one encoded key or value.
 #[derive(Debug, Default)]
 pub(in crate::coordinator::records) struct Writer {
     bytes: Vec<u8>,
@@ -12,7 +12,7 @@ pub(in crate::coordinator::records) struct Writer {
 type Result<T> = std::result::Result<T, RecordError>;
 
 impl Writer {
-    /// Starts with the number that says what follows: the kind of record, or the version of the value.
+    /// Creates a buffer that starts with a key's record type or a value's schema version.
     pub(in crate::coordinator::records) fn starting_with(number: i16) -> Self {
         Self { bytes: number.to_be_bytes().to_vec() }
     }
@@ -49,7 +49,7 @@ impl Writer {
         }
     }
 
-    /// A string with a length of two bytes.
+    /// Writes a string with a two-byte length.
     pub(in crate::coordinator::records) fn string(&mut self, field: &'static str, value: &str) -> Result<()> {
         let length = value.len();
         let written = i16::try_from(length).map_err(|_| too_long(field, length, LONGEST_STRING))?;
@@ -120,13 +120,13 @@ impl Writer {
         }
     }
 
-    /// The end of a flexible structure that has no tagged field to write.
+    /// Ends a flexible structure without tagged fields.
     pub(in crate::coordinator::records) fn no_tagged_fields(&mut self) {
         self.unsigned_varint(0);
     }
 
-    /// The end of a flexible structure with the tagged field 0 (no schema here has another), or without it where
-    /// `value` is `None`: where the field has its default.
+    /// Ends a flexible structure with tagged field 0, which is the only tag in these schemas. Pass `None` to omit a
+    /// field that has its default value.
     pub(in crate::coordinator::records) fn tagged_field_0<T>(
         &mut self,
         field: &'static str,
@@ -146,7 +146,7 @@ impl Writer {
         Ok(())
     }
 
-    /// A structure that may be null, as it stands in a tagged field: 0 for null, or 1 and its fields.
+    /// Writes a nullable structure in a tagged field: 0 for null, or 1 followed by the fields.
     pub(in crate::coordinator::records) fn nullable_struct<T>(
         &mut self,
         value: Option<T>,
@@ -170,7 +170,7 @@ impl Writer {
     }
 }
 
-/// Kafka counts in signed 32 bits.
+/// Checks that `length + 1` fits an `i32`, as Kafka requires.
 fn countable(field: &'static str, length: usize) -> Result<u32> {
     const LIMIT: u32 = i32::MAX as u32;
     match u32::try_from(length) {

@@ -1,6 +1,6 @@
-//! The value of `ConsumerGroupCurrentMemberAssignment`, loaded and written by the reference.
+//! Runs the function traces that load or write coordinator records, such as `ConsumerGroupCurrentMemberAssignment`.
 //!
-//! A value is loaded as a coordinator loads it: from a log that holds its record and nothing else.
+//! A single value goes through the coordinator's normal loading, as a log with one record.
 
 use std::collections::BTreeMap;
 
@@ -19,15 +19,15 @@ use super::{current, name_of, topic_of};
 use crate::protocols::hex;
 use crate::targets::{Decision, Fault};
 
-/// The member to whom the value belongs. Its name is in the key, which a trace does not give.
+/// The member id for the record's key. A trace gives only the value.
 const MEMBER: &str = "a";
 
 fn key() -> MemberKey {
     MemberKey { group_id: GROUP.to_owned(), member_id: MEMBER.to_owned() }
 }
 
-/// Loads a value, given in hexadecimal. A value that can't be loaded is an error of the trace's kind: bytes that Kafka
-/// would refuse too, which it calls an unknown server error.
+/// Loads a hex-encoded assignment value. Invalid bytes give `UNKNOWN_SERVER_ERROR`, as in Kafka, and are not a failure
+/// of the target.
 pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
     let refused = Decision::Error("UNKNOWN_SERVER_ERROR".to_owned());
     let loaded = hex::decode(value).ok().and_then(|value| {
@@ -41,7 +41,7 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
         return refused;
     };
     let with_epochs = |held: &BTreeMap<reference::TopicPartition, Option<reference::Epoch>>| {
-        // Rules without assignment epochs go by the member epoch (docs/fencing.md 3.7).
+        // A variant without assignment epochs uses the member epoch instead (docs/fencing.md 3.7).
         let each = held.iter().map(|(partition, epoch)| {
             (name_of(*partition), Epoch(epoch.map_or(member.member_epoch.0.max(0), |epoch| epoch.0)))
         });
@@ -57,7 +57,8 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
     }))
 }
 
-/// Loads a log. One that can't be read is the trace's error, as above; one that the coordinator can't load is the answer.
+/// Loads a log and returns the coordinator's state. A log that cannot be decoded or loaded gives
+/// `UNKNOWN_SERVER_ERROR`.
 pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing> {
     let decode = |LogRecord { key, value }: &LogRecord| {
         let value = match value {
@@ -82,7 +83,7 @@ pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing
     Decision::Outcome(Outcome::State(System::loaded(coordinator, topics).state()))
 }
 
-/// Writes a member's value, in hexadecimal.
+/// Returns the hex-encoded value of a member's assignment record.
 pub(super) fn write(rules: &Rules, member: &GivenMember) -> Result<Decision<Fencing>, Fault> {
     let assignment = current(member);
     let value = ConsumerGroupCurrentMemberAssignmentValue {

@@ -1,6 +1,6 @@
-//! The reference's pure decisions, as function traces call them.
+//! Runs fencing function traces: each one calls a single decision of the reference's coordinator.
 //!
-//! The topic id of partition `t-n` is 15 zero bytes and the first byte of the topic's name, as the vocabulary says.
+//! In these traces, a topic's id is 15 zero bytes followed by the first byte of its name.
 
 mod bytes;
 
@@ -17,10 +17,10 @@ use fencepost_reference::coordinator::{ErrorCode, Rules, TxnErrors};
 use super::answers::phase;
 use crate::targets::{Decision, Fault};
 
-/// The version from which on a transactional commit is told that its epoch is stale (KIP-1319).
+/// The first `TxnOffsetCommit` version that can return `STALE_MEMBER_EPOCH` (KIP-1319).
 const TXN_COMMIT_STALE: i16 = 6;
 
-/// Asks the reference for one decision.
+/// Evaluates `call` with the reference's coordinator.
 pub(super) fn decide(rules: &Rules, given: &Given, call: &Call) -> Result<Decision<Fencing>, Fault> {
     let decided = match call {
         Call::EpochCheck { member, epoch, owned } => {
@@ -115,10 +115,10 @@ fn find<'a>(given: &'a Given, name: &MemberName) -> Result<&'a GivenMember, Faul
     given
         .members
         .get(name)
-        .ok_or_else(|| Fault::broken(format!("the trace calls for a member `{name}` that it does not give")))
+        .ok_or_else(|| Fault::broken(format!("the call names the member `{name}`, which is missing from `given`")))
 }
 
-/// Whether the member itself owns the partition, as everybody else sees it.
+/// True if the partition is assigned to the member or is pending revocation from it.
 fn held(member: &GivenMember, partition: reference::TopicPartition) -> bool {
     member.assigned.keys().chain(member.pending_revocation.keys()).any(|own| of_topic(own) == partition)
 }
@@ -155,7 +155,7 @@ fn current(member: &GivenMember) -> CurrentAssignment {
     }
 }
 
-/// The member afterwards; what no decision changes is as before.
+/// Converts the member's new assignment. `classic` is copied from `before`, because no decision changes it.
 fn given_member(after: &CurrentAssignment, before: &GivenMember) -> GivenMember {
     let with_epochs = |held: &BTreeMap<reference::TopicPartition, reference::Epoch>| {
         held.iter().map(|(partition, epoch)| (name_of(*partition), Epoch(epoch.0))).collect()
@@ -170,7 +170,7 @@ fn given_member(after: &CurrentAssignment, before: &GivenMember) -> GivenMember 
     }
 }
 
-/// The partition whose topic id this is. Function traces name topics by one letter, which is all that the id keeps.
+/// Recovers a partition's name from its topic id. The id keeps only one letter, so these traces use one-letter topics.
 fn name_of(partition: reference::TopicPartition) -> TopicPartition {
     TopicPartition::new(&topic_of(partition.topic_id), u16::try_from(partition.partition).unwrap_or(u16::MAX))
 }

@@ -1,9 +1,9 @@
-//! The shortest path to each row of the tables.
+//! The coverage goals. Each exports the shortest path to a label.
 
 use crate::protocols::compaction::labels::Label;
 use crate::protocols::goal_list::Coverage;
 
-/// Which rows are looked for in which bounds of which variant.
+/// Each configuration with the labels to search for in it.
 pub(super) const COVERAGE: &Coverage<Label> = &[
     (
         "delete-horizon-repaired/abort-protocol-1",
@@ -116,15 +116,15 @@ pub(super) const COVERAGE: &Coverage<Label> = &[
     ("delete-horizon-repaired/aborted-data-and-reader", &[Label::ReadAborted]),
 ];
 
-/// Why no generated trace has a label, or names an error, where that is meant.
+/// Returns the reason why no generated trace reaches `label`, if that is intended.
 #[must_use]
 pub fn unreached(label: &str) -> Option<&'static str> {
     match label.parse() {
         Ok(Label::CheckpointBelowStart) => {
-            Some("the bounds that delete a segment are too small to clean another first; see fixtures/written")
+            Some("the bounds that delete a segment are too small to clean another one first; see fixtures/written")
         }
         Ok(Label::ChosenOverdue | Label::DirtierFirst) => {
-            Some("the model weighs batches and a trace weighs bytes; a trace has one log")
+            Some("the model's dirty ratio counts batches instead of bytes, and a trace has only one log")
         }
         _ => None,
     }

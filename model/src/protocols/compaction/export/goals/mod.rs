@@ -1,7 +1,7 @@
-//! What is exported: each expected violation, and each row of the tables that the model can reach.
+//! The export goals: each expected violation, and each label that the model can reach.
 //!
-//! Of the rows of the matrix that show the same violation of the same rules, the smallest has the goal. Mutants and
-//! coverage have lists of their own, `mutants` and `coverage`.
+//! If several configurations show the same violation under the same variant, only the smallest has a goal. The goals
+//! for mutants and labels are in `mutants` and `coverage`.
 
 mod coverage;
 mod mutants;
@@ -12,7 +12,7 @@ use crate::protocols::goal_list::GoalList;
 /// A violation: configuration, property, id, and the sources to cite.
 type Violation = (&'static str, &'static str, &'static str, &'static [&'static str]);
 
-/// The findings under Kafka's shipped rules.
+/// The violations in released versions of Kafka.
 const FINDINGS: &[Violation] = &[
     (
         "kafka-4.4/stale-abort-entry",
@@ -95,7 +95,7 @@ const FINDINGS: &[Violation] = &[
     ("kafka-3.9/lagging-high-watermark", "S17", "end-of-the-log-is-lost", &["KAFKA-17076"]),
 ];
 
-/// The rule before KIP-534, and the designs that it rejected.
+/// The violations of the rule before KIP-534 and of the designs that it rejected.
 const DESIGNS: &[Violation] = &[
     ("segment-mtime/rounds-recur-merged", "L2", "kafka-8522-tombstone-never-goes", &["KAFKA-8522", "KIP-534"]),
     ("segment-mtime/markers-merged", "L4", "kafka-8522-marker-never-goes", &["KAFKA-8522", "KIP-534"]),
@@ -121,7 +121,7 @@ const DESIGNS: &[Violation] = &[
     ("record-header/markers-merged", "L4", "record-header-marker-never-goes", &["KIP-534"]),
 ];
 
-/// What a repair alone leaves.
+/// The violations that remain after one or more of our fixes.
 const REPAIRS: &[Violation] = &[
     ("repaired-n1/long-round", "S3'", "mapped-part-alone-is-stamped-and-a-round-is-long", &["KIP-534"]),
     ("repaired-n2/stale-abort-entry", "S6", "stale-entries-repaired-and-stamped-early", &["KIP-534"]),
@@ -129,10 +129,10 @@ const REPAIRS: &[Violation] = &[
     ("delete-horizon-repaired/another-replica", "L2", "another-replica-waits-for-a-follower", &["KIP-534"]),
 ];
 
-/// The violations that the oracle has as well, and one whose replicas have clocks that differ under the oracle.
+/// Traces without a twin. The fixed variant has the first violation too, and its replicas' clocks differ in the second.
 const SHARED: &[&str] = &["nothing-goes-from-an-idle-log", "checkpoint-list-another-replica-begins-anew"];
 
-/// The goals of the exporter.
+/// Returns all export goals of the compaction model.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("compaction");

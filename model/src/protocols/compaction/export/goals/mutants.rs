@@ -1,6 +1,6 @@
 //! A goal for each violation in [`scenarios`].
 //!
-//! Left out: `markers-by-key`, since a trace's keys are words and a marker's key is none.
+//! `markers-by-key` has none: it needs a record key with the bytes of a marker's key, and keys in traces are words.
 
 use crate::engine::protocol::Aim;
 use crate::protocols::compaction::configurations::ORACLE;
@@ -8,12 +8,11 @@ use crate::protocols::compaction::mutant::{Mutant, scenarios};
 use crate::protocols::goal_list::GoalList;
 use crate::protocols::scenario::{Scenarios, Violation};
 
-/// What the oracle does as well, or what no trace can show.
+/// Violations without a twin, because the fixed variant violates the same property.
 const ALIKE: &[(Mutant, &str)] = &[(Mutant::StaysAtHorizon, "L6")];
 
 pub(super) fn goals(list: &mut GoalList) {
-    for Violation { mutant, configuration, properties, sources, .. } in Scenarios::of(ORACLE, &[scenarios]).violations()
-    {
+    for Violation { mutant, configuration, properties, sources } in Scenarios::of(ORACLE, &[scenarios]).violations() {
         for &property in properties {
             let id = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
             let twin = (!ALIKE.contains(&(mutant, property))).then_some("/repaired");

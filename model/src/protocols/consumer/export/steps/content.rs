@@ -99,7 +99,7 @@ impl Rendering<'_> {
                     answer.map(|(offset, epoch)| OffsetReply { offset: i64::from(offset), epoch: i32::from(epoch) });
                 Content::ListOffsetsReply(reply.map_err(KafkaError::from))
             }
-            Msg::Metadata(_) => return Err("metadata are messages only for a comparison".to_owned()),
+            Msg::Metadata(_) => return Err("a trace cannot contain metadata as a message".to_owned()),
         };
         let to = if content.is_reply() { parsed(PLACE) } else { name(text::place(msg)) };
         Ok(Message { to, content })

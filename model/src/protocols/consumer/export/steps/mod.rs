@@ -1,8 +1,9 @@
-//! A behaviour of the model as the steps of a trace: each action is taken once, and what comes of it is written down.
+//! Turns a path of the model into the steps of a trace, by taking each action and recording its results.
 //!
-//! The messages get names where they are sent: `f1` a fetch or its answer, `v1` a question where an epoch ends, `l1` for an
-//! offset. A record is called after its epoch and its offset, since these name it. A call of the application is a step of its
-//! own, and so is the poll that follows. An answer that comes over a connection which is no more is never delivered.
+//! A message gets its name when it is sent: `f1` for `Fetch`, `v1` for `OffsetsForLeaderEpoch` and `l1` for
+//! `ListOffsets`, each for requests and responses alike. A record is named after its epoch and offset, which identify
+//! it. An application's call and the `poll` after it become separate steps. A response on a closed connection is never
+//! delivered.
 
 mod content;
 mod operation;
@@ -29,29 +30,29 @@ use crate::protocols::rendering::{MessageNames, bare_step, parsed};
 
 const NOTHING: NoFields = NoFields {};
 
-/// One choice of a behaviour, whatever the rules make of it: messages by name.
+/// An action in a form that can be repeated under another variant: it identifies a message by name, not by content.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Choice {
-    /// Something happens of its own accord.
+    /// The actor with this index fires this timer.
     Timer(u8, Timer),
-    /// The message of this name arrives there.
+    /// The message with this name is delivered to the actor with this index.
     Deliver(MessageName, u8),
 }
 
-/// A behaviour in the making.
+/// A trace under construction.
 pub struct Rendering<'a> {
     world: &'a World<Consumer>,
     state: WorldState<Consumer>,
     messages: MessageNames<Msg>,
     requests: BTreeMap<(u8, bool), MessageName>,
-    /// The choices so far.
+    /// The actions taken so far.
     pub choices: Vec<Choice>,
-    /// The steps so far.
+    /// The trace steps produced so far.
     pub steps: Vec<Step<Vocabulary>>,
 }
 
 impl<'a> Rendering<'a> {
-    /// Nothing has happened yet.
+    /// Starts at the initial state of `world`, with no steps.
     pub fn new(world: &'a World<Consumer>) -> Result<Self, String> {
         let state = world.init_states().into_iter().next().ok_or("the model has no initial state")?;
         Ok(Self {
@@ -76,7 +77,7 @@ impl<'a> Rendering<'a> {
         &self.state.actors.client
     }
 
-    /// What the empty cluster is made of, and the consumer.
+    /// Returns the trace's `configure` section: the brokers and the consumer's settings.
     pub fn configure(&self) -> Result<Configure, String> {
         let bounds = &self.world.protocol.setting.bounds;
         let preferred = (bounds.preferred != NOBODY).then(|| name(bounds.preferred));
@@ -94,7 +95,7 @@ impl<'a> Rendering<'a> {
         })
     }
 
-    /// How the cluster and the consumer come to where the behaviour begins.
+    /// Returns the trace's `setup` section, which brings an empty cluster and the consumer to the initial state.
     pub fn setup(&mut self) -> Result<Vec<Setup>, String> {
         let start = self.world.protocol.setting.bounds.start;
         let at = |place: &str, operation| Setup::Do { at: vec![parsed(place)], operation };
@@ -127,7 +128,7 @@ impl<'a> Rendering<'a> {
         Ok(setup)
     }
 
-    /// What is seen of all places.
+    /// Returns the observable state of every broker and of the consumer.
     pub fn observe(&self) -> Result<State, String> {
         let mut state = State { consumer: Some(self.consumer()), ..State::default() };
         for id in 0..self.brokers() {
@@ -136,7 +137,7 @@ impl<'a> Rendering<'a> {
         Ok(state)
     }
 
-    /// The action that a choice is now, if it can be made.
+    /// Returns the action for `choice` in the current state, or `None` if it is not enabled.
     #[must_use]
     pub fn action(&self, choice: &Choice) -> Option<ActionOf<Consumer>> {
         let action = match choice {
@@ -148,7 +149,7 @@ impl<'a> Rendering<'a> {
         enabled.contains(&action).then_some(action)
     }
 
-    /// Takes a step.
+    /// Takes an action, and appends the trace steps for it.
     pub fn take(&mut self, action: &ActionOf<Consumer>) -> Result<(), String> {
         let before = self.state.clone();
         let done = self.world.protocol.done(&before, action).ok_or("the step has no actor")?;

@@ -22,7 +22,7 @@ impl Rendering<'_> {
             Timer::Elect(id) | Timer::Lead(id) => {
                 let broker = *self.broker(id);
                 if broker == *before.actors.cluster.broker(id) {
-                    // It has not heard of its election.
+                    // The broker has not yet learned of its election, so the trace needs no step.
                     return Ok(());
                 }
                 let lead = Lead { leader_epoch: i32::from(broker.leader_epoch), alone: broker.alone };
@@ -58,7 +58,7 @@ impl Rendering<'_> {
                 }
                 self.broker_step(id, Operation::Lead(Lead { leader_epoch: 0, alone: true }));
             }
-            _ => return Err("metadata are messages only for a comparison".to_owned()),
+            _ => return Err("a trace cannot contain metadata as a message".to_owned()),
         }
         Ok(())
     }
@@ -83,7 +83,7 @@ impl Rendering<'_> {
             Timer::Fail(broker) => {
                 let fetching = before.actors.client.fetching >> broker & 1 == 1;
                 let request = self.requests.get(&(broker, fetching)).cloned();
-                let request = request.ok_or("a request that fails was not sent")?;
+                let request = request.ok_or("the failed request was never sent")?;
                 self.polled(Operation::Fail(request), effect)
             }
             Timer::Seek(target) => {
@@ -98,7 +98,8 @@ impl Rendering<'_> {
             }
             Timer::Commit => {
                 let (offset, epoch, _) = self.client().committed;
-                // The application of a row that commits the offset alone keeps the rest from its coordinator.
+                // If the application commits the offset without its epoch, the client's own commit would differ. The
+                // trace then has no commit step.
                 let said = place(offset, before.actors.client.position.epoch);
                 if known(epoch) != said.epoch {
                     return Ok(());
@@ -116,11 +117,11 @@ impl Rendering<'_> {
                 self.steps.push(bare_step(Some(parsed(PLACE)), Operation::Assign(assign)));
                 self.polled(Operation::Poll(NOTHING), effect)
             }
-            _ => Err("this happens at brokers".to_owned()),
+            _ => Err("this action is not the consumer's".to_owned()),
         }
     }
 
-    /// A step in which the application polls.
+    /// Appends a step that includes a `poll`, and expects its records, exception and requests.
     pub(super) fn polled(&mut self, operation: Operation, effect: &Effect) -> Result<(), String> {
         let mut answer = Answer::default();
         if !effect.records.is_empty() {
@@ -146,7 +147,7 @@ impl Rendering<'_> {
     }
 }
 
-/// What the application does that seeks.
+/// Returns the trace operation for a seek to `target`.
 fn sought(setting: &Setting, before: &Client, target: Target) -> Operation {
     let parts = match before.thrown {
         Some(Thrown::Truncation(_, _, at)) => at,

@@ -1,8 +1,8 @@
-//! What is exported: each expected violation, and each row of the tables that the model can reach.
+//! The goals to export as traces: every expected violation, and the coverage labels that the model can reach.
 //!
-//! A violation is a variant, or a variant with a slip, and a property. It is sought in the smallest bounds in which it is
-//! expected; the larger rows of the matrix that fail alike have no trace of their own. Where the oracle or another variant
-//! fails with the very same steps, the trace's `holds_for` names it. `mutants` has the mutants' goals.
+//! A violation is a property that fails under a variant or a mutant. Its trace comes from the smallest bounds that show
+//! it, so larger configurations with the same failure get no trace. The trace's `holds_for` lists every variant that
+//! fails with the same steps, which may include the fixed one. The mutants' goals are in `mutants`.
 
 mod mutants;
 
@@ -25,7 +25,7 @@ fn violation(list: &mut GoalList, configuration: &str, property: &'static str, i
     list.add(id, configuration, Aim::Violation(property), rests_on, twin);
 }
 
-/// The violations that the oracle has as well.
+/// The ids of violations that the fixed variant also has.
 const SHARED: &[&str] = &[
     "late-heartbeat-takes-the-revocation-with-it",
     "revocation-that-nobody-hears-lasts",
@@ -35,7 +35,7 @@ const SHARED: &[&str] = &[
     "partition-granted-again-at-the-same-epoch",
 ];
 
-/// The goals of the exporter.
+/// Returns all export goals of the fencing protocol.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("fencing");
@@ -90,7 +90,7 @@ pub fn goals() -> Vec<Goal> {
     list.goals
 }
 
-/// Expected violations beside those of the eight rows.
+/// Further expected violations, as (configuration, property, trace id, title).
 const FURTHER: &[(&str, &str, &str)] = &[
     ("kafka-4.4/transaction-two-targets", "S3", "late-transactional-commit-after-second-revocation"),
     ("kafka-4.4/one-lost-answer", "L1", "late-heartbeat-takes-the-revocation-with-it"),
@@ -106,7 +106,7 @@ const FURTHER: &[(&str, &str, &str)] = &[
     ("assignment-epoch-owned/two-subscriptions-and-interval", "S6", "partition-granted-again-at-the-same-epoch"),
 ];
 
-/// Which rows of the tables are looked for in which bounds of the oracle.
+/// The labels to cover, grouped by the bounds in which the exporter searches for them under the fixed variant.
 const COVERAGE: &Coverage<Label> = &[
     (
         BASE,
@@ -204,21 +204,22 @@ const COVERAGE: &Coverage<Label> = &[
     ("fail-over", &[Label::Replicated, Label::FailedOver, Label::FailedOverLoss]),
 ];
 
-/// Why no generated trace has a label, or names an error, where that is meant. Traces in `fixtures/written` cover them.
+/// Returns the reason why no generated trace reaches a label or error, if that is expected. Traces in
+/// `fixtures/written` cover them.
 #[must_use]
 pub fn unreached(label: &str) -> Option<&'static str> {
     match (label.parse(), label.parse()) {
         (Ok(Label::EpochZeroFenced | Label::TxnIllegalGeneration), _) => {
-            Some("a rule of older releases, which the oracle does not have; see fixtures/written")
+            Some("only older releases have this rule, not the fixed variant; see fixtures/written")
         }
         (Ok(Label::UnreleasedToUnrevoked), _) => {
-            Some("no row of the oracle that is searched for coverage is large enough")
+            Some("the configurations that are searched for coverage are too small to reach it")
         }
         (Ok(Label::LeaveFenced | Label::CommitAbove), _) => {
-            Some("a client of the model does not send that as a step; it is asked as a refusal")
+            Some("the model's clients never send this request; traces include it as a probe that must be rejected")
         }
         (Ok(Label::FetchUnstable), _) | (_, Ok(KafkaError::UnstableOffsetCommit)) => {
-            Some("the rows with transactions that are searched for coverage read nothing; see fixtures/written")
+            Some("the transactional configurations searched for coverage have no fetches; see fixtures/written")
         }
         (_, Ok(KafkaError::OffsetMetadataTooLarge)) => {
             Some("the model's commits have no metadata; see fixtures/written")

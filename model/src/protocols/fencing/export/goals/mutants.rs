@@ -5,11 +5,11 @@ use crate::protocols::fencing::mutant::{self, Mutant};
 use crate::protocols::goal_list::GoalList;
 use crate::protocols::scenario::{Scenarios, Violation};
 
-/// A goal for each slip and each property that it breaks.
+/// Adds a goal for each mutant and each property that it violates.
 pub(super) fn goals(list: &mut GoalList) {
     let mut violations = Scenarios::of(ORACLE, &[mutant::scenarios]).violations();
     violations.sort_by_key(|violation| violation.mutant as usize);
-    for Violation { mutant, configuration, properties, sources, .. } in violations {
+    for Violation { mutant, configuration, properties, sources } in violations {
         for property in properties {
             let name = match *property {
                 "S3'" => "s3-with-an-older-epoch".to_owned(),
@@ -21,7 +21,8 @@ pub(super) fn goals(list: &mut GoalList) {
     }
 }
 
-/// The public reports that a slip's summary begins with; else the KIPs of the rules that it undoes.
+/// Returns the sources that a mutant's traces cite: the bug reports before the colon in its summary, or else KIP-848
+/// and KIP-1251.
 fn rests_on(mutant: Mutant) -> Vec<&'static str> {
     let source = mutant.summary().split_once(':').map_or("", |(source, _)| source);
     let reports: Vec<_> = source

@@ -1,9 +1,9 @@
-//! The rows of the tables: of each the shortest path to it, in the smallest configuration that reaches it.
+//! The coverage goals. Each exports the shortest path to a label, in the smallest configuration that reaches it.
 
 use crate::protocols::goal_list::Coverage;
 use crate::protocols::replication::labels::Label;
 
-/// The rows: a configuration, and what is looked for there.
+/// Each configuration with the labels to search for in it.
 pub(super) const ROWS: &Coverage<Label> = &[
     (
         "proposal-kept/empty-epochs",

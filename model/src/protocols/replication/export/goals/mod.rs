@@ -1,7 +1,6 @@
-//! What traces are exported for: each expected violation with its twin, and the rows of the tables of
-//! `docs/replication.md` that the small configurations reach (`coverage`).
+//! The export goals: each expected violation with its twin, and the labels that small configurations reach.
 //!
-//! A trace is called after its scenario, its rules or its slip, and what it shows.
+//! A trace's id names its scenario, its variant or mutant, and the violation or label that it shows.
 
 mod coverage;
 
@@ -51,7 +50,7 @@ const BROKEN: &[Broken] = &[
     ("kafka-4.4/skipped-epoch-then-failure", &["P1d"], &["KIP-320", "Partition#makeLeader"]),
 ];
 
-/// Those that the oracle has as well: without a twin.
+/// Violations that the fixed variant also has. They get no twin.
 const UNREPAIRED: &[Broken] = &[
     ("proposal-kept/epoch-checkpoint-damaged", &["P3'", "P4b", "P4e"], &["KAFKA-10432", "LeaderEpochCheckpointFile"]),
     ("proposal-kept/middle-of-a-batch", &["P3", "P4b"], &["PR #4882", "UnifiedLog#truncateTo"]),

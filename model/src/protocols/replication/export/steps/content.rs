@@ -1,4 +1,4 @@
-//! What messages, logs and states say in a trace.
+//! Converts the model's messages, logs and states to the trace format.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,12 +25,12 @@ use crate::protocols::replication::replica_state::{Phase, Role as ModelRole};
 use crate::protocols::replication::rules::{Fence, Truncation};
 
 impl Rendering<'_> {
-    /// What a message says in a trace; none where it is no message of a trace.
+    /// Converts a message. Returns `None` for registrations and metadata, which are not messages in a trace.
     pub(super) fn content(&mut self, envelope: &Envelope<Msg>) -> Option<Content> {
         let setting = &self.world.protocol.setting;
         // The controller has no rules, and sends no request that depends on them.
         let src = setting.rules(if envelope.src < self.brokers() { envelope.src } else { envelope.dst });
-        // A request says what its sender says; an older receiver does not look at all of it.
+        // The sender's version decides which fields are set. An older receiver ignores some of them.
         let fenced = src.fence == Fence::Current;
         let carried = |yes: bool, epoch: Epoch| i32::from(if yes { epoch } else { UNDEFINED });
         Some(match envelope.msg {
@@ -94,7 +94,7 @@ impl Rendering<'_> {
         })
     }
 
-    /// A log in the trace's words. A record that is new gets the next name.
+    /// Converts a log. Records are named `r0`, `r1` and so on, in order of first appearance.
     pub(super) fn log(&mut self, log: &Log) -> Vec<LogRecord> {
         let mut told = Vec::new();
         for (offset, record) in log.iter() {
@@ -105,7 +105,7 @@ impl Rendering<'_> {
         told
     }
 
-    /// What is seen of a future replica; nothing while its disk is away.
+    /// Returns the observable state of a future replica, or `None` if there is none or its disk is offline.
     fn future(&mut self, future: &Future) -> Option<FutureState> {
         if future.disk != Disk::Here {
             return None;
@@ -113,7 +113,7 @@ impl Rendering<'_> {
         Some(FutureState { log: self.log(&future.log), high_watermark: i64::from(future.high) })
     }
 
-    /// What is seen of a broker; none while it is down.
+    /// Returns the observable state of a broker, or `None` if it is down.
     pub(super) fn replica(&mut self, id: u8) -> Option<BrokerState> {
         let broker = self.broker(id).clone();
         if !broker.up {
@@ -122,14 +122,14 @@ impl Rendering<'_> {
         let leads = broker.role == ModelRole::Leader;
         let others = (0..self.brokers()).filter(|other| *other != id);
         let remote = others.map(|other| (name(other), i64::from(broker.remotes[usize::from(other)].end))).collect();
-        // Before KIP-101 no broker keeps epochs; the model's does, and does not look at them.
+        // Brokers before KIP-101 have no epoch cache. The model maintains one anyway, but never reads it.
         let keeps = self.world.protocol.setting.rules(id).truncation != Truncation::HighWatermark;
         let kept = broker.epochs.iter().filter(|_| keeps);
         let epochs = kept.map(|(epoch, start)| EpochStart(i32::from(epoch), i64::from(start))).collect();
         let pending = broker.in_flight.then_some(broker.pending).filter(|pending| leads && *pending != 0);
         let told = self.log(&broker.log);
         let future = self.future(&broker.future);
-        // Said where it is not the offset after the last record.
+        // The trace states the log end offset only if it does not follow from the last record.
         let after = told.last().map_or(0, |last| last.0 + 1);
         let log_end = Some(i64::from(broker.log.end)).filter(|end| *end != after);
         Some(BrokerState {

@@ -1,8 +1,9 @@
-//! A behaviour of the model as the steps of a trace: each action is taken once, and what comes of it is written down.
+//! Converts a path of the model to trace steps, by taking each action and recording its outputs.
 //!
-//! The messages get names where they are sent: `f1` a fetch or its answer, `e1` a question for an epoch's end, `l1` for an
-//! offset, `a1` a proposal of in-sync replicas. The answer to a parked fetch goes by the fetch's name. What a broker that
-//! is down would get, and the registration of one that comes up, are no messages of a trace.
+//! A message gets its name when it is sent. The first letter gives the API: `f` for `Fetch`, `e` for
+//! `OffsetsForLeaderEpoch`, `l` for `ListOffsets` and `a` for `AlterPartition`. The response to a delayed fetch reuses
+//! the request's name. The delivery of a message to a stopped broker is omitted, and a registration is an operation
+//! instead of a message.
 
 mod content;
 mod operation;
@@ -31,20 +32,21 @@ use crate::protocols::replication::{Done, Replication};
 
 const NOTHING: NoFields = NoFields {};
 
-/// One choice of a behaviour, whatever the rules make of it: messages and images by name.
+/// An action in a form that can be repeated under another variant. It names messages and metadata records instead of
+/// holding their contents.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Choice {
-    /// A broker applies the controller's records up to this one.
+    /// The broker (first field) applies metadata up to the record with this index (second field).
     Apply(u8, u8),
-    /// The wait time of the parked fetch of this name is over.
+    /// The named delayed fetch expires at this broker.
     Expire(u8, MessageName),
-    /// Something else happens of its own accord.
+    /// Any other local event happens at this actor.
     Timer(u8, Timer),
-    /// The message of this name arrives there.
+    /// The named message is delivered to this actor.
     Deliver(MessageName, u8),
 }
 
-/// A behaviour in the making.
+/// Builds a trace from a path, one action at a time.
 pub struct Rendering<'a> {
     world: &'a World<Replication>,
     state: WorldState<Replication>,
@@ -53,14 +55,14 @@ pub struct Rendering<'a> {
     waiting: BTreeMap<(u8, Offset), (Offset, MessageName)>,
     records: BTreeMap<u8, RecordName>,
     images: Vec<Image>,
-    /// The choices so far.
+    /// The choices made so far, one for each action.
     pub choices: Vec<Choice>,
-    /// The steps so far.
+    /// The trace steps written so far.
     pub steps: Vec<Step<Vocabulary>>,
 }
 
 impl<'a> Rendering<'a> {
-    /// Nothing has happened yet.
+    /// Starts a trace in the model's initial state.
     pub fn new(world: &'a World<Replication>) -> Result<Self, String> {
         let state = world.init_states().into_iter().next().ok_or("the model has no initial state")?;
         let images = vec![state.actors.controller.now];
@@ -89,13 +91,14 @@ impl<'a> Rendering<'a> {
         self.world.protocol.setting.bounds.brokers
     }
 
-    /// The state now.
+    /// Returns the model's state after the actions taken so far.
     #[must_use]
     pub fn state(&self) -> &WorldState<Replication> {
         &self.state
     }
 
-    /// What the empty cluster is made of. `own` says which variant a broker follows, where it is not the trace's.
+    /// Returns the trace's cluster configuration. `own` gives a broker's variant if it differs from the trace's
+    /// variant.
     pub fn configure(&self, own: impl Fn(u8) -> Option<String>) -> Result<Configure, String> {
         let bounds = &self.world.protocol.setting.bounds;
         let rules = (0..bounds.brokers).filter_map(|id| Some((name(id), own(id)?))).collect();
@@ -109,10 +112,10 @@ impl<'a> Rendering<'a> {
         })
     }
 
-    /// How the cluster comes to where the behaviour begins.
+    /// Returns the setup steps that bring an empty cluster to the model's initial state.
     pub fn setup(&mut self) -> Result<Vec<Setup>, String> {
         let start = self.world.protocol.setting.bounds.start;
-        // Who is not in sync has not heard of the partition.
+        // Brokers outside the initial ISR start without the partition's metadata.
         let all: Vec<BrokerName> = members(start.isr).map(name).collect();
         let change = PartitionChange {
             leader: Some(name(start.leader)),
@@ -142,7 +145,7 @@ impl<'a> Rendering<'a> {
         Ok(setup)
     }
 
-    /// What is seen of all places.
+    /// Returns the observable state of the controller and all brokers.
     pub fn observe(&mut self) -> Result<State, String> {
         let mut state = State { controller: Some(controller(&self.state.actors.controller.now)), ..State::default() };
         for id in 0..self.brokers() {
@@ -151,7 +154,7 @@ impl<'a> Rendering<'a> {
         Ok(state)
     }
 
-    /// The action that a choice is now, if it can be made.
+    /// Converts a choice to an action in the current state. Returns `None` if that action is not enabled.
     #[must_use]
     pub fn action(&self, choice: &Choice) -> Option<ActionOf<Replication>> {
         let action = match choice {
@@ -173,7 +176,7 @@ impl<'a> Rendering<'a> {
         enabled.contains(&action).then_some(action)
     }
 
-    /// The choice that an action is.
+    /// Converts an action in the current state to a choice.
     pub fn choice(&self, action: &ActionOf<Replication>) -> Result<Choice, String> {
         Ok(match action {
             Action::Deliver(envelope) | Action::Drop(envelope) => {
@@ -189,7 +192,7 @@ impl<'a> Rendering<'a> {
         })
     }
 
-    /// Takes a step.
+    /// Takes an action and appends the resulting steps to the trace.
     pub fn take(&mut self, action: &ActionOf<Replication>) -> Result<(), String> {
         self.choices.push(self.choice(action)?);
         let before = self.state.clone();
@@ -214,7 +217,7 @@ impl<'a> Rendering<'a> {
                 self.controlled(&before.actors.controller.now, &now, operation, BTreeMap::new());
             }
             (Action::Deliver(envelope), Some(Done::Broker(_))) if !before.actors.all[usize::from(envelope.dst)].up => {
-                // It is lost, and nobody sees it.
+                // The broker is down, so the message is lost and the trace has no step for it.
             }
             (Action::Deliver(envelope), Some(Done::Broker(effect))) => {
                 self.delivered(&before, envelope, operation, effect);
@@ -243,7 +246,7 @@ impl<'a> Rendering<'a> {
         self.steps.push(Step { answer: Some(answer), sends, state: Some(state), ..step });
     }
 
-    /// A broker that comes up registers; its last process is fenced first, where it was not.
+    /// Appends the steps for a registration. If the broker was still active, a step that fences it comes first.
     fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8) {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
@@ -308,7 +311,7 @@ impl<'a> Rendering<'a> {
         }
         let mut answer = Answer::default();
         if let Operation::Produce(produce) = &operation {
-            // It waits for its last record, and is answered with the offset of its first.
+            // A produce request waits for its last record to be committed, but the response has its first offset.
             let first = before.actors.all[usize::from(id)].log.end;
             self.waiting.insert((id, log.end - 1), (first, produce.id.clone()));
         }
@@ -348,7 +351,7 @@ impl<'a> Rendering<'a> {
         self.steps.push(Step { answer, sends, completes, state: Some(state), ..bare_step(Some(name(id)), operation) });
     }
 
-    /// The messages that a step sends; the answers to fetches that waited are completions.
+    /// Names and converts the messages that a step sends. Responses to delayed fetches go into `completes` instead.
     fn sends(
         &mut self,
         from: u8,

@@ -1,4 +1,4 @@
-//! What is done in a step of a trace, and which records of the controller a broker applies there.
+//! Converts an action to a trace operation, including the metadata records that a broker applies.
 
 use fencepost_fixtures::names::MessageName;
 use fencepost_fixtures::replication::{
@@ -72,7 +72,7 @@ impl Rendering<'_> {
         })
     }
 
-    /// The request that a broker has outstanding at another.
+    /// Returns the name of the request from `from` to `peer` that has not completed yet.
     fn given_up(&self, from: u8, peer: u8) -> Result<MessageName, String> {
         let of = |sent: &Sent, who: u8| who == from && sent.round == self.broker(from).round;
         let in_flight = self.messages.in_flight.iter().find_map(|(envelope, name)| {
@@ -88,12 +88,12 @@ impl Rendering<'_> {
             let mut parked = self.parked.iter();
             parked.find(|((at, who, sent), _)| *at == peer && of(sent, *who)).map(|(_, name)| name.clone())
         };
-        // What has been answered goes by the request's name too.
+        // If the response is already in flight, the trace still refers to the request by name.
         let sent = || self.requests().find(|(src, dst, _)| (*src, *dst) == (from, peer)).map(|(_, _, name)| name);
-        in_flight.or_else(parked).or_else(sent).ok_or_else(|| "a request that is given up was not sent".to_owned())
+        in_flight.or_else(parked).or_else(sent).ok_or_else(|| "the failed request was never sent".to_owned())
     }
 
-    /// The requests of the steps so far, the latest first: who sent them, to whom, and their names.
+    /// Returns the sender, receiver and name of each request between brokers so far, latest first.
     fn requests(&self) -> impl Iterator<Item = (u8, u8, MessageName)> + '_ {
         self.steps.iter().rev().flat_map(|step| {
             let from = step.at.as_ref().and_then(id_of);
@@ -102,11 +102,11 @@ impl Rendering<'_> {
         })
     }
 
-    /// The controller's records that a broker applies in one step.
+    /// Returns the metadata records that broker `id` applies to reach `image`.
     fn applied(&self, before: &WorldState<Replication>, id: u8, image: &Image) -> Vec<Record> {
         let known = before.actors.all[usize::from(id)].index;
         let Some(mut last) = self.images.iter().find(|image| image.index == known).copied() else {
-            // After a restart it gets what the log comes to.
+            // A broker without metadata, for example after a restart, receives a snapshot instead of the history.
             return [vec![Record::Partition(partition(image))], self.broker_records(&self.images[0], image)].concat();
         };
         let mut records = Vec::new();
@@ -122,12 +122,12 @@ impl Rendering<'_> {
         changed.map(|id| Record::Broker(broker_change(after, id))).collect()
     }
 
-    /// The records that lead from one state of the controller to the next.
+    /// Returns the metadata records that turn `before` into `after`.
     pub(super) fn between(&self, before: &Image, after: &Image) -> Vec<Record> {
         let changed = partition(before) != partition(after);
         let partition: Vec<Record> = if changed { vec![Record::Partition(partition(after))] } else { Vec::new() };
         let brokers = self.broker_records(before, after);
-        // As the controller appends them: whoever stops or comes back first, and whoever is lost after the partition.
+        // Kafka writes the broker's record first for unfencing and shutdown, and the partition's first for fencing.
         let first = before.fenced & !after.fenced != 0 || after.shutting & !before.shutting != 0;
         if first { [brokers, partition].concat() } else { [partition, brokers].concat() }
     }
