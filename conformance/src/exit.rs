@@ -4,6 +4,7 @@ use std::process::ExitCode;
 
 /// The result of a run, as an exit code. Earlier variants take precedence, so `min` combines two results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Exit {
     /// 2: wrong usage, an invalid file, a broken driver, or a run that compared nothing.
     Broken,

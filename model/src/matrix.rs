@@ -20,6 +20,7 @@ const RELEASED: &str = include_str!("../matrix/released.txt");
 /// The expected results of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Matrix {
     /// One row per configuration, in the order in which the protocol lists them.
     pub rows: Vec<Row>,
@@ -34,6 +35,7 @@ pub struct Matrix {
 /// The expected result of one configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Row {
     /// The configuration's name.
     pub configuration: String,
@@ -58,6 +60,7 @@ pub struct Row {
 
 /// An error from reading or writing a matrix file.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MatrixError {
     /// The file could not be read or written.
     #[error("{}: {source}", path.display())]

@@ -18,6 +18,7 @@ use crate::registry::Subject;
 
 /// One measurement.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Measured {
     /// The configuration's name.
     pub configuration: String,
@@ -47,6 +48,7 @@ fn user_seconds() -> f64 {
 
 /// An error from building the table of measurements.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MeasureError {
     /// The child process for a measurement could not be started.
     #[error("a measurement could not be started: {0}")]

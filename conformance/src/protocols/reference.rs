@@ -79,6 +79,7 @@ fn step<V: Vocabulary>(system: Option<&mut impl Adapter<V>>, input: &Input<'_, V
 
 /// The reference implementation, with one target per protocol.
 #[derive(Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reference {
     /// The group coordinator, for fencing traces.
     pub coordinator: ReferenceTarget,
@@ -114,6 +115,7 @@ impl Implementation for Reference {
 
 /// Starts the reference implementation in this process.
 #[derive(Clone, Copy, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ReferenceLauncher;
 
 impl Launcher for ReferenceLauncher {

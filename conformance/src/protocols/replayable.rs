@@ -11,6 +11,7 @@ use crate::targets::{Feature, Unseen};
 
 /// A mismatch between a trace and a target, formatted for reports.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Difference {
     /// The name of the part that differs, such as `answer` or `state of b`.
     pub part: String,
@@ -22,6 +23,7 @@ pub struct Difference {
 
 /// The effect of an operation on a message that an earlier step sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MessageUse<'a> {
     /// The message is delivered (`deliver`).
     Arrives(&'a MessageName),

@@ -28,6 +28,7 @@ const DETAILED_FAILURES_LIMIT: usize = 1000;
 
 /// The options of a run.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Options<'a> {
     /// The variant that the target runs. With `None`, each trace uses the variant that it was recorded under.
     pub variant: Option<&'a str>,
@@ -41,6 +42,7 @@ pub struct Options<'a> {
 
 /// The result of one trace in a run.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct TraceResult {
     /// The trace's id.
     pub id: TraceId,
@@ -97,6 +99,7 @@ impl TraceResult {
 
 /// The results of all traces in a run.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Run {
     /// The target's description of itself.
     pub hello: Hello,
@@ -112,6 +115,7 @@ pub struct Run {
 
 /// The number of traces with each verdict: `planned` = `passed` + `failed` + `inconclusive` + `not_run`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Totals {
     /// All counted traces.
     pub planned: usize,

@@ -20,6 +20,7 @@ use crate::targets::{
 
 /// One check and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Check {
     /// The behaviour that the check requires.
     pub claim: &'static str,
@@ -31,6 +32,7 @@ pub struct Check {
 
 /// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Checked {
     /// The check passed.
     Right,

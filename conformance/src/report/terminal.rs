@@ -17,6 +17,7 @@ const REASONS_SHOWN: usize = 10;
 
 /// The options of the text report.
 #[derive(Clone, Copy, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Style {
     /// Use ANSI colours.
     pub color: bool,
@@ -275,7 +276,7 @@ fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
     match (shown.len(), faults.iter().filter(|result| result.was_compared()).count()) {
         (_, 0) => writeln!(out, "None of them could be compared.")?,
         (0, compared) if compared < faults.len() => {
-            writeln!(out, "The target reproduces none (compared: {compared}).")?
+            writeln!(out, "The target reproduces none (compared: {compared}).")?;
         }
         (0, _) => writeln!(out, "The target reproduces none.")?,
         (count, _) => writeln!(out, "The target reproduces {count}:")?,

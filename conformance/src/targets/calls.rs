@@ -12,6 +12,7 @@ use super::{Place, Unseen};
 
 /// The argument of `Target::reset`.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reset<'a, V: Vocabulary> {
     /// The id of the trace that is about to run.
     pub trace: &'a TraceId,
@@ -23,6 +24,7 @@ pub struct Reset<'a, V: Vocabulary> {
 
 /// The settings of a target for one trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Settings<'a> {
     /// The variant to run. Set only if the target's `Hello` lists variants.
     pub variant: Option<&'a str>,
@@ -35,6 +37,7 @@ pub struct Settings<'a> {
 
 /// The result of `Target::reset`.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Ready {
     /// The target now has an empty system.
     Ok(Prepared),
@@ -46,6 +49,7 @@ pub enum Ready {
 /// nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Prepared {
     /// The first member epoch, if it differs from `Hello::first_epoch`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -57,6 +61,7 @@ pub struct Prepared {
 
 /// The action that a step asks the target to perform.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Action<'a, V: Vocabulary> {
     /// Apply a setup operation.
     Setup(&'a V::Setup),
@@ -68,6 +73,7 @@ pub enum Action<'a, V: Vocabulary> {
 
 /// The argument of `Target::step`.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Input<'a, V: Vocabulary> {
     /// The id of the current trace.
     pub trace: &'a TraceId,
@@ -85,6 +91,7 @@ pub struct Input<'a, V: Vocabulary> {
 
 /// A message that is delivered, or a request that fails.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Delivery<'a, V: Vocabulary> {
     /// The message's sender.
     pub from: &'a BrokerName,
@@ -99,6 +106,7 @@ pub struct Delivery<'a, V: Vocabulary> {
 
 /// The output of one step.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reply<V: Vocabulary> {
     /// The immediate response.
     pub answered: Answered<V>,
@@ -120,6 +128,7 @@ impl<V: Vocabulary> Reply<V> {
 
 /// The immediate response to an operation.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Answered<V: Vocabulary> {
     /// The operation has no response, or a later step completes it.
     Nothing,
@@ -139,6 +148,7 @@ impl<V: Vocabulary> From<KafkaError> for Answered<V> {
 
 /// The argument of `Target::call`.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Question<'a, V: Vocabulary> {
     /// The id of the function trace.
     pub trace: &'a TraceId,
@@ -152,6 +162,7 @@ pub struct Question<'a, V: Vocabulary> {
 
 /// The result of `Target::call`.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Decision<V: Vocabulary> {
     /// The function's return value.
     Outcome(V::Outcome),

@@ -13,6 +13,7 @@ pub const PROTOCOL_VERSION: u32 = 0;
 /// A target's name and capabilities.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Hello {
     /// The version of the driver protocol that the target implements ([`PROTOCOL_VERSION`]).
     pub protocol_version: u32,
@@ -69,6 +70,7 @@ impl Hello {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema, Display)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Kind {
     /// Responses and messages that a client or another broker receives: `answer`, `error`, `completes`, `sends`,
     /// `refuse`.
@@ -85,6 +87,7 @@ pub enum Kind {
 #[serde(rename_all = "snake_case")]
 #[derive(Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "snake_case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Feature {
     /// Malformed requests and unknown partitions are rejected before any group state is read (docs/fencing.md 2.1,
     /// 3.1).
@@ -173,6 +176,7 @@ impl Feature {
 /// A part of the state that a target cannot show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Unseen {
     /// Each partition's assignment epoch. The sets of partitions are still compared.
     AssignmentEpochs,

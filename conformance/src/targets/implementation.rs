@@ -54,6 +54,7 @@ macro_rules! only {
     ($name:ident, $protocol:ident, $method:ident) => {
         #[doc = concat!("An implementation that has only the `", stringify!($method), "` protocol.")]
         #[derive(Debug)]
+        #[expect(clippy::exhaustive_structs, reason = "released")]
         pub struct $name<T>(pub T);
 
         impl<T: Target<$protocol> + Send> Implementation for $name<T> {

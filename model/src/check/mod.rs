@@ -41,6 +41,7 @@ pub const FULL_LABEL_STATES: usize = 1_000_000;
 
 /// The options of a check.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Options {
     /// Globs that select the configurations. An empty list selects all.
     pub globs: Vec<String>,
@@ -60,6 +61,7 @@ pub struct Options {
 
 /// An error that prevents a check from giving a report.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CheckError {
     /// The matrix could not be read or written.
     #[error(transparent)]

@@ -19,6 +19,7 @@ use super::progress::Watcher;
 use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES};
 
 /// A configuration to run, with its expected result.
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Item {
     /// The configuration to search.
     pub subject: Arc<dyn Subject>,
@@ -32,6 +33,7 @@ pub struct Item {
 
 /// The results of all searches of one configuration.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Results {
     /// The state counts, and the properties that were violated or exercised.
     pub counted: Option<Counted>,

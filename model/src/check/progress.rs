@@ -25,6 +25,7 @@ pub trait Watcher: Sync {
 
 /// A [`Watcher`] that displays nothing.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Nothing;
 
 impl Watcher for Nothing {

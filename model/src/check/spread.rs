@@ -19,6 +19,7 @@ use super::verdict::Place;
 
 /// The settings of a distributed check.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Spread {
     /// The processes and workers that share each search.
     pub team: Team,

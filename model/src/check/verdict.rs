@@ -17,6 +17,7 @@ use super::plan::{Item, Results};
 /// The expected or actual result of a property in one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Answer {
     /// The property holds in every state.
     Holds,
@@ -41,6 +42,7 @@ impl fmt::Display for Answer {
 
 /// One line of the report. It covers either one failing property or all remaining properties of a configuration.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Verdict {
     /// The configuration's name.
     pub configuration: String,
@@ -97,6 +99,7 @@ impl Verdict {
 
 /// A coverage problem: a label or property antecedent that is never reached, or whose coverage differs from the matrix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Dead {
     /// The protocol's name.
     pub protocol: &'static str,
@@ -108,6 +111,7 @@ pub struct Dead {
 
 /// The statistics of one process in a distributed check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Place {
     /// The process's index in the hosts file.
     pub process: usize,
@@ -123,6 +127,7 @@ pub struct Place {
 
 /// The complete result of `check`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Report {
     /// The verdicts, in the order of the configurations.
     pub verdicts: Vec<Verdict>,

@@ -38,6 +38,7 @@ Examples:
   fencepost-model check consumer/kip-320/lost-suffix --workers 4   # four workers share the search
   fencepost-model check consumer/fixed/lost-suffix --set fails=1   # your own bounds
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CheckArgs {
     /// Configurations: a full name, a prefix that ends at a `/`, or a glob with `*` and `?`
     #[arg(value_name = "GLOB")]

@@ -18,6 +18,7 @@ use crate::render::show::StoredError;
 
 /// Why a command ended without a result.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CliError {
     /// `check` failed.
     #[error(transparent)]

@@ -25,6 +25,7 @@ Examples:
   fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3 --format yaml > late-commit.yaml
   fencepost-model explore --trace late-commit.yaml
   fencepost-model explore fencing/kafka-4.3/two-members-two-targets")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ExploreArgs {
     /// The configuration
     #[arg(required_unless_present = "trace")]

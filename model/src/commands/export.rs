@@ -17,6 +17,7 @@ Examples:
   fencepost-model export --directory traces                            # write all traces
   fencepost-model export --directory traces 'consumer/lost-suffix/*'   # write some and remove none
   fencepost-model export --directory traces 'consumer/lost-suffix/*' --check --prove-all")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ExportArgs {
     /// Trace ids, as globs with `*` and `?`
     #[arg(value_name = "GLOB")]

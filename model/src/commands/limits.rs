@@ -16,6 +16,7 @@ const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LimitArgs {
     /// Stop after this many seconds
     #[arg(long, value_name = "SECONDS")]

@@ -11,6 +11,7 @@ use crate::registry::Registry;
 
 /// Arguments of `measure`.
 #[derive(Debug, Args)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct MeasureArgs {
     /// The configuration to measure; with --table, any number of globs
     #[arg(required = true)]

@@ -41,6 +41,7 @@ pub const PROGRAM: &str = "fencepost-model";
 #[command(after_help = "\
 Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usage error or invalid file,
             3 the matrix is stale, 4 a run was cut short.")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Cli {
     /// The subcommand.
     #[command(subcommand)]
@@ -49,6 +50,7 @@ pub struct Cli {
 
 /// The subcommands of release 0.1.0. [`main`](parser::main) has the later commands and flags too.
 #[derive(Debug, Subcommand)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Command {
     /// Check configurations against their expected verdicts
     Check(CheckArgs),

@@ -24,6 +24,7 @@ Examples:
   fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3
   fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3 --format yaml > late-commit.yaml
   fencepost-model show late-commit.yaml --format mermaid")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ShowArgs {
     /// A configuration, or a trace file
     #[arg(value_name = "CONFIG|FILE")]

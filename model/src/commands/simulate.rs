@@ -16,6 +16,7 @@ use crate::registry::Registry;
 Examples:
   fencepost-model simulate consumer/kip-320/lost-suffix --seed 7 --count 100 --depth 60
   fencepost-model simulate consumer/kip-320/lost-suffix --seed 7 | fencepost-conformance replay -")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct SimulateArgs {
     /// The configuration
     pub config: String,

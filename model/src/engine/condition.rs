@@ -6,6 +6,8 @@
 use super::protocol::Protocol;
 use super::world::{World, WorldState};
 
+type Test<P> = fn(&World<P>, &WorldState<P>) -> bool;
+
 /// The condition that an event has not happened.
 #[non_exhaustive]
 pub struct Condition<P: Protocol> {
@@ -45,7 +47,7 @@ impl<P: Protocol> Condition<P> {
 /// The test behind a bit of [`Counted::applied`](super::runs::Counted::applied): first the properties' antecedents, then
 /// one test per condition for having left it.
 #[inline]
-pub(crate) fn observation<P: Protocol>(protocol: &P, bit: usize) -> Option<fn(&World<P>, &WorldState<P>) -> bool> {
+pub(crate) fn observation<P: Protocol>(protocol: &P, bit: usize) -> Option<Test<P>> {
     let claims = protocol.properties();
     let left = || protocol.conditions().get(bit - claims.len()).map(|condition| condition.is_left);
     claims.get(bit).map(|claim| claim.applies).or_else(left)

@@ -21,6 +21,7 @@ const INTERVAL: Duration = Duration::from_millis(50);
 /// The reason why a search stopped before it was complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Cut {
     /// The user pressed Ctrl-C.
     Interrupted,
@@ -48,6 +49,7 @@ impl fmt::Display for Cut {
 
 /// The resource limits of a command, and the flag that Ctrl-C sets. `None` means no limit.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Limits {
     /// The signal handler sets this flag on Ctrl-C.
     pub interrupted: Arc<AtomicBool>,
@@ -108,6 +110,7 @@ fn status_bytes(key: &str) -> Option<u64> {
 
 /// The counters of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Progress {
     /// The number of distinct states found.
     pub unique: u64,
@@ -126,6 +129,7 @@ pub trait Observer: Sync {
 
 /// An [`Observer`] that ignores all progress.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Silent;
 
 impl Observer for Silent {

@@ -23,6 +23,7 @@ type ReferenceAction<P> = ActorModelAction<<P as Protocol>::Msg, <P as Protocol>
 
 /// The state counts on which both models agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Counts {
     /// The number of distinct states.
     pub unique: usize,

@@ -143,6 +143,7 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
 }
 
 /// A property: an invariant that must hold in every reachable state.
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Claim<P: Protocol> {
     /// The property's id in the specification, such as `S3`.
     pub id: &'static str,
@@ -168,6 +169,7 @@ impl<P: Protocol> Claim<P> {
 
 /// The size class of a configuration, which decides when `check` runs it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Tier {
     /// A small configuration, which `check` runs by default.
     Smoke,
@@ -185,6 +187,7 @@ pub trait Catalogue: Protocol {
 
 /// A named instance of a protocol that `check` can run.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Configuration<P> {
     /// The name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     pub name: String,
@@ -201,6 +204,7 @@ pub struct Configuration<P> {
 /// The parameters of a sample by random walks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Walks {
     /// The seed of the random number generator.
     pub seed: u64,
@@ -212,6 +216,7 @@ pub struct Walks {
 
 /// A violation or labelled step for which `export` writes a trace.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Goal {
     /// The id of the exported trace.
     pub id: TraceId,
@@ -229,6 +234,7 @@ pub struct Goal {
 
 /// The state or step that a goal searches for. The shortest path to it becomes the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Aim {
     /// A state that violates the property with this id.
     Violation(&'static str),

@@ -84,6 +84,7 @@ impl Tree {
 
 /// The result of [`search`].
 #[derive(Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Searched {
     /// The shortest paths to all states found.
     pub tree: Tree,
@@ -150,6 +151,7 @@ fn tree_number(tree: &Tree) -> u32 {
 
 /// The coverage labels found among the first states of a configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Labels {
     /// For each label, true if a step had it.
     pub met: Vec<bool>,

@@ -38,6 +38,7 @@ const KEPT: &str = "kept (edited, or not written by export)";
 
 /// The options of an export.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Options {
     /// Globs that select the trace ids. An empty list selects all.
     pub globs: Vec<String>,
@@ -53,6 +54,7 @@ pub struct Options {
 
 /// An error that stops an export.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ExportError {
     /// A file cannot be read or written.
     #[error("{}: {source}", path.display())]
@@ -86,6 +88,7 @@ pub enum ExportError {
 /// The goals that need no trace, because their path is a prefix of another trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Contained {
     /// Maps each such goal's id to the id of the trace that covers it.
     pub contained: BTreeMap<String, String>,
@@ -117,6 +120,7 @@ impl Contained {
 
 /// The result of `export` or `export --check`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Report {
     /// One line per file that was written or removed, or kept although no goal produces it.
     pub changes: Vec<String>,
@@ -379,6 +383,7 @@ struct Output {
 }
 
 /// A generated trace and its source in the model.
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Made {
     /// The contents of the trace.
     pub document: Document,

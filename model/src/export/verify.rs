@@ -19,6 +19,7 @@ use super::{
 
 /// Selects the configurations that are searched again, to prove that their stored paths are the shortest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Prove {
     /// Only the smoke configurations.
     Smoke,

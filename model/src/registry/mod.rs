@@ -19,6 +19,7 @@ use crate::engine::protocol::{Exported, Goal};
 use crate::engine::survey::{Reads, StateSpace};
 
 /// A registered protocol.
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Entry {
     /// The protocol's name.
     pub name: &'static str,
@@ -42,6 +43,7 @@ impl Entry {
 
 /// The protocols that the commands can run.
 #[derive(Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Registry {
     /// The protocols, in the order of the report.
     pub protocols: Vec<Entry>,

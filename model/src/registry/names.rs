@@ -44,6 +44,7 @@ pub(crate) fn trace_id_prefix(name: &str) -> String {
 /// The error for a name that does not exist, with suggestions.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("there is no {what} `{name}`{}", nearest_text(nearest))]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct UnknownName {
     /// The kind of name, such as `configuration` or `property`.
     pub what: &'static str,

@@ -22,6 +22,7 @@ use crate::engine::survey::StateSpace;
 
 /// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Property {
     /// The property's id in the specification, such as `S3`.
     pub id: &'static str,
@@ -149,6 +150,7 @@ impl dyn Subject + '_ {
 
 /// An error from converting a path into a trace.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RenderError {
     /// The path is not valid in the model.
     #[error(transparent)]

@@ -14,6 +14,7 @@ use crate::registry::{RenderError, Subject, UnknownName};
 
 /// The output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Format {
     /// Numbered steps
     Text,
@@ -25,6 +26,7 @@ pub enum Format {
 
 /// An error from reading a stored trace or following its path in the model.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum StoredError {
     /// The file cannot be read as a trace.
     #[error(transparent)]
@@ -89,6 +91,7 @@ pub fn read(path: &Path) -> Result<Document, StoredError> {
 
 /// The configuration and path from which a trace was generated.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Source {
     /// The configuration's name.
     pub configuration: String,

@@ -9,6 +9,7 @@ use crate::storage::epoch_cache::EpochEnd;
 
 /// A request from the client to a broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Request {
     /// The destination broker.
     pub to: BrokerId,
@@ -20,6 +21,7 @@ pub struct Request {
 
 /// The body of a client's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Question {
     /// A `Fetch` request.
     Fetch(Fetch),
@@ -31,6 +33,7 @@ pub enum Question {
 
 /// A consumer's `Fetch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Fetch {
     /// The first offset to return.
     pub offset: Offset,
@@ -45,6 +48,7 @@ pub struct Fetch {
 
 /// An `OffsetsForLeaderEpoch` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct EpochQuestion {
     /// The epoch whose end offset is requested.
     pub epoch: LeaderEpoch,
@@ -54,6 +58,7 @@ pub struct EpochQuestion {
 
 /// A `ListOffsets` request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct OffsetQuestion {
     /// The offset to look up.
     pub spec: OffsetSpec,
@@ -63,6 +68,7 @@ pub struct OffsetQuestion {
 
 /// A broker's response to a client.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reply {
     /// The responding broker.
     pub from: BrokerId,
@@ -74,6 +80,7 @@ pub struct Reply {
 
 /// The body of a broker's response.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Answer {
     /// The response to `Fetch`.
     Fetched(Result<Fetched, ReadError>),
@@ -85,6 +92,7 @@ pub enum Answer {
 
 /// A successful fetch response.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Fetched {
     /// The records, including transaction markers.
     pub records: Vec<Record>,
@@ -98,6 +106,7 @@ pub struct Fetched {
 
 /// A successful `ListOffsets` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FoundOffset {
     /// The requested offset.
     pub offset: Offset,
@@ -107,6 +116,7 @@ pub struct FoundOffset {
 
 /// An error in a broker's response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ReadError {
     /// An error code that replication also uses.
     #[error("{0}")]

@@ -11,6 +11,7 @@ use crate::storage::names::Millis;
 
 /// The offset that a reset requests with `ListOffsets`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ResetStrategy {
     /// The log start offset.
     Earliest,
@@ -51,6 +52,7 @@ pub const fn by_policy(policy: ResetPolicy) -> Option<ResetStrategy> {
 
 /// A guess of where to resume when one offset and epoch cannot locate the divergence (docs/consumers.md 7j).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ResetChoice {
     /// The start of the leader's first epoch above the client's. All later records are new to the client.
     FirstLargerEpoch,

@@ -13,6 +13,7 @@ use crate::storage::epoch_cache::EpochEnd;
 
 /// The client's reaction to the current leader in its metadata.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum OnLeader {
     /// Do nothing, because there is no position, no leader or no change.
     Ignore,
@@ -62,6 +63,7 @@ pub fn on_leader(
 
 /// The client's state when a validation response arrives.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Validating<'a> {
     /// The partition's current fetch state.
     pub state: FetchState,
@@ -83,6 +85,7 @@ pub struct Validating<'a> {
 
 /// The client's reaction to a validation response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum OnValidationReply {
     /// Discard the response, because it concerns an earlier position.
     Ignore,

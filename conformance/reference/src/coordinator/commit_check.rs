@@ -26,6 +26,7 @@ use crate::coordinator::rules::{CommitCheck, Rules};
 
 /// The group protocol that a member uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Protocol {
     /// The consumer protocol of KIP-848 (`ConsumerGroupHeartbeat`).
     Consumer,
@@ -35,6 +36,7 @@ pub enum Protocol {
 
 /// The member state that the commit check reads.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitMember<'a> {
     /// The member's current epoch.
     pub member_epoch: Epoch,
@@ -51,6 +53,7 @@ pub struct CommitMember<'a> {
 
 /// The request fields that the commit check reads.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitCall<'a> {
     /// The member id, or the empty string if the request has none.
     pub member_id: &'a MemberId,
@@ -66,6 +69,7 @@ pub struct CommitCall<'a> {
 
 /// Checks each partition of a request that passed [`commit_check`].
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CommitValidator<'a> {
     /// Accepts every partition.
     AcceptAll,

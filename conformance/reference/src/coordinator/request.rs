@@ -10,6 +10,7 @@ use crate::coordinator::records::{ClassicProtocol, Uuid};
 
 /// A request to the coordinator.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Request {
     /// `ConsumerGroupHeartbeat`, which joins, stays in or leaves a group (docs/fencing.md 2).
     Heartbeat(HeartbeatRequest),
@@ -36,6 +37,7 @@ pub type Answer = Result<Response, ErrorCode>;
 
 /// The response to an accepted request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Response {
     /// The response to `ConsumerGroupHeartbeat`.
     Heartbeat(HeartbeatResponse),
@@ -57,6 +59,7 @@ pub enum Response {
 
 /// A `ConsumerGroupHeartbeat` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatRequest {
     /// The request version, 0 or 1. Only version 0 allows a join with an empty member id.
     pub api_version: i16,
@@ -120,6 +123,7 @@ impl HeartbeatRequest {
 
 /// The response to `ConsumerGroupHeartbeat`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatResponse {
     /// The member id, which the coordinator assigns in a version 0 join.
     pub member_id: MemberId,
@@ -135,6 +139,7 @@ pub struct HeartbeatResponse {
 /// Identifies a topic in a commit. Kafka uses ids from `OffsetCommit` version 10 and `TxnOffsetCommit` version 6, and
 /// names before.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TopicRef {
     /// The topic that has this name when the request arrives.
     Name(TopicName),
@@ -150,6 +155,7 @@ impl From<&str> for TopicRef {
 
 /// One partition of a commit.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitPartition {
     /// The topic's name or id.
     pub topic: TopicRef,
@@ -173,6 +179,7 @@ impl CommitPartition {
 
 /// An `OffsetCommit` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct OffsetCommitRequest {
     /// The request version. Members that use the consumer protocol need at least version 9.
     pub api_version: i16,
@@ -205,6 +212,7 @@ impl OffsetCommitRequest {
 
 /// A `TxnOffsetCommit` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct TxnOffsetCommitRequest {
     /// The request version. Version 6 is the first that can return `STALE_MEMBER_EPOCH` (KIP-1319).
     pub api_version: i16,
@@ -249,6 +257,7 @@ impl TxnOffsetCommitRequest {
 
 /// A partition, identified by topic name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct NamedPartition {
     /// The topic name.
     pub topic: TopicName,
@@ -266,6 +275,7 @@ impl NamedPartition {
 
 /// The response to a commit, with one entry per partition in request order.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitResponse {
     /// Each entry has the topic as the request named it, the partition index, and an error code. [`ErrorCode::None`]
     /// means success.
@@ -274,6 +284,7 @@ pub struct CommitResponse {
 
 /// The outcome of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TxnOutcome {
     /// The pending offsets are committed.
     Commit,
@@ -283,6 +294,7 @@ pub enum TxnOutcome {
 
 /// A request to write a transaction marker to the group's partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct EndTxnRequest {
     /// The producer id.
     pub producer_id: ProducerId,
@@ -302,6 +314,7 @@ impl EndTxnRequest {
 
 /// An `OffsetFetch` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct OffsetFetchRequest {
     /// The group id.
     pub group_id: GroupId,
@@ -344,6 +357,7 @@ impl OffsetFetchRequest {
 
 /// The response to `OffsetFetch`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FetchResponse {
     /// One entry per partition. They are in request order, or sorted if the request was for all partitions.
     pub partitions: Vec<FetchedOffset>,
@@ -351,6 +365,7 @@ pub struct FetchResponse {
 
 /// The committed offset of one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FetchedOffset {
     /// The topic name and partition index.
     pub partition: NamedPartition,
@@ -366,6 +381,7 @@ pub struct FetchedOffset {
 
 /// A `JoinGroup` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct JoinGroupRequest {
     /// The id of an existing consumer group.
     pub group_id: GroupId,
@@ -413,6 +429,7 @@ impl JoinGroupRequest {
 
 /// The response to `JoinGroup`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct JoinGroupResponse {
     /// The member's id.
     pub member_id: MemberId,
@@ -424,6 +441,7 @@ pub struct JoinGroupResponse {
 
 /// A `SyncGroup` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct SyncGroupRequest {
     /// The group id.
     pub group_id: GroupId,
@@ -437,6 +455,7 @@ pub struct SyncGroupRequest {
 
 /// A `Heartbeat` request from a classic member.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ClassicHeartbeatRequest {
     /// The group id.
     pub group_id: GroupId,
@@ -450,6 +469,7 @@ pub struct ClassicHeartbeatRequest {
 
 /// A `LeaveGroup` request.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LeaveGroupRequest {
     /// The group id.
     pub group_id: GroupId,

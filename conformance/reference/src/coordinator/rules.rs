@@ -9,6 +9,7 @@ use crate::coordinator::records::RecordFormat;
 
 /// The member epochs with which a member may commit offsets (docs/fencing.md 3.3, rows 5 to 7).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CommitCheck {
     /// Any epoch is accepted.
     None,
@@ -29,6 +30,7 @@ pub enum CommitCheck {
 
 /// The member epoch when one revocation directly follows another (docs/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum UnrevokedExit {
     /// The epoch rises by one, as in Kafka 4.0 and 4.1.
     EpochBumped,
@@ -38,6 +40,7 @@ pub enum UnrevokedExit {
 
 /// The handling of a member's partitions after it unsubscribes from their topic (KAFKA-19431).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum UnsubscribedTopics {
     /// They stay assigned until a new target assignment moves them, as in Kafka 4.0 and 4.1.
     Kept,
@@ -47,6 +50,7 @@ pub enum UnsubscribedTopics {
 
 /// The previous member epoch after the partitions of unsubscribed topics are revoked (STRIP in docs/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum StripPreviousEpoch {
     /// It stays unchanged, as in Kafka 4.2.
     Kept,
@@ -56,6 +60,7 @@ pub enum StripPreviousEpoch {
 
 /// The members that may join a full group (docs/fencing.md 2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FullGroup {
     /// Only existing member ids may rejoin, as in Kafka before 4.3.2. A restarted static member is rejected, although
     /// it would replace its predecessor.
@@ -66,6 +71,7 @@ pub enum FullGroup {
 
 /// The meaning of a heartbeat with epoch 0 from an existing member (docs/fencing.md 2.3, row 1; KAFKA-19233).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EpochZero {
     /// It is checked like any older epoch, as in Kafka 4.0 and 4.1.
     Ordinary,
@@ -76,6 +82,7 @@ pub enum EpochZero {
 /// The error that `TxnOffsetCommit` returns where `OffsetCommit` returns `STALE_MEMBER_EPOCH` or `GROUP_ID_NOT_FOUND`
 /// (docs/fencing.md 3.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TxnErrors {
     /// Always `ILLEGAL_GENERATION`, as before KIP-1319.
     IllegalGeneration,
@@ -85,6 +92,7 @@ pub enum TxnErrors {
 
 /// Decides if a member can regain a partition in the same step in which it releases it (KAFKA-19449).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum OwnPending {
     /// The partition still counts as owned, so the member needs one more heartbeat. No modelled release uses this rule.
     Owned,
@@ -94,6 +102,7 @@ pub enum OwnPending {
 
 /// The group's assignment epoch after its last member is removed (KAFKA-20442).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EmptyGroup {
     /// It stays below the group epoch.
     LagsBehind,
@@ -103,6 +112,7 @@ pub enum EmptyGroup {
 
 /// The handling of a member's old instance id when the member changes it (KAFKA-20747).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum InstanceMapping {
     /// The old instance id still maps to the member.
     OldKept,
@@ -112,6 +122,7 @@ pub enum InstanceMapping {
 
 /// The effect of a change of the group's preferred assignor (KAFKA-20434).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum PreferredAssignor {
     /// The new assignor is first used when something else bumps the group epoch.
     WaitsForBump,
@@ -121,6 +132,7 @@ pub enum PreferredAssignor {
 
 /// The handling of inconsistent records while a log is loaded (docs/fencing.md 1.1 and 4.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ReplayChecks {
     /// Loading fails, like Kafka's `IllegalStateException`, if a partition's owner has the same or a newer epoch, or if
     /// a member's tombstone precedes that of its assignment. Compaction can produce some of these logs.
@@ -131,6 +143,7 @@ pub enum ReplayChecks {
 
 /// The rules of one variant: a Kafka release, a proposal or the fixed variant.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Rules {
     /// The epoch check for offset commits.
     pub commit_check: CommitCheck,

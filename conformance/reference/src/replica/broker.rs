@@ -53,6 +53,7 @@ impl LogDirectory {
 
 /// A broker's settings.
 #[derive(Debug, Clone)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct BrokerSetup {
     /// The broker's id.
     pub broker: BrokerId,
@@ -186,6 +187,7 @@ impl BrokerSetup {
 
 /// The broker epoch and injected faults for one start.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Start {
     /// The broker epoch that the controller assigned at registration.
     pub broker_epoch: BrokerEpoch,
@@ -203,6 +205,7 @@ impl Default for Start {
 
 /// An error from starting, stopping or running a broker.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum BrokerError {
     /// The broker is not running.
     #[error("the broker is down")]

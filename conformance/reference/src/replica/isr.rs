@@ -14,6 +14,7 @@ use super::slip::Slip;
 
 /// The leader's view of the ISR.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum IsrState {
     /// The ISR that the controller has confirmed. No change is pending.
     Committed(Vec<BrokerId>),
@@ -23,6 +24,7 @@ pub enum IsrState {
 
 /// An ISR change whose outcome is unknown.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct PendingIsr {
     /// The last ISR that the controller confirmed.
     pub committed: Vec<BrokerId>,
@@ -37,6 +39,7 @@ pub struct PendingIsr {
 /// It belongs to the broker, so it stays in flight even if metadata settles the change or ends the leadership. No other
 /// request is sent until its response arrives.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct SentProposal {
     /// The request. A retry sends it unchanged.
     pub request: AlterPartitionRequest,
@@ -113,6 +116,7 @@ pub fn is_eligible(broker: Option<&BrokerRecord>, fetched_with: Option<BrokerEpo
 
 /// The inputs for deciding if a follower may join the ISR.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Candidate {
     /// True if another ISR change is pending.
     pub proposal_pending: bool,
@@ -150,6 +154,7 @@ pub fn may_expand(candidate: Candidate) -> bool {
 
 /// The leader's reaction to an `AlterPartition` response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum AlterReaction {
     /// The response is outdated. A pending change stays pending until metadata arrives.
     Ignore,

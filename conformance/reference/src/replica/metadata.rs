@@ -7,6 +7,7 @@ use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, PartitionEpoch};
 
 /// One record of the metadata log.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MetadataRecord {
     /// The partition's new state.
     Partition(PartitionRecord),
@@ -16,6 +17,7 @@ pub enum MetadataRecord {
 
 /// The partition's state after a change.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct PartitionRecord {
     /// The leader, if there is one.
     pub leader: Option<BrokerId>,
@@ -33,6 +35,7 @@ pub struct PartitionRecord {
 
 /// A broker's registration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct BrokerRecord {
     /// The broker's id.
     pub broker: BrokerId,

@@ -8,6 +8,7 @@ use crate::storage::epoch_cache::{EpochCache, EpochEnd};
 
 /// The follower's log before the truncation.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct OwnLog<'a> {
     /// The follower's leader epoch cache.
     pub epochs: &'a EpochCache,
@@ -20,6 +21,7 @@ pub struct OwnLog<'a> {
 
 /// The result of one truncation step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct TruncationTarget {
     /// The offset to truncate to.
     pub offset: Offset,

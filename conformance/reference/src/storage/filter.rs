@@ -10,6 +10,7 @@ use super::retention::{BatchVerdict, Output, Pass, judge_batch, judge_output, ju
 
 /// The result of cleaning one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Kept {
     /// The form in which the batch was written.
     pub output: Output,

@@ -54,6 +54,7 @@ pub type SharedFs = Arc<dyn FileSystem>;
 /// A failed file operation.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{operation} {}: {cause}", path.display())]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FsError {
     /// The name of the operation, such as `append`.
     pub operation: &'static str,
@@ -65,6 +66,7 @@ pub struct FsError {
 
 /// The cause of an [`FsError`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FsCause {
     /// There is no such file.
     #[error("no such file")]
@@ -122,6 +124,7 @@ pub fn remove_if_exists(fs: &dyn FileSystem, path: &Path) -> Result<(), FsError>
 
 /// The operating system's file system.
 #[derive(Debug, Clone, Copy, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct RealFs;
 
 impl RealFs {

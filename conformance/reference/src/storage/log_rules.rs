@@ -7,6 +7,7 @@ use super::rules::Rules;
 
 /// The topic configuration that affects a log. The defaults are Kafka's, except that `cleanup.policy` is `compact`.
 #[derive(Debug, Clone, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LogConfig {
     /// `segment.bytes`.
     pub segment_bytes: u64,
@@ -92,6 +93,7 @@ impl LogConfig {
 
 /// How the producer state treats a marker that the cleaner has emptied (N5 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EmptyMarker {
     /// Kafka's behaviour: the batch at most creates an empty entry, so the producer's epoch is lost.
     #[default]
@@ -102,6 +104,7 @@ pub enum EmptyMarker {
 
 /// The variant of Kafka's behaviour that a log follows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LogRules {
     /// The cleaner's rules. They also cover clients' delete horizons (N6) and the checkpoint after a truncation (N8).
     pub cleaner: Rules,

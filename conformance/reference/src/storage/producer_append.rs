@@ -17,6 +17,7 @@ use super::transaction_tracker::AbortedTxn;
 
 /// The source of an appended batch, which determines how it is validated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum AppendOrigin {
     /// A producer's request.
     Client,
@@ -31,6 +32,7 @@ pub enum AppendOrigin {
 
 /// The version of the transaction protocol, which determines a marker's producer epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TransactionProtocol {
     /// The marker has the producer's current epoch.
     One,
@@ -40,6 +42,7 @@ pub enum TransactionProtocol {
 
 /// The fields of a data batch that affect the producer state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct DataBatch {
     /// The producer's epoch.
     pub epoch: ProducerEpoch,
@@ -59,6 +62,7 @@ pub struct DataBatch {
 
 /// The fields of a transaction marker that affect the producer state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct EndMarker {
     /// The producer epoch in the marker's batch.
     pub epoch: ProducerEpoch,
@@ -74,6 +78,7 @@ pub struct EndMarker {
 
 /// A transaction that a marker has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CompletedTransaction {
     /// The transaction's producer.
     pub producer: ProducerId,

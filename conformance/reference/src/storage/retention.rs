@@ -32,6 +32,7 @@ use super::rules::{LastOfRound, LegacyBatches, Removal, Rules, Stamping};
 
 /// The state of an unexpired producer that the cleaner needs (Kafka's `LastRecord`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LastRecord {
     /// The last offset of the producer's last data batch, or `None` if its current epoch has no data.
     pub last_data_offset: Option<Offset>,
@@ -44,6 +45,7 @@ pub type ActiveProducers = BTreeMap<ProducerId, LastRecord>;
 
 /// The inputs to the retention rules while the cleaner copies one source segment.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Pass<'a> {
     /// The variant of the cleaner's rules, including any mutant.
     pub rules: Rules,
@@ -137,6 +139,7 @@ fn last_of_round(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
 
 /// The cleaner's decision on a batch's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum BatchVerdict {
     /// Remove all records.
     DropRecords,
@@ -298,6 +301,7 @@ pub fn note_clean_tombstones(batch: &LogBatch<'_>, retained: &mut [RecordView<'_
 
 /// The form in which the cleaner writes a batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Output {
     /// The batch is removed.
     Nothing,

@@ -34,6 +34,7 @@ pub use super::grouping::SourceSegment;
 
 /// The next unit of work in a round, reported before that work starts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Progress {
     /// The round is about to map the segment with this base offset.
     MapSegment(Offset),
@@ -45,6 +46,7 @@ pub enum Progress {
 
 /// The retained part of one chunk.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Recopied {
     /// Complete encoded batches.
     pub bytes: Vec<u8>,
@@ -54,6 +56,7 @@ pub struct Recopied {
 
 /// A group of segments that has been merged into one cleaned segment.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FinishedGroup {
     /// The new segment's base offset, which is that of the group's first segment.
     pub base: Offset,
@@ -120,6 +123,7 @@ pub trait RoundStorage {
 
 /// The parameters of a cleaning round.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct RoundInput {
     /// The log start offset.
     pub log_start: Offset,
@@ -161,6 +165,7 @@ impl RoundInput {
 
 /// The results and statistics of a round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct RoundOutcome {
     /// The last mapped offset. If it is `None`, there was nothing to map and nothing was copied.
     pub mapped: Option<Offset>,
@@ -178,6 +183,7 @@ pub struct RoundOutcome {
 
 /// An error that ends a round. Groups that were already replaced stay replaced.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RoundError<E> {
     /// The storage failed, or stopped the round.
     #[error("{0}")]

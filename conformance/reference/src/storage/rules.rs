@@ -5,6 +5,7 @@ use super::mutation::Mutation;
 
 /// The rule for when a tombstone expires, and when a marker expires once its transaction's data is gone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Removal {
     /// Both expire when their segment's modification time is at least `delete.retention.ms` before that of the last
     /// clean segment. This is the rule from before KIP-534 (docs/compaction.md 4.1; KAFKA-4545, KAFKA-8522).
@@ -35,6 +36,7 @@ impl Removal {
 
 /// The conditions that make a log eligible for cleaning (docs/compaction.md 2.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Worth {
     /// A high dirty ratio or an overdue dirty record, as in all Kafka releases.
     Dirty,
@@ -44,6 +46,7 @@ pub enum Worth {
 
 /// The rule for when a batch with a tombstone gets its delete horizon (N1 and N3 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Stamping {
     /// The first round that retains the tombstone sets it, even above the last mapped offset. All releases with KIP-534
     /// do this.
@@ -57,6 +60,7 @@ pub enum Stamping {
 
 /// The batch that the cleaner keeps, even if empty, so that replicas can reach the end of the log (KAFKA-17076).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum LastOfRound {
     /// No batch is kept for this purpose, as in Kafka 3.1 up to the backport of November 2025.
     Off,
@@ -68,6 +72,7 @@ pub enum LastOfRound {
 
 /// The cleaner's treatment of batches in message formats v0 and v1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum LegacyBatches {
     /// They keep their format, and never get a delete horizon.
     PassThrough,
@@ -77,6 +82,7 @@ pub enum LegacyBatches {
 
 /// The aborted transactions that the cleaner loads to build the offset map (N2 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum IndexFilter {
     /// Those whose marker is at or above the log start offset, as in all Kafka releases.
     LogStart,
@@ -86,6 +92,7 @@ pub enum IndexFilter {
 
 /// A leader's treatment of a delete horizon that a client has set (N6 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ClientHorizon {
     /// The horizon stays unless the batch is recompressed, as in all releases with KIP-534.
     Kept,
@@ -95,6 +102,7 @@ pub enum ClientHorizon {
 
 /// The condition for lowering the cleaner's checkpoint after a truncation (N8 in docs/compaction.md 5.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CheckpointClamp {
     /// Only if the cleanup policy includes `compact` and the truncation goes below the active segment, as in all Kafka
     /// releases.
@@ -105,6 +113,7 @@ pub enum CheckpointClamp {
 
 /// The cleaner's rules in one Kafka release or proposed fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Rules {
     /// The rule for when tombstones and markers expire.
     pub removal: Removal,

@@ -17,6 +17,7 @@ pub use diagram::mermaid;
 
 /// An output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Form {
     /// Numbered steps
     Text,

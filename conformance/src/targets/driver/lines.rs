@@ -18,6 +18,7 @@ use crate::targets::{Hello, Place, Unseen};
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(tag = "cmd", rename_all = "snake_case", bound = "")]
 #[schemars(bound = "", rename = "Command_{V}")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Command<'a, V: Vocabulary> {
     /// Requests the driver's name and capabilities. It is sent once, as the first command.
     Hello {
@@ -77,6 +78,7 @@ pub enum Command<'a, V: Vocabulary> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(bound = "")]
 #[schemars(bound = "", rename = "Delivery_{V}")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct MessageLine<'a, V: Vocabulary> {
     /// The message's sender.
     pub from: &'a BrokerName,
@@ -95,6 +97,7 @@ pub struct MessageLine<'a, V: Vocabulary> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(untagged, bound = "")]
 #[schemars(bound = "", rename = "Doing_{V}")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Doing<'a, V: Vocabulary> {
     /// The operation of a step or a refusal.
     Operation(&'a V::Operation),
@@ -105,6 +108,7 @@ pub enum Doing<'a, V: Vocabulary> {
 /// A driver's response to `hello`.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HelloLine {
     /// The driver's name and capabilities.
     pub hello: Hello,
@@ -114,6 +118,7 @@ pub struct HelloLine {
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Answer_{V}")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct AnswerLine<V: Vocabulary> {
     /// The command's `trace`, repeated.
     pub trace: String,
@@ -144,6 +149,7 @@ pub struct AnswerLine<V: Vocabulary> {
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Ok_{V}")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Ok<V: Vocabulary> {
     /// The operation's immediate response, if it has one.
     #[serde(default)]

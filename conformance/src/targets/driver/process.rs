@@ -51,6 +51,7 @@ enum Line {
 
 /// The reason that [`Process::read`] returned no line.
 #[derive(Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum NoLine {
     /// The deadline passed.
     TimedOut,

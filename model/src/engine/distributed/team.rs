@@ -25,6 +25,7 @@ pub type Task = Arc<dyn Fn(&mut Worker, &Live) -> Result<Explored, Stopped> + Se
 
 /// The processes and workers that share a search.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Team {
     /// The number of workers per process.
     pub workers: usize,
@@ -62,6 +63,7 @@ pub trait Shown {
 
 /// The result of a finished task.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Done {
     /// The state counts and violations.
     pub explored: Explored,
@@ -71,6 +73,7 @@ pub struct Done {
 
 /// The result of [`run`].
 #[derive(Clone, Debug, Default, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Ran {
     /// The finished tasks, in order.
     pub done: Vec<Done>,
@@ -80,6 +83,7 @@ pub struct Ran {
 
 /// A failure that leaves [`run`] without a result.
 #[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TeamError {
     /// The startup handshake failed.
     #[error(transparent)]

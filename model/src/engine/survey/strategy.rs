@@ -43,7 +43,8 @@ impl StateSpace {
         if forced {
             (survey.violations, survey.applied) = Default::default();
         }
-        let halfway = request.limits.deadline.map(|end| end - end.saturating_duration_since(Instant::now()) / 2);
+        let now = Instant::now();
+        let halfway = request.limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
         let limits =
             Limits { deadline: if forced { request.limits.deadline } else { halfway }, ..request.limits.clone() };
         let (known, mut findings) = (survey.counted().failed, Findings::default());

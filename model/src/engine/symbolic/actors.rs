@@ -250,8 +250,8 @@ impl<P: Reads> Actors for Typed<P> {
         if !P::PRUNES && state != local.state {
             published = state;
         }
-        let stale = P::PRUNES && level > 0 && state != local.state;
-        let copy = if stale { self.copy(level, state, self.state(local.copy).clone()) } else { local.copy };
+        let outdated = P::PRUNES && level > 0 && state != local.state;
+        let copy = if outdated { self.copy(level, state, self.state(local.copy).clone()) } else { local.copy };
         let sent = sent.into_iter().map(|envelope| self.number_event(Action::Deliver(envelope))).collect();
         Step { local: Local { state, copy }, sent, published, violated }
     }

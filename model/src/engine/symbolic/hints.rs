@@ -2,6 +2,8 @@
 
 use crate::engine::protocol::Protocol;
 
+type Merge<S> = fn(&mut S, &S);
+
 /// Optional declarations for the symbolic search. The defaults are always sound.
 ///
 /// A wrong declaration can hide a violation. Test it by comparing `check --engine symbolic` with `--engine fencepost`.
@@ -16,7 +18,7 @@ pub struct Hints<P: Protocol> {
     pub progress: fn(&P::ActorState) -> u32,
     /// Adds the entries of the second state to the first, in their order and without duplicates. A protocol that
     /// [prunes](crate::engine::survey::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
-    pub merge_entries: Option<fn(&mut P::ActorState, &P::ActorState)>,
+    pub merge_entries: Option<Merge<P::ActorState>>,
 }
 
 impl<P: Protocol> Default for Hints<P> {

@@ -24,11 +24,14 @@ pub(super) struct Judged {
     exact: Node,
 }
 
+/// The level, the views of the actor and of its messages (`Err` holds the whole thing), and true if a timer is busy.
+type ViewKey = (usize, [Result<u32, u32>; 2], bool);
+
 #[derive(Default)]
 struct Views {
     /// By value; [`UNKNOWN`] until it is needed.
     representatives: Vec<u32>,
-    by_view: HashMap<(usize, [Result<u32, u32>; 2], bool), u32>,
+    by_view: HashMap<ViewKey, u32>,
     actors: HashMap<u32, Option<u32>>,
     mail: HashMap<u32, Option<u32>>,
 }

@@ -52,7 +52,7 @@ pub(super) struct Values {
     place_numbers: HashMap<(usize, Local), u32>,
     places: Vec<Place>,
     value_numbers: HashMap<(u32, u32), u32>,
-    values: Vec<Value>,
+    all: Vec<Value>,
     /// Sorted lists of messages.
     lists: Numbered<SmallVec<[u32; 4]>>,
     changes: Numbered<Change>,
@@ -73,7 +73,7 @@ impl Values {
             place_numbers: HashMap::default(),
             places: Vec::new(),
             value_numbers: HashMap::default(),
-            values: Vec::new(),
+            all: Vec::new(),
             lists: Numbered::from_iter([SmallVec::new()]),
             changes: Numbered::from_iter([NO_CHANGE]),
             operations: Numbered::from_iter([(NOTHING, NOTHING)]),
@@ -86,11 +86,11 @@ impl Values {
     }
 
     pub(super) fn len(&self) -> usize {
-        self.values.len()
+        self.all.len()
     }
 
     fn place_of(&self, value: u32) -> &Place {
-        &self.places[self.values[value as usize].place as usize]
+        &self.places[self.all[value as usize].place as usize]
     }
 
     pub(super) fn level(&self, value: u32) -> usize {
@@ -116,7 +116,7 @@ impl Values {
 
     /// The number of its list of messages.
     pub(super) fn mail(&self, value: u32) -> u32 {
-        self.values[value as usize].mail
+        self.all[value as usize].mail
     }
 
     pub(super) fn list(&self, list: u32) -> &[u32] {
@@ -140,8 +140,8 @@ impl Values {
 
     fn value(&mut self, place: u32, mail: u32) -> u32 {
         *self.value_numbers.entry((place, mail)).or_insert_with(|| {
-            self.values.push(Value { place, mail, moves: (UNKNOWN, UNKNOWN) });
-            narrow(self.values.len() - 1)
+            self.all.push(Value { place, mail, moves: (UNKNOWN, UNKNOWN) });
+            narrow(self.all.len() - 1)
         })
     }
 
@@ -184,7 +184,7 @@ impl Values {
             return known;
         }
         let (Value { mut place, mail, .. }, Change { published, violated, .. }) =
-            (self.values[value as usize], self.changes[change as usize]);
+            (self.all[value as usize], self.changes[change as usize]);
         let Place { level, local, .. } = self.places[place as usize];
         if violated != 0 {
             place = self.place(level, Local { state: local.state | violated, ..local });
@@ -220,7 +220,7 @@ impl Values {
 
     /// The event must be enabled in a reachable state with this value, because its handler may rely on that.
     pub(super) fn take(&mut self, value: u32, event: u32) -> Move {
-        let Value { place, mail, .. } = self.values[value as usize];
+        let Value { place, mail, .. } = self.all[value as usize];
         let [place, change, operation] = self.steps.get(&(place, event)).copied().unwrap_or_else(|| {
             let step = self.compute_step(place, event);
             self.steps.insert((place, event), step);
@@ -250,7 +250,7 @@ impl Values {
 
     /// The positions of the moves for a value's timers and for its own incoming messages.
     pub(super) fn own_moves(&mut self, value: u32) -> Range<usize> {
-        if self.values[value as usize].moves.0 == UNKNOWN {
+        if self.all[value as usize].moves.0 == UNKNOWN {
             let (level, start) = (self.level(value), narrow(self.moves.len()));
             let incoming = self.list(self.mail(value)).iter().filter(|event| self.actors.event(**event).level == level);
             let mut events: SmallVec<[u32; 16]> = self.timers(value).iter().chain(incoming).copied().collect();
@@ -259,9 +259,9 @@ impl Values {
                 let next = self.take(value, event);
                 self.moves.push(next);
             }
-            self.values[value as usize].moves = (start, narrow(self.moves.len()));
+            self.all[value as usize].moves = (start, narrow(self.moves.len()));
         }
-        let (start, end) = self.values[value as usize].moves;
+        let (start, end) = self.all[value as usize].moves;
         start as usize..end as usize
     }
 

@@ -18,6 +18,7 @@ use crate::engine::world::to;
 /// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[allow(clippy::large_enum_variant, reason = "a value only lives for one step")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ActorState {
     /// The state of a replica.
     Broker(Broker),
@@ -27,6 +28,7 @@ pub enum ActorState {
 
 /// The states of all actors, packed into one value for the search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actors {
     /// Replica 0, which is the first leader.
     pub broker: Broker,
@@ -50,6 +52,7 @@ impl Actors {
 
 /// Identifies an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Part {
     /// The replica with this id. Ids start at 0.
     Broker(u8),
@@ -59,6 +62,7 @@ pub enum Part {
 
 /// A replica or the consumer, as a Stateright actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actor {
     /// Selects the replica or consumer that this actor runs.
     pub part: Part,

@@ -17,6 +17,7 @@ use super::round::{self, Round};
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Role {
     /// The replica serves producers and consumers.
     Leader,
@@ -26,6 +27,7 @@ pub enum Role {
 
 /// A log's environment: topic settings, client state, and the counters that the bounds limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct World {
     /// The epoch that each producer's client currently uses.
     pub epochs: [u8; MAX_PRODUCERS],
@@ -51,6 +53,7 @@ pub struct World {
 
 /// One broker's replica of the partition.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     /// The replica's segments, batches and producer state.
     pub log: Log,
@@ -82,6 +85,7 @@ impl Clone for Broker {
 
 /// The outputs of one step of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Effect {
     /// The response to the sender, or a message to the other replica.
     pub sends: Option<Msg>,

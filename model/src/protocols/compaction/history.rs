@@ -11,6 +11,7 @@ use super::log::Log;
 
 /// The history of one log. `dead` and `ended` store an offset plus 1, with 0 for none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Truth {
     /// For each key, the removed tombstone that was its latest committed record. S2 and S3 use it to check deletions.
     pub dead: [u8; MAX_KEYS],

@@ -13,6 +13,7 @@ use super::mutant::Mutant;
 
 /// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Segment {
     /// The segment's base offset.
     pub base: u8,
@@ -22,6 +23,7 @@ pub struct Segment {
 
 /// An aborted transaction in the transaction index. The entry belongs to the segment that contains the marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Entry {
     /// The offset of the ABORT marker.
     pub last: u8,
@@ -33,6 +35,7 @@ pub struct Entry {
 
 /// The log's state for one producer (`ProducerStateEntry`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Producer {
     /// True if the log has state for this producer.
     pub exists: bool,
@@ -57,6 +60,7 @@ impl Default for Producer {
 
 /// One replica's log.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Log {
     /// The batches of all segments, in offset order.
     pub batches: SmallVec<[Batch; 8]>,

@@ -13,6 +13,7 @@ use super::round;
 
 /// A log's dirty ratio. Sizes count batches instead of bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Share {
     /// The size of the segments that a round would map.
     pub dirty: u16,
@@ -81,6 +82,7 @@ pub fn worth(setting: &Setting, log: &Log, (from, bound): (u8, u8), clock: u8) -
 
 /// The logs that the cleaner may take next. Both flags are set if two eligible logs have the same dirty ratio.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Turn {
     /// True if the cleaner may take the modelled log.
     pub this: bool,

@@ -17,6 +17,7 @@ use super::transactions::{Tracker, Waiting, waiting};
 
 /// The inputs for rewriting one group of segments.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Pass<'a> {
     /// The rules, mutant and bounds of the run.
     pub setting: &'a Setting,
@@ -36,6 +37,7 @@ pub struct Pass<'a> {
 
 /// The cleaned segment that replaces a group of source segments.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Output {
     /// The retained batches, in offset order.
     pub batches: SmallVec<[Batch; 8]>,

@@ -14,6 +14,7 @@ use super::recopy::{Output, swap};
 
 /// The progress of a segment swap at the time of a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Moment {
     /// No swap was in progress.
     Between,

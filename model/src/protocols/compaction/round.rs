@@ -20,6 +20,7 @@ pub const MAP_SLOTS: usize = MAX_KEYS + 2;
 
 /// A cleaning round in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Round {
     /// The time at which the round started. The round uses it to set and to check all delete horizons.
     pub now: u8,

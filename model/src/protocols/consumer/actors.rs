@@ -14,6 +14,7 @@ use crate::engine::world::to;
 
 /// The state of either actor, as Stateright stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ActorState {
     /// The state of the brokers and their elections.
     Cluster(Cluster),
@@ -23,6 +24,7 @@ pub enum ActorState {
 
 /// The states of both actors, packed into one value for the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actors {
     /// The brokers and their elections.
     pub cluster: Cluster,
@@ -32,6 +34,7 @@ pub struct Actors {
 
 /// The Stateright actor type for both the cluster and the consumer. It holds only data that never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actor {
     /// True for the consumer, false for the cluster.
     pub reads: bool,

@@ -15,6 +15,7 @@ use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// One broker's replica of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     /// The replica's records.
     pub log: Log,

@@ -16,6 +16,7 @@ use super::message::{CONSUMER, Heard, Logs, MAX_BROKERS, Msg, NOBODY, Timer};
 
 /// The state of the brokers and the history of elections.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Cluster {
     /// The brokers by index. Entries beyond the configured number are empty.
     pub all: [Broker; MAX_BROKERS],
@@ -40,6 +41,7 @@ pub struct Cluster {
 
 /// The result of one step of the cluster.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Answered {
     /// The messages to send to the consumer.
     pub sends: SmallVec<[Msg; 1]>,

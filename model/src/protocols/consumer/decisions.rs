@@ -12,6 +12,7 @@ use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// The client's reaction to an `OffsetsForLeaderEpoch` response during position validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Reaction {
     /// The position is accepted, and fetching resumes.
     Fetches,
@@ -154,6 +155,7 @@ pub(super) fn epoch_at(history: &Epochs, offset: Offset) -> Option<Epoch> {
 
 /// The client's reaction to an error in a fetch response (`docs/consumers.md` 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FetchError {
     /// The client refreshes its metadata, forgets the preferred replica, and keeps fetching.
     AsksForMetadata,

@@ -85,6 +85,7 @@ pub struct Consumer {
 
 /// The result of one step, by the actor that took it.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Done {
     /// The cluster took the step.
     Cluster(Answered),

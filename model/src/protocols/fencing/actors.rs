@@ -27,6 +27,7 @@ pub const COORDINATOR: u8 = 0;
 
 /// The broker that hosts the coordinator: its latest state and its replicated state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     /// The latest state, including writes above the high watermark.
     pub now: Coordinator,
@@ -36,6 +37,7 @@ pub struct Broker {
 
 /// The state of any one actor, as Stateright stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ActorState {
     /// The state of the coordinator's broker.
     Broker(Broker),
@@ -49,6 +51,7 @@ pub enum ActorState {
 
 /// The states of all actors, packed into one value for the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actors {
     /// The broker that hosts the coordinator.
     pub broker: Broker,
@@ -64,6 +67,7 @@ pub struct Actors {
 
 /// Identifies an actor by its role in the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Role {
     /// The group coordinator.
     Coordinator,
@@ -77,6 +81,7 @@ pub enum Role {
 
 /// The Stateright actor type for all roles. It holds only data that never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actor {
     /// The role that this actor plays.
     pub role: Role,
@@ -88,6 +93,7 @@ pub struct Actor {
 
 /// The initial states. They match the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Start {
     /// The coordinator after the initial members have joined.
     pub coordinator: Coordinator,
@@ -113,6 +119,7 @@ impl Setting {
 
 /// The result of handling one message or timer at the coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Effect {
     /// The responses to send now, each with the index of its recipient.
     pub sends: smallvec::SmallVec<[(u8, Msg); 4]>,

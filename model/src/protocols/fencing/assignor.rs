@@ -8,6 +8,7 @@ use super::message::{Msg, Timer};
 
 /// The state of the assignor actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Assignor {
     /// The latest target assignment, as a 4-bit partition set per consumer.
     pub target: u16,

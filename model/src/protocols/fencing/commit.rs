@@ -12,6 +12,7 @@ use super::partitions::Partitions;
 
 /// The fields of a commit request that the commit check reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitRequest {
     /// The sender's member id, or [`NO_MEMBER`].
     pub slot: u8,

@@ -14,6 +14,7 @@ use super::partitions::{Partitions, TOPIC_T, TOPIC_U};
 /// A consumer's lifecycle state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[repr(u8)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Life {
     /// The configuration has fewer consumers, so this entry is not used.
     #[default]
@@ -32,6 +33,7 @@ pub enum Life {
 
 /// The client-side state of a consumer. The counters at the end enforce the bounds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Consumer {
     /// The current member id.
     pub slot: u8,

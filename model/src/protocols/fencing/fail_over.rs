@@ -24,6 +24,7 @@ pub const MISSING: i8 = 15;
 
 /// The replicated state, and the responses that wait for the high watermark.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Held {
     /// The coordinator's state as of the high watermark.
     pub replicated: Coordinator,

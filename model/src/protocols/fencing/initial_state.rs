@@ -13,6 +13,7 @@ use super::partitions::Partitions;
 
 /// One of the steps that build the initial state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum SetupStep {
     /// The member in this slot joins the group.
     Join(u8),

@@ -10,6 +10,7 @@ use super::partitions::Partitions;
 /// A message between two actors. A *slot* is the number that stands for a member id: see
 /// [`super::bounds::Bounds::slot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Msg {
     /// A `ConsumerGroupHeartbeat` request with an epoch of 0 or more.
     Heartbeat(Heartbeat),
@@ -90,6 +91,7 @@ pub enum Msg {
 
 /// The fields of a `ConsumerGroupHeartbeat` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Heartbeat {
     /// The sender's member id.
     pub slot: u8,
@@ -108,6 +110,7 @@ pub struct Heartbeat {
 
 /// The fields of an `OffsetCommit` or `TxnOffsetCommit` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Commit {
     /// The sender's member id.
     pub slot: u8,
@@ -124,6 +127,7 @@ pub struct Commit {
 
 /// The fields of an `OffsetFetch` request for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Fetch {
     /// The sender's member id.
     pub slot: u8,
@@ -137,6 +141,7 @@ pub struct Fetch {
 
 /// A timeout, or another action that an actor takes without receiving a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Timer {
     /// A consumer sends a heartbeat.
     Heartbeat,

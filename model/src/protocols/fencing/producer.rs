@@ -8,6 +8,7 @@ use super::message::{Msg, Timer};
 /// The progress of the producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[repr(u8)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Stage {
     /// No transaction is open.
     #[default]
@@ -24,6 +25,7 @@ pub enum Stage {
 
 /// The state of the transactional producer, which runs one transaction at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Producer {
     /// The progress of the current transaction.
     pub stage: Stage,

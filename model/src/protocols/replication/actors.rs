@@ -17,6 +17,7 @@ use crate::engine::world::{index_of, to};
 
 /// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ActorState {
     /// The state of a broker.
     Broker(Broker),
@@ -26,6 +27,7 @@ pub enum ActorState {
 
 /// The states of all actors, packed into one value for the search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actors {
     /// The brokers. Entries from `count` onwards are unused and keep their initial state.
     pub all: [Broker; MAX_BROKERS],
@@ -57,6 +59,7 @@ impl Actors {
 
 /// Identifies an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Part {
     /// The broker with this id. Ids start at 0.
     Broker(u8),
@@ -66,6 +69,7 @@ pub enum Part {
 
 /// A broker or the controller, as a Stateright actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actor {
     /// Selects the broker or controller that this actor runs.
     pub part: Part,

@@ -20,6 +20,7 @@ use super::replica_state::{Entry, Parked, Phase, Remote, Role};
 /// One broker's replica of the partition. Sets of brokers and sets of offsets are bit masks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::struct_excessive_bools, reason = "the flags are independent")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     // Durable state, which survives a crash.
     /// The replica's records.
@@ -104,6 +105,7 @@ pub struct Broker {
 
 /// The outputs of one step of a broker.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Effect {
     /// The messages to send, each with its destination. They can include responses to fetches that were delayed
     /// earlier.
@@ -121,6 +123,7 @@ pub struct Effect {
 }
 
 /// The context in which a broker handles one event.
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Turn<'a> {
     /// The rules, mutant and bounds of the run.
     pub setting: &'a Setting,

@@ -28,6 +28,7 @@ pub fn bit(broker: u8) -> u8 {
 
 /// The cluster's metadata after one record of the controller's log. Sets of brokers are bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Image {
     /// The position of that record in the log, starting at 1.
     pub index: u8,
@@ -63,6 +64,7 @@ impl Image {
 
 /// The controller's state. The controller never crashes in this model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Controller {
     /// The current metadata.
     pub now: Image,
@@ -81,6 +83,7 @@ pub struct Controller {
 
 /// The outputs of one step of the controller.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Ruling {
     /// The messages to send, each with its destination.
     pub sends: SmallVec<[(u8, Msg); 4]>,

@@ -20,6 +20,7 @@ use super::truncation::Replica;
 
 /// The status of a future replica's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Disk {
     /// The broker has no future replica.
     None,
@@ -31,6 +32,7 @@ pub enum Disk {
 
 /// The state of a broker's future replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Future {
     /// Shows if the replica exists and its disk is online.
     pub disk: Disk,

@@ -12,6 +12,7 @@ use super::log::{Epoch, Log, MAX_BROKERS, Offset};
 
 /// The fetcher's state when it sent a request. The response repeats it, which replaces Kafka's correlation id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Sent {
     /// The sender's number of request timeouts and crashes. A response with an older value is ignored.
     pub round: u8,
@@ -25,6 +26,7 @@ pub struct Sent {
 
 /// A Kafka error code in a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Refusal {
     /// `FENCED_LEADER_EPOCH`: the request's leader epoch is older than the receiver's.
     FencedLeaderEpoch,
@@ -70,6 +72,7 @@ impl From<Refusal> for KafkaError {
 
 /// The contents of a fetch response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Fetched {
     /// The fetch succeeded. The response may be empty.
     Records {
@@ -91,6 +94,7 @@ pub enum Fetched {
 
 /// A message between two brokers, or between a broker and the controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Msg {
     /// A follower's `Fetch` request.
     Fetch {
@@ -173,6 +177,7 @@ pub enum Msg {
 
 /// The partition's state in a successful `AlterPartition` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Altered {
     /// The id of the current leader.
     pub leader: u8,
@@ -186,6 +191,7 @@ pub struct Altered {
 
 /// An election that an operator can request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Election {
     /// Elects the preferred replica, broker 0, if it can lead.
     Preferred,
@@ -197,6 +203,7 @@ pub enum Election {
 
 /// A local event at an actor: any step other than the delivery of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Timer {
     /// A broker applies the metadata log up to this image.
     Apply(Image),
@@ -251,6 +258,7 @@ pub enum Timer {
 
 /// Damage to the `leader-epoch-checkpoint` file of a stopped broker. The log itself is intact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Damage {
     /// The file is missing or has no entries.
     Empty,

@@ -102,6 +102,7 @@ pub struct Replication {
 
 /// The outputs of one step.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Done {
     /// The outputs of a broker's step.
     Broker(Effect),

@@ -51,6 +51,7 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
 
 /// The message type of a TLA+ module. It has no values, because a module sends no messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum NoMessage {}
 
 /// The single actor that holds a module's whole state.

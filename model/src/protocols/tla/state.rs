@@ -13,6 +13,7 @@ pub const ROOM: u8 = 4;
 
 /// The index of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Id(pub u8);
 
 /// A set of replicas, with one bit each.
@@ -61,6 +62,7 @@ impl Ids {
 
 /// A record in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Record {
     /// The record's unique id, assigned in write order.
     pub id: u8,
@@ -201,6 +203,7 @@ impl Packed {
 
 /// A `LeaderAndIsr` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Request {
     /// The leader epoch that the request starts.
     pub epoch: u8,

@@ -15,6 +15,7 @@ use super::state::{Id, State};
 
 /// A version of the replication protocol. Each has its own TLA+ module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Variant {
     /// `KafkaTruncateToHighWatermark`: a new follower truncates to its own high watermark.
     HighWatermark,
@@ -30,6 +31,7 @@ pub enum Variant {
 
 /// A mutant: one deliberate change to a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutation {
     /// The variant is unchanged.
     None,
@@ -46,6 +48,7 @@ pub enum Mutation {
 /// The reason for removing a follower from the ISR. In `Kip320`, two reasons can apply at once, and each is a separate
 /// step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Reason {
     /// The follower is not caught up. All variants except `Kip320` use this reason.
     NotCaughtUp,
@@ -57,6 +60,7 @@ pub enum Reason {
 
 /// The disjunct of a `BecomeFollower` action that a step takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Disjunct {
     /// The special case for an empty log, in `Kip101` and `Kip279`.
     Empty,
@@ -66,6 +70,7 @@ pub enum Disjunct {
 
 /// A disjunct of `Next`, with the values of its quantified variables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Step {
     /// The controller elects this ISR member in a new epoch.
     ControllerElectLeader(Id),
@@ -133,6 +138,7 @@ pub(super) fn label(state: &State, step: Step) -> u16 {
 
 /// One version of the replication protocol, with its mutant and bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Replication {
     /// The version of the protocol.
     pub variant: Variant,

@@ -12,6 +12,7 @@ use strum::{EnumString, IntoStaticStr, VariantNames};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     /// The log is eligible because its dirty ratio is above the minimum.
     #[strum(serialize = "2.1 a log is worth a round: it is dirty")]
@@ -305,6 +306,7 @@ pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
 /// The set of labels that one step reached, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Trail(pub u128);
 
 impl Trail {

@@ -26,6 +26,7 @@ use crate::protocols::compaction::round::{self, Round};
 
 /// The result of one operation.
 #[derive(Clone, Debug, Default, PartialEq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reply {
     /// The response, if the operation succeeded and has one.
     pub answer: Option<Answer>,

@@ -19,6 +19,7 @@ use crate::protocols::compaction::recovery::Moment;
 
 /// The trace operations for one or more actions of a path, before their responses are known.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Planned {
     /// The index of the replica that runs the operations.
     pub at: usize,
@@ -226,7 +227,7 @@ fn snapshots_matter(walk: &Walk<Compaction>, number: usize) -> bool {
 fn lose_snapshots(operations: &mut Vec<Operation>) {
     match operations.as_mut_slice() {
         [Operation::Truncate(_)] => {
-            operations.push(Operation::Crash(Crash { loses_snapshots: true, ..Crash::default() }))
+            operations.push(Operation::Crash(Crash { loses_snapshots: true, ..Crash::default() }));
         }
         [Operation::Crash(crash)] if crash.loses_from.is_some() => crash.loses_snapshots = true,
         _ => {}

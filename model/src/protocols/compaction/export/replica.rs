@@ -103,6 +103,7 @@ fn stable_beside(log: &Log, producer: u8, marker: u8) -> u8 {
 
 /// The model's replica together with the details that only traces have.
 #[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Replica {
     /// The model's replica.
     pub broker: Broker,

@@ -13,6 +13,7 @@ pub const MAX_PRODUCERS: usize = 2;
 
 /// Selects how many steps a cleaning round takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Grain {
     /// A whole round is one step.
     Atomic,
@@ -22,6 +23,7 @@ pub enum Grain {
 
 /// A consumer's `isolation.level`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Isolation {
     /// The consumer receives all records below the high watermark.
     ReadUncommitted,
@@ -32,6 +34,7 @@ pub enum Isolation {
 /// The topic's settings, and limits on each kind of event on a path. Times are in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each flag enables one kind of event")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The maximum log end offset.
     pub offsets: u8,
@@ -196,6 +199,7 @@ impl Bounds {
 
 /// Everything that defines a run: the rules, a mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Setting {
     /// The rules of the variant under test.
     pub rules: CompactionRules,

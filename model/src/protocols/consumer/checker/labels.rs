@@ -18,6 +18,7 @@ use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 )]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     #[strum(serialize = "7 a clean election", message = "an in-sync replica is elected")]
     ElectedClean,

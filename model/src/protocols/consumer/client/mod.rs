@@ -25,6 +25,7 @@ use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// The partition's fetch state (`SubscriptionState.FetchStates`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum State {
     /// The consumer has no position yet.
     Initializing,
@@ -38,6 +39,7 @@ pub enum State {
 
 /// An exception that `poll` throws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Thrown {
     /// `LogTruncationException`, with the position's offset and epoch, and the divergent offset if it is known.
     Truncation(Offset, Epoch, EpochEnd),
@@ -52,6 +54,7 @@ pub enum Thrown {
 /// The state of the consumer and its application, plus the ghost state that only properties read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::struct_excessive_bools, reason = "each is one thing that is remembered or not")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Client {
     /// The partition's fetch state.
     pub state: State,
@@ -113,6 +116,7 @@ pub struct Client {
 
 /// The result of one step of the consumer.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Effect {
     /// The requests to send to the cluster.
     pub sends: SmallVec<[Msg; 2]>,

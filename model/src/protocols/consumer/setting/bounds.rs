@@ -7,6 +7,7 @@ use crate::protocols::consumer::message::{MAX_BROKERS, NOBODY, Spec, Target};
 
 /// The initial state, in which broker A leads. It matches the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Start {
     /// The initial leader epoch.
     pub epoch: Epoch,
@@ -26,6 +27,7 @@ pub struct Start {
 
 /// The parts of its position that the application commits or stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Commits {
     /// The offset and its leader epoch.
     Pair,
@@ -36,6 +38,7 @@ pub enum Commits {
 /// The initial state, the settings, and the limits on the events in one path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each says whether one kind of thing happens at all")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The number of brokers: 2 or 3.
     pub brokers: u8,
@@ -150,6 +153,7 @@ impl Bounds {
 
 /// All parameters of a run: the variant, the mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Setting {
     /// The name of the variant being checked.
     pub variant: &'static str,

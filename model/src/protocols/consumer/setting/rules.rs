@@ -4,6 +4,7 @@ use fencepost_fixtures::{Protocol, variants};
 
 /// The way in which log truncation is detected (`docs/consumers.md` 3 and 7a to 7c).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Detection {
     /// The position is never checked, as in clients before 2.3.
     None,
@@ -18,6 +19,7 @@ pub enum Detection {
 
 /// The condition that an `OffsetsForLeaderEpoch` response must meet to confirm a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Check {
     /// The end offset is at least the position's offset. Released clients check only this.
     EndAlone,
@@ -28,6 +30,7 @@ pub enum Check {
 /// The offset at which the client resumes if the response has a different epoch than requested. One offset and epoch
 /// cannot locate the divergence then, so each option is a guess (`docs/consumers.md` 7j).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum OnePair {
     /// The response's end offset if it is below the position. Otherwise the reset policy applies.
     EndOffset,
@@ -43,6 +46,7 @@ pub enum OnePair {
 
 /// The leader epochs that the client remembers (`docs/consumers.md` 7c and 7d).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum History {
     /// Only the epoch of the position.
     OnePair,
@@ -54,6 +58,7 @@ pub enum History {
 
 /// The way in which the client distinguishes a recreated topic from the original (`docs/consumers.md` 8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Identity {
     /// The client compares only leader epochs, so it cannot distinguish them.
     LeaderEpoch,
@@ -68,6 +73,7 @@ pub enum Identity {
 /// The client rules of one variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a row in which variants differ")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Rules {
     /// True if requests carry the current leader epoch, and the client rejects metadata with an older epoch.
     pub fenced: bool,

@@ -13,6 +13,7 @@ use strum::{EnumString, IntoStaticStr, VariantNames};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     #[strum(serialize = "2.2 the group is full: GROUP_MAX_SIZE_REACHED")]
     GroupFull,
@@ -223,6 +224,7 @@ pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
 /// The set of labels that one step reached, as one bit per label.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Trail(pub u128);
 
 impl Trail {

@@ -21,6 +21,7 @@ pub const AWAY: i8 = -2;
 /// A member's reconciliation state (Kafka's `MemberState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[repr(u8)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Phase {
     /// The member has all partitions of the target at its member epoch.
     #[default]
@@ -33,6 +34,7 @@ pub enum Phase {
 
 /// The coordinator's record of one member (`ConsumerGroupMember`; `docs/fencing.md` 1.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Member {
     /// The member epoch, or one of the special values [`ABSENT`] and [`AWAY`].
     pub epoch: i8,
@@ -112,6 +114,7 @@ impl Member {
 
 /// The fields of a heartbeat request that the coordinator reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatRequest {
     /// The sender's member id.
     pub slot: u8,
@@ -129,6 +132,7 @@ pub struct HeartbeatRequest {
 
 /// A successful heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatAnswer {
     /// The member epoch after reconciliation.
     pub epoch: i8,
@@ -138,6 +142,7 @@ pub struct HeartbeatAnswer {
 
 /// The coordinator's state for one group (`docs/fencing.md` 1.1), plus the ghost state that only properties read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Coordinator {
     /// The members, indexed by slot (member id).
     pub members: [Member; MAX_SLOTS],

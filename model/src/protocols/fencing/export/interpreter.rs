@@ -44,6 +44,7 @@ pub struct Interpreter {
 
 /// The result of one operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reply {
     /// The immediate response, if the operation succeeded without waiting for the high watermark.
     pub answer: Option<Answer>,

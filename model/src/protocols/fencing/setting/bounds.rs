@@ -11,6 +11,7 @@ pub const MAX_SLOTS: usize = 4;
 /// Limits on the size of the group and on the events in one path. Heartbeats, responses and reconciliations need no
 /// limit, because they lead to finitely many states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The number of consumers.
     pub members: u8,
@@ -133,6 +134,7 @@ impl Bounds {
 
 /// All parameters of a run: the rules, the mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Setting {
     /// The rules of the variant being checked.
     pub rules: FencingRules,

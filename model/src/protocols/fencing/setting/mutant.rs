@@ -14,6 +14,7 @@ use crate::protocols::scenario::{EXPOSES, Scenarios};
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutant {
     /// No bug.
     #[default]

@@ -21,6 +21,7 @@ use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 )]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     #[strum(serialize = "1.3 assign: the first entry", message = "the epoch cache gets its first entry (1.3)")]
     AssignFirst,

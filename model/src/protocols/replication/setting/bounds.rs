@@ -7,6 +7,7 @@ use crate::protocols::replication::log::MAX_BROKERS;
 
 /// Selects how metadata reaches the brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Metadata {
     /// A broker reads the controller's log directly, and can advance to any later record in one step.
     Log,
@@ -19,6 +20,7 @@ pub enum Metadata {
 
 /// The initial state of the cluster. An exported trace reaches it through its setup steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Start {
     /// The leader in epoch 0. The preferred replica is always broker 0.
     pub leader: u8,
@@ -33,6 +35,7 @@ pub struct Start {
 /// The size of the cluster, and limits on each kind of event on a path. Sets of brokers are bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each flag enables one kind of event")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The number of brokers, from 1 to 4.
     pub brokers: u8,
@@ -171,6 +174,7 @@ pub(crate) const LATE_RESPONSE: Bounds = Bounds {
 
 /// Everything that defines a run: each broker's rules, a mutant and the bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Setting {
     /// The rules of each broker, indexed by broker id.
     pub rules: [Rules; MAX_BROKERS],

@@ -6,6 +6,7 @@ use fencepost_fixtures::{Protocol, variants};
 
 /// The method by which a follower finds where its log diverges from the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Truncation {
     /// The follower compares nothing and truncates to its high watermark, as before KIP-101.
     HighWatermark,
@@ -19,6 +20,7 @@ pub enum Truncation {
 
 /// The epoch that a fetch carries so that the leader can detect a stale follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Fence {
     /// The fetch carries no epoch for this purpose.
     None,
@@ -30,6 +32,7 @@ pub enum Fence {
 
 /// The fields of a fetch request that must still match the fetcher's state for the response to be accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ReplyMatch {
     /// Only the fetch offset, as before KAFKA-18991.
     Offset,
@@ -39,6 +42,7 @@ pub enum ReplyMatch {
 
 /// The handling of stored follower positions when a leader is re-elected without becoming a follower in between.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RemoteState {
     /// The leader keeps the positions, as in Kafka 4.4.
     Kept,
@@ -50,6 +54,7 @@ pub enum RemoteState {
 
 /// The handling of a metadata record whose partition epoch the leader already has from an `AlterPartition` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum KnownRecord {
     /// The leader applies the record as usual, which discards any ISR change that it has proposed since.
     DropsProposal,
@@ -59,6 +64,7 @@ pub enum KnownRecord {
 
 /// The method by which a future replica truncates (`docs/replication.md` 2.10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FutureReplica {
     /// It looks up epochs in the current replica until both have the same one, like a follower under KIP-279.
     Asks,
@@ -70,6 +76,7 @@ pub enum FutureReplica {
 
 /// The offset from which a follower fetches after truncating inside a batch (`docs/replication.md` 2.8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum BatchCut {
     /// The truncation offset, as in Kafka.
     Target,
@@ -80,6 +87,7 @@ pub enum BatchCut {
 /// The protocol rules that one broker follows. They differ between variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each flag enables one rule")]
+#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Rules {
     /// The method by which a follower finds the offset to truncate to.
     pub truncation: Truncation,

@@ -35,6 +35,7 @@ const NOTHING: NoFields = NoFields {};
 /// An action in a form that can be repeated under another variant. It names messages and metadata records instead of
 /// holding their contents.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Choice {
     /// The broker (first field) applies metadata up to the record with this index (second field).
     Apply(u8, u8),
