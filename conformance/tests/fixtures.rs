@@ -100,8 +100,8 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let twin_holds = header.twin.as_ref().and_then(corpus::find).is_none_or(|twin| {
         let twin = twin.document.header().clone();
         let holds = |name: &str| header.holds_for.iter().chain(&twin.holds_for).any(|known| known == name);
-        // The twin of a consumer alternative or mutant may have only the fix for that one bug. It then uses a variant
-        // that fails this trace, or the same variant without the mutant.
+        // A counterexample's twin has the same inputs and correct responses. For a consumer trace, the twin may fix
+        // only this one bug. It then uses a variant that fails this trace, or the same variant without the mutant.
         let mended = header.mutant.is_some() || !header.holds_for.contains(&twin.variant);
         holds(oracle) || header.protocol == Protocol::Consumer && mended && twin.holds_for.contains(&twin.variant)
     });

@@ -117,7 +117,7 @@ fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
             was_planted |= matches!(replay.verdict, Verdict::Passed | Verdict::Failed(_));
             match replay.verdict {
                 Verdict::Failed(_) => Some((length, document.header().id.to_string())),
-                // The adapter also breaks on a mutant's name that it does not know.
+                // `Broken` does not count as caught, because an unknown mutant name gives that verdict too.
                 Verdict::Passed | Verdict::Inconclusive(_) | Verdict::Broken(_) => None,
             }
         })
@@ -128,7 +128,7 @@ fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
     caught.into_iter().map(|(_, id)| id).collect()
 }
 
-/// Under this mutant, a follower in some setups never finishes truncating.
+/// Checks that a trace's `setup` fails instead of hanging, under a mutant whose follower never finishes truncating.
 fn endless_setup_breaks(documents: &[Document]) -> Result<(), Failed> {
     let settings = Settings { slip: Some(replica::slip::Slip::OwnEpochsIgnored.name()), ..Settings::default() };
     let breaks = |document: &Document| {

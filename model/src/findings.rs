@@ -6,7 +6,7 @@
 pub struct Finding {
     /// The name of its page, such as `lost-ack`.
     pub name: &'static str,
-    /// Its short id in the manual, such as `S14`.
+    /// The bug's short id in the protocol pages under `docs/`, if it has one.
     pub alias: Option<&'static str>,
     /// The bug in one line.
     pub title: &'static str,
@@ -16,7 +16,7 @@ pub struct Finding {
     pub configuration: &'static str,
     /// A smaller configuration that reaches the bug, but stops before its worst harm.
     smaller_configuration: Option<&'static str>,
-    /// The ids of the properties that it violates there. The first states the harm.
+    /// The ids of the properties that the bug violates in `configuration`. The first describes the harm to users.
     pub properties: &'static [&'static str],
     /// The shortest path to a violation of the first property.
     pub path: &'static str,

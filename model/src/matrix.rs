@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::protocol::Walks;
 
-/// The configurations of release 0.1.0, one per line. A matrix that was stored with it lacks the rows of all others.
+/// The names of the configurations in release 0.1.0, one per line. Matrix files from that release have no rows for any
+/// others.
 const RELEASED: &str = include_str!("../matrix/released.txt");
 
 /// The expected results of one protocol.
@@ -53,7 +54,8 @@ pub struct Row {
     ///
     /// For random walks, the length is the shortest that they found.
     pub fails: BTreeMap<String, u64>,
-    /// The properties that are not exercised: no state meets their antecedent. Another configuration must exercise each.
+    /// The properties that are not exercised, because their precondition is never true in this configuration. Another
+    /// configuration must exercise each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vacuous: Vec<String>,
 }

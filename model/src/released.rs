@@ -4,13 +4,13 @@ pub use crate::engine::{distributed, goals, limits, parity, path, protocol, runs
 pub use crate::explorer::address as explore;
 pub use crate::render::{diagram, show};
 
-/// [`crate::engine::walks`] with the item that has moved out of it.
+/// Re-exports [`crate::engine::walks`], and the item that this module also had in release 0.1.0.
 pub mod walks {
     pub use crate::engine::protocol::Walks;
     pub use crate::engine::walks::*;
 }
 
-/// [`crate::protocols::fencing`] under its released paths.
+/// Re-exports [`crate::protocols::fencing`] under the module paths of release 0.1.0.
 pub mod fencing {
     pub use crate::protocols::fencing::configurations as catalogue;
     pub use crate::protocols::fencing::configurations::scenarios as rows;
@@ -22,7 +22,7 @@ pub mod fencing {
     pub use crate::protocols::fencing::*;
 }
 
-/// [`crate::protocols::compaction`] under its released paths.
+/// Re-exports [`crate::protocols::compaction`] under the module paths of release 0.1.0.
 pub mod compaction {
     pub use crate::protocols::compaction::configurations as catalogue;
     pub use crate::protocols::compaction::configurations::scenarios as rows;
@@ -39,7 +39,8 @@ pub mod compaction {
     pub use crate::protocols::compaction::transactions as tracker;
     pub use crate::protocols::compaction::*;
 
-    /// [`crate::protocols::compaction::properties`] with the items that have moved out of it.
+    /// Re-exports [`crate::protocols::compaction::properties`], and the items that this module also had in release
+    /// 0.1.0.
     pub mod properties {
         pub use crate::protocols::compaction::log::is_listed;
         pub use crate::protocols::compaction::monitor::{bit, finished, swapped};
@@ -47,7 +48,7 @@ pub mod compaction {
     }
 }
 
-/// [`crate::protocols::replication`] under its released paths.
+/// Re-exports [`crate::protocols::replication`] under the module paths of release 0.1.0.
 pub mod replication {
     pub use crate::protocols::replication::configurations as catalogue;
     pub use crate::protocols::replication::configurations::combined as larger;
@@ -59,26 +60,27 @@ pub mod replication {
     pub use crate::protocols::replication::future_replica as future;
     pub use crate::protocols::replication::*;
 
-    /// [`crate::protocols::replication::broker`] with the items that have moved out of it.
+    /// Re-exports [`crate::protocols::replication::broker`], and the items that this module also had in release 0.1.0.
     pub mod broker {
         pub use super::parts::*;
         pub use crate::protocols::replication::broker::*;
     }
 
-    /// [`crate::protocols::replication::replica_state`] with the monitor's violation bits.
+    /// Re-exports [`crate::protocols::replication::replica_state`] and the bit flags for violated properties, as in
+    /// release 0.1.0.
     pub mod parts {
         pub use crate::protocols::replication::monitor::wrong;
         pub use crate::protocols::replication::replica_state::*;
     }
 
-    /// [`crate::protocols::tla`] under its released paths.
+    /// Re-exports [`crate::protocols::tla`] under the module paths of release 0.1.0.
     pub mod tla {
         pub use crate::protocols::tla::*;
         pub use crate::protocols::tla::{configurations as catalogue, display as words};
     }
 }
 
-/// [`crate::protocols::consumer`] under its released paths.
+/// Re-exports [`crate::protocols::consumer`] under the module paths of release 0.1.0.
 pub mod consumer {
     pub use crate::protocols::consumer::configurations as catalogue;
     pub use crate::protocols::consumer::configurations::scenarios as rows;
@@ -88,7 +90,7 @@ pub mod consumer {
     pub use crate::protocols::consumer::export::steps as rendering;
     pub use crate::protocols::consumer::*;
 
-    /// The monitor's violation bits.
+    /// Re-exports the bit flags for violated consumer properties, under their path in release 0.1.0.
     pub mod application {
         pub use crate::protocols::consumer::monitor::fault;
     }

@@ -51,7 +51,7 @@ impl Client {
         })
     }
 
-    /// A group that does not exist has no members.
+    /// Sends `ConsumerGroupDescribe`. A group that does not exist is returned as a group without members.
     pub(super) fn describe_group(&self, group: &str) -> Result<DescribedGroup> {
         let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![text(group)]);
         self.retry(|| {

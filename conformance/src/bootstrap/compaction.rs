@@ -34,7 +34,7 @@ const MAX_POLL: Duration = Duration::from_secs(2);
 /// The longest step of a trace's clock, which the run waits out.
 const CLOCK_STEP_LIMIT: Duration = Duration::from_secs(10);
 
-/// A trace that expects no internal state declares that it holds whenever and however often the cleaner runs.
+/// True if the trace expects no internal state. Such a trace must hold whenever and however often the cleaner runs.
 pub(super) fn is_black_box(behaviour: &Behaviour<Compaction>) -> bool {
     behaviour.start == State::default() && behaviour.steps.iter().all(|step| step.state.is_none())
 }
@@ -45,7 +45,8 @@ pub(super) struct CompactedTopic {
     clean_timeout: Duration,
     /// The trace's clock.
     clock_ms: i64,
-    /// The broker's offsets of the sentinels, in ascending order.
+    /// The offsets of the sentinels, in ascending order. A sentinel is an extra record, written to detect that the
+    /// cleaner has run.
     sentinels: Vec<i64>,
 }
 
@@ -136,8 +137,9 @@ impl CompactedTopic {
         if !self.resources.producers.values().any(|producer| producer.in_transaction) {
             return await_cleaning(&self.partition, self.clean_timeout, &mut self.sentinels);
         }
-        // A correct cleaner never reaches a sentinel behind an open transaction. So roll the segment, and let the same
-        // broker clean another topic twice: it then had its chance at this one.
+        // The cleaner stops at an open transaction, so it would never compact a sentinel record written now. Instead,
+        // roll the segment and wait until the same broker has cleaned another topic twice. It has then had time for
+        // this topic too.
         self.partition.client.wait(FIRST_POLL)?;
         self.sentinels.push(write_sentinel(&self.partition, "roll")?);
         let witness = create(&mut self.resources, &self.partition.replicas, 0)?;
@@ -182,7 +184,8 @@ fn create(resources: &mut Resources, replicas: &[BrokerId], delete_retention_ms:
     let required = [("cleanup.policy", "compact"), ("delete.retention.ms", retention.as_str())];
     let eager = [("segment.ms", SEGMENT_MS), ("min.cleanable.dirty.ratio", "0"), ("min.compaction.lag.ms", "0")];
     match resources.topic(replicas, &[&required[..], &eager].concat()) {
-        // A broker without segments may still clean in time.
+        // The broker may reject the segment settings because it has no segments. It may still compact in time without
+        // them.
         Err(Error::Setup { error: ResponseError::InvalidConfig | ResponseError::PolicyViolation, .. }) => {
             resources.topic(replicas, &required)
         }
@@ -222,7 +225,7 @@ fn consume(response: &PartitionData, from: i64, reader: Reader) -> Result<Handed
     let aborted = response.aborted_transactions.iter().flatten().map(|aborted| AbortedTxn {
         first_offset: Offset(aborted.first_offset),
         producer_id: ProducerId(*aborted.producer_id),
-        // A consumer neither receives nor needs these two.
+        // A fetch response lacks the next two fields, and filtering aborted records does not need them.
         last_offset: Offset(-1),
         last_stable_offset: Offset(-1),
     });

@@ -85,7 +85,8 @@ impl Cluster {
     }
 
     pub(crate) fn judge(&self, document: &Document, release: Option<Release>) -> Annotated {
-        // The variants of the consumer protocol differ in the client, which is not under test.
+        // Ignore `release` for consumer traces. Their variants differ only in the client, and this command tests the
+        // broker.
         let mut judged = match release.filter(|_| document.header().protocol != Protocol::Consumer) {
             Some(release) => {
                 release.judge(document, &self.hello, Settings::default(), &mut |trace, _| self.replay(trace).into())
@@ -179,7 +180,8 @@ impl Launcher for Cluster {
     }
 }
 
-/// Has no targets, because [`Cluster::judge`] creates one for each trace.
+/// Shows the runner that the cluster responds. It has no targets, because [`Cluster::judge`] creates one for each
+/// trace.
 struct Reachable(Hello);
 
 impl Implementation for Reachable {

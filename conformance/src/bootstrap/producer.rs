@@ -44,8 +44,8 @@ impl Producer {
         self.client.send(&self.client.coordinator(Coordinator::Transaction, &self.transactional_id)?, request, versions)
     }
 
-    /// Adds the group to the transaction. Transaction version 2 would do that within the compared request, which could
-    /// then fail with a retriable error.
+    /// Sends `AddOffsetsToTxn` in advance. Under transaction version 2, the trace's `TxnOffsetCommit` would add the
+    /// group itself, and could then fail with a retriable error.
     pub(super) fn add_group(&mut self, group: &str) -> Result<()> {
         if !self.in_transaction {
             let request = AddOffsetsToTxnRequest::default()

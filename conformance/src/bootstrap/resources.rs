@@ -57,7 +57,7 @@ pub(super) struct Resources {
     namespace: Arc<Namespace>,
     topics: Vec<String>,
     pub(super) groups: Vec<String>,
-    /// A group's settings outlive the group.
+    /// The group settings to remove. Deleting a group does not delete its settings.
     group_settings: Vec<(Vec<String>, &'static str)>,
     pub(super) producers: BTreeMap<ProducerName, Producer>,
 }
@@ -117,7 +117,7 @@ impl Drop for Resources {
             let is_fault = matches!(error, Error::Fault(_));
             self.namespace.cleanup_error.get_or_init(|| error);
             if is_fault && client.cluster().is_err() {
-                // Every further request would only wait for its timeout.
+                // The cluster does not respond, so each further clean-up request would only wait for its timeout.
                 break;
             }
         }

@@ -40,14 +40,15 @@ impl Buf for Checked<'_> {
         self.bytes.advance(count);
     }
 
-    /// Any integer may be a length. The trial lowers it to the smallest length that is still too large.
+    /// Any integer may be an array length. Caps it at the smallest length that still exceeds the input, so that little
+    /// memory is reserved.
     fn try_get_i32(&mut self) -> Result<i32, TryGetError> {
         let value = self.bytes.try_get_i32()?;
         let too_large = i32::try_from(self.remaining() + 1).unwrap_or(i32::MAX);
         Ok(if self.trial { value.min(too_large) } else { value })
     }
 
-    /// The crate reads single bytes only for booleans and varints, and a varint is a length or a tag.
+    /// `kafka-protocol` reads single bytes only for booleans and varints, and a varint is a length or a tag.
     fn try_get_u8(&mut self) -> Result<u8, TryGetError> {
         let length = self.bytes.iter().take(MAX_VARINT_BYTES - 1).take_while(|byte| **byte >= 0x80).count() + 1;
         let varint = self.bytes.iter().take(length).rfold(0, |value, byte| value << 7 | u64::from(byte & 0x7f));

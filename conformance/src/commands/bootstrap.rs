@@ -10,7 +10,7 @@ use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};
 use crate::bootstrap::{Client, Cluster, Security};
 
-/// After a signal, the run also has to delete its topics and groups.
+/// The time allowed for shutdown after a signal. It is long because the run must delete its topics and groups.
 const SHUTDOWN_SECONDS: u64 = 60;
 
 #[derive(Debug, Args)]
@@ -38,7 +38,7 @@ impl BootstrapArgs {
 
     pub(super) fn connect(&self, target: &TargetArgs) -> Result<Cluster, String> {
         let addresses = self.bootstrap.iter().map(|text| address(text)).collect::<Option<Vec<_>>>();
-        // The argument is not repeated, because a URL may contain a password.
+        // The error does not quote the argument, because a URL may contain a password.
         let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;
         self.command_config().map_or(Ok(()), |path| refuse_text("--command-config", path))?;
         let security = self.command_config().map(Security::read).transpose()?.unwrap_or_default();

@@ -17,7 +17,7 @@ use crate::targets::driver::process::CANCEL_INTERVAL;
 
 /// How many parsed traces may wait for the target.
 const READ_AHEAD: usize = 8;
-/// How many invalid documents end a stream.
+/// Reading standard input stops after this many invalid documents.
 const ERROR_LIMIT: usize = 100;
 
 #[derive(Default)]
@@ -25,9 +25,9 @@ pub(super) struct Input {
     only: Option<BrokerName>,
     protocols: Vec<Protocol>,
     stream: Option<Receiver<Result<Fixture, ReadError>>>,
-    /// Reads on its own thread, so that a stalled producer cannot block Ctrl-C.
+    /// The thread that reads standard input, so that a stalled writer of the pipe cannot block Ctrl-C.
     reading: Option<JoinHandle<Reader>>,
-    /// The invalid documents of the stream.
+    /// One message per invalid document on standard input.
     pub(super) errors: Vec<String>,
     /// The traces that have no step at the broker named by `--at`.
     pub(super) left_out: Vec<TraceId>,
@@ -36,7 +36,7 @@ pub(super) struct Input {
 }
 
 impl Input {
-    /// Returns the stream, and all traces that do not come from it.
+    /// Returns the reader of standard input, and the traces from all other sources.
     pub(super) fn open(
         arguments: &[String],
         only: Option<&BrokerName>,
@@ -70,12 +70,13 @@ impl Input {
         Ok((input, documents))
     }
 
-    /// Waits briefly for the next trace of the stream. `Ready(None)` is its end.
+    /// Waits briefly for the next trace on standard input. `Ready(None)` means end of input.
     pub(super) fn poll(&mut self, cancelled: &AtomicBool) -> Poll<Option<Document>> {
         let Some(stream) = &self.stream else { return Poll::Ready(None) };
         match stream.recv_timeout(CANCEL_INTERVAL) {
             Ok(Ok(fixture)) => return self.accept(fixture).map_or(Poll::Pending, |trace| Poll::Ready(Some(trace))),
-            // Ctrl-C also stops the producer, usually in the middle of a trace.
+            // Ctrl-C also stops the program that writes to the pipe, usually in the middle of a trace, so ignore the
+            // parse error.
             Ok(Err(_)) if cancelled.load(Ordering::Relaxed) => {}
             Ok(Err(error)) => {
                 self.errors.push(error.to_string());

@@ -33,7 +33,8 @@ pub(super) fn finish(text: &str, exit: Exit) -> Exit {
     print(text).map_or_else(fail, |()| exit)
 }
 
-/// Refuses a file's text in place of its path. Other errors repeat the path, and the text may hold a password.
+/// Fails if `path` looks like a file's contents instead of its name. Later errors would print it, and it may hold a
+/// password.
 pub(super) fn refuse_text(flag: &str, path: &Path) -> Result<(), String> {
     let text = path.to_string_lossy();
     if !path.exists() && text.contains(['=', '\n']) {

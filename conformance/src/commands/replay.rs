@@ -24,7 +24,7 @@ use crate::report::{Assessment, some_ids};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{FaultKind, Hello, Settings};
 
-/// A trace on a broker spends most of its time waiting.
+/// The default `--jobs` with `--bootstrap`. A trace spends most of its time waiting for the broker.
 const BOOTSTRAP_JOBS: usize = 8;
 
 /// Replay traces on a target and compare its responses step by step
@@ -148,7 +148,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         }
         None => Assessment::new(run, apart),
     };
-    // A client can distinguish only the variants of fencing.
+    // With `--bootstrap`, identify the broker's variant only for fencing. Clients cannot tell the other protocols'
+    // variants apart.
     assessment.fingerprints.retain(|found| !arguments.broker.is_set() || found.protocol == Protocol::Fencing);
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
     Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })

@@ -61,7 +61,7 @@ pub(super) struct Outcome {
     pub(super) annotations: Annotations,
     /// See [`Summary::target_noun`].
     pub(super) target_noun: &'static str,
-    /// True if only some traces were selected. An entry of the list may then match no result.
+    /// True if only some traces were selected. An entry of the expectation list may then match no result.
     pub(super) filtered: bool,
     /// Errors outside any trace.
     pub(super) errors: Vec<String>,
@@ -82,7 +82,7 @@ pub(super) fn run_and_report(
     let (files, errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
     let result = if errors.is_empty() { try_run(arguments, &files, traces, run) } else { Err(errors) };
     result.unwrap_or_else(|errors| {
-        // Reports are written even now, so that CI does not publish those of an earlier run.
+        // Write the reports even though the run failed, so that CI does not publish those of an earlier run.
         let assessment = Assessment::new(Run::empty(name), false);
         report(arguments, &files, Summary { errors, ..Summary::new(&assessment) })
     })
@@ -176,7 +176,8 @@ fn try_run(
         }
     }
     assessment.checked = Some(list.check(&planned, filtered));
-    // An update that was refused must not succeed on the grounds that the broken trace is new.
+    // Traces newer than the expectation list normally cannot fail the run. With `--update-expect` they can, so that a
+    // refused update does not exit with 0.
     let ids = assessment.run.results.iter().map(|result| &result.id);
     let new_traces: BTreeSet<_> = if arguments.update_expect { BTreeSet::new() } else { list.new_among(ids) };
     if !new_traces.is_empty() {

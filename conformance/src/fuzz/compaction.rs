@@ -103,7 +103,7 @@ impl Workload for Log {
     }
 
     fn expected(state: State) -> State {
-        // The bytes hold producer ids, which a target may choose.
+        // Do not compare the log's raw bytes. They contain producer ids, which each implementation may choose.
         State { bytes: None, ..state }
     }
 }

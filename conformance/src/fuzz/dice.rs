@@ -6,11 +6,12 @@ pub(super) type Roll = [u8; 16];
 
 pub(super) struct Dice<'a> {
     roll: &'a Roll,
-    /// The number of alternatives of each choice so far.
+    /// For each random choice made so far, the number of alternatives that it had.
     limits: &'a mut Vec<usize>,
 }
 
-/// For each roll of a sequence, the number of alternatives of each choice that it made.
+/// The number of alternatives of every random choice in a sequence, grouped by `Roll` (the random bytes of one
+/// operation).
 #[derive(Default)]
 pub(super) struct Limits(Vec<Vec<usize>>);
 
@@ -20,7 +21,8 @@ impl Limits {
         Dice { roll, limits: self.0.last_mut().expect("one was just added") }
     }
 
-    /// True if `other` makes the same choices as `recorded`, which these limits come from, and so gives the same trace.
+    /// True if the random bytes `other` lead to the same choices, and so the same trace, as `recorded`. `self` must
+    /// come from `recorded`.
     pub(super) fn choose_alike(&self, recorded: &[Roll], other: &[Roll]) -> bool {
         recorded.len() == other.len()
             && recorded.iter().zip(other).zip(&self.0).all(|((recorded, other), limits)| {
@@ -49,7 +51,7 @@ impl Dice<'_> {
         choices[self.below(choices.len())].clone()
     }
 
-    /// An empty range gives its end.
+    /// A random number in `range`, or the range's end if it is empty.
     pub(super) fn within(&mut self, range: RangeInclusive<i64>) -> i64 {
         range.clone().nth(self.below(range.clone().count())).unwrap_or(*range.end())
     }

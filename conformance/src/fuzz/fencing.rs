@@ -87,7 +87,7 @@ impl Workload for Group {
     }
 
     fn expected(mut state: State) -> State {
-        // A member that the state does not name would not be compared.
+        // The replayer compares only the members that the expected state lists, so list the absent ones too.
         for member in MEMBERS {
             state.members.entry(member.parse().expect("a valid name")).or_default();
         }
@@ -117,7 +117,7 @@ impl Group {
 }
 
 fn heartbeat(dice: &mut Dice<'_>, mut request: Value, current: Option<&MemberState>) -> Value {
-    // Now and then a member joins again, or a stranger acts as a member.
+    // Occasionally a current member joins again, or a non-member sends a heartbeat as if it had joined.
     let joins = dice.one_in(16) == current.is_some_and(|current| current.epoch.0 > 0);
     let assigned: Vec<_> = current.iter().flat_map(|current| current.assigned.keys()).collect();
     let revoking: Vec<_> = current.iter().flat_map(|current| current.pending_revocation.keys()).collect();

@@ -25,7 +25,8 @@ use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings};
 
 pub(crate) const PROTOCOLS: [Protocol; 2] = [Protocol::Fencing, Protocol::Compaction];
-/// The first roll chooses the configuration.
+/// The length of a sequence in rolls (arrays of random bytes). The first chooses the configuration, and the others
+/// choose operations.
 const ROLLS: std::ops::RangeInclusive<usize> = 1..=60;
 const SHRINK_ATTEMPTS: usize = 1000;
 /// Reading the state costs more than an operation, so the search compares it only this often and at the end.
@@ -147,7 +148,7 @@ impl Fuzzer<'_> {
                 break;
             }
             let candidate = tree.current();
-            // Most changes to a die change no choice, and need not be run.
+            // Most changes to a random byte lead to the same operations, so the target need not run them again.
             still_fails = limits.choose_alike(&rolls, &candidate);
             if !still_fails && let Some(failure) = self.failure(header, &candidate, steps) {
                 ((steps, limits), still_fails) = (failure, true);
@@ -156,7 +157,7 @@ impl Fuzzer<'_> {
                 rolls = candidate;
             }
         }
-        // proptest tries to remove each roll only once, before it simplifies the others.
+        // Try again to remove each `Roll`. proptest tries that only once, before it simplifies the remaining ones.
         while let Some(smaller) = (1..rolls.len()).rev().find_map(|index| {
             let fewer = [&rolls[..index], &rolls[index + 1..]].concat();
             self.failure(header, &fewer, usize::MAX).map(|(step, _)| (fewer, step))

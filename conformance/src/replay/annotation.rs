@@ -21,11 +21,11 @@ pub(crate) struct Annotation {
     pub(crate) epoch_shift: i32,
     /// The variant whose responses were expected, if they are not those in the file.
     pub(crate) expected_from: Option<&'static str>,
-    /// The verdict on the file's own responses, if another one is reported.
+    /// The verdict against the responses in the trace file, if the reported verdict is a different one.
     pub(crate) verdict_as_written: Option<Verdict>,
     /// The target matched the Kafka release, and the fixed variant responds differently.
     pub(crate) has_known_bug: bool,
-    /// The trace's title describes that bug.
+    /// True if the trace's title describes the Kafka bug that `has_known_bug` refers to.
     pub(crate) names_known_bug: bool,
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,
@@ -56,14 +56,15 @@ impl Annotation {
             let header = document.header();
             self.rests_on.clone_from(&header.rests_on);
             self.rests_on.dedup();
-            // The titles of generated traces describe a bug or a coverage goal.
+            // Only a hand-written trace's title states a rule. A generated title describes a bug or a kind of step to
+            // cover.
             let is_written = matches!(header.origin, Origin::Written { .. } | Origin::Regression { .. });
             self.title_states_rule = is_written
                 && self.expected_from.is_none()
                 && header.decisive.is_none_or(|step| failure.at == Place::step(step));
             return;
         }
-        // Only a failure shows epochs.
+        // Reports print epochs only for failed traces, so other traces need no remark about shifted epochs.
         self.epoch_shift = 0;
         if let Verdict::Inconclusive(reason) = verdict {
             let only_feature = missing_feature(reason).filter(|&feature| {

@@ -12,7 +12,8 @@ use super::runner::TraceResult;
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Signature {
     operation: String,
-    /// The part, and the clauses that only the expected and only the actual value have.
+    /// The name of the part that differs, the clauses found only in the expected value, and those found only in the
+    /// actual value.
     difference: Option<(String, BTreeSet<String>, BTreeSet<String>)>,
 }
 
@@ -45,7 +46,7 @@ fn signature(failure: &Failure) -> Signature {
     Signature { operation: shape(words), difference }
 }
 
-/// The shapes of the clauses of `phrase` that `other` lacks.
+/// The clauses of `phrase` that `other` lacks, without their names and numbers.
 fn only_in(phrase: &str, other: &str) -> BTreeSet<String> {
     match (phrase.starts_with("error "), other.starts_with("error ")) {
         (true, _) => BTreeSet::from([phrase.to_owned()]),

@@ -62,7 +62,8 @@ impl Release {
             written.annotation.has_known_bug = others.contains(&fixed);
             written.annotation.names_known_bug = others.contains(&fixed) && is_about_a_kafka_bug(document.header());
             if !document.header().holds_for.iter().any(|name| name == kafka || name == fixed) {
-                // The file differs from both only where the target shows nothing, so the pass identifies no variant.
+                // The trace differs from the release and the fixed variant only in state that the target cannot show.
+                // This pass must not count when identifying the target's variant.
                 written.annotation.verdict_as_written = Some(Verdict::Inconclusive(String::new()));
             }
             return written;
@@ -92,7 +93,8 @@ impl Release {
     }
 }
 
-/// Many traces meet a bug in passing, while they test a mutant or another rule.
+/// True if the trace was made to show a bug of a Kafka release. Many others hit such a bug while testing something
+/// else.
 fn is_about_a_kafka_bug(header: &Header) -> bool {
     let was_released =
         variants::find(header.protocol, &header.variant).is_some_and(|variant| !variant.kafka.is_empty());

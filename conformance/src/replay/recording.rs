@@ -82,7 +82,8 @@ impl<V: Replayable> Recorder<'_, V> {
                 if let Answered::Error(error) = &reply.answered {
                     step.refuse.push(Refusal { at, operation, error: error.parse().ok()? });
                 } else {
-                    // The variant accepts this request, so it becomes the next step.
+                    // The trace expects this request to be rejected, but this variant accepts it. Record it as a step
+                    // of its own.
                     let refuse = refusals.by_ref().collect();
                     pending.push_front(Step { at, operation, refuse, sends: BTreeMap::new(), ..step.clone() });
                     accepted = Some(reply);

@@ -23,7 +23,7 @@ use crate::targets::{Fault, FaultKind, Hello, Settings};
 const FAILED_STARTS_LIMIT: usize = 3;
 /// How many timeouts, with no compared trace between them, stop the run.
 const TIMEOUTS_LIMIT: usize = 5;
-/// How many failures of streamed traces keep their preceding steps and state, which take far more memory than the rest.
+/// How many failed traces from standard input keep their earlier steps and state, which take most of a result's memory.
 const DETAILED_FAILURES_LIMIT: usize = 1000;
 
 /// The options of a run.
@@ -323,7 +323,8 @@ impl Shared<'_> {
                 }
             }
             Verdict::Passed | Verdict::Failed(_) => self.timeouts.store(0, Ordering::Relaxed),
-            // An inconclusive trace may never have reached the driver.
+            // An inconclusive trace may never have reached the driver, so it does not show that the driver responds
+            // again.
             Verdict::Broken(_) | Verdict::Inconclusive(_) => {}
         }
     }

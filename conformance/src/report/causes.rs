@@ -38,7 +38,8 @@ impl<'a> Summary<'a> {
         let causes = classes.into_values().flat_map(cause::group).map(|failures| {
             let (shortest, failure) = failures[0];
             let traces = failures.iter().map(|(result, _)| &result.id).collect();
-            // Many traces meet a bug by accident. One that fails at its decisive step is about the broken rule.
+            // Prefer a trace that fails at the step it was written to test, because its title describes the broken
+            // rule.
             let mut results = failures.iter().map(|(result, _)| *result);
             let about = results.find(|result| self.annotation(result).is_some_and(|found| found.title_states_rule));
             Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }

@@ -21,7 +21,7 @@ struct Report<'a> {
     faults: Traces<'a>,
 }
 
-/// Converts one trace at a time. The JSON values of a long stream would take gigabytes.
+/// Serializes the results one at a time. For a long run, building all JSON values first would take gigabytes.
 struct Traces<'a>(&'a Assessment, Vec<&'a TraceResult>);
 
 impl Serialize for Traces<'_> {

@@ -46,7 +46,8 @@ impl Assessment {
         Self { run, faults_apart, fingerprints, checked: None }
     }
 
-    /// Assesses a run in which every trace counts. Fingerprints use the verdicts on the files' own responses.
+    /// Assesses a run in which every trace counts. To identify the target's variant, it uses the verdicts against the
+    /// responses in the trace files.
     pub(crate) fn of_compatibility(run: Run, annotations: &Annotations) -> Self {
         let mut as_written = run.clone();
         for result in &mut as_written.results {

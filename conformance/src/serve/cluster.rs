@@ -84,7 +84,8 @@ impl Cluster {
         let replica = &self.phase.replicas[broker];
         let mut response = replica.respond(request);
         if !self.is_informed(broker) && error_of(&response) != Some(ErrorCode::FencedLeaderEpoch.into()) {
-            // A broker cannot push metadata, but this error makes every client request it.
+            // The client's metadata is out of date. A broker cannot push metadata, but `NOT_LEADER_OR_FOLLOWER` makes
+            // every client refresh it.
             return refusal(request, ErrorCode::NotLeaderOrFollower);
         }
         if let Answer::Fetched(Ok(fetched)) = &mut response
@@ -105,7 +106,8 @@ impl Cluster {
         let is_current = current_leader_epoch(request).is_none_or(|epoch| Some(epoch) >= self.phase.advertised.epoch);
         match error_of(&response) {
             None => {}
-            // At a leader the client must reset its position or report the error. A follower may only be lagging.
+            // After `OFFSET_OUT_OF_RANGE` from a leader, the client must reset its position or report it. A follower
+            // may only be lagging, so the client may keep retrying.
             Some(OUT_OF_RANGE) => self.blocked |= replica.preferred && broker != self.phase.advertised.broker,
             Some(_) => self.blocked |= is_current,
         }

@@ -1,4 +1,4 @@
-//! A request for the partition with its response. Exchanges explain a verdict, and never decide it.
+//! A consumer's request with its response. Reports show these to explain a verdict, which never depends on them.
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_reference::client::message::{Answer, Question, ReadError};

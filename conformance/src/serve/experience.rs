@@ -38,9 +38,9 @@ impl Read {
 #[derive(Debug)]
 pub(super) struct Experience {
     policy: ResetPolicy,
-    /// The committed offset at the start.
+    /// The group's committed offset when the consumer started.
     start: Option<Offset>,
-    /// What the group had read before the start.
+    /// The records that the group had consumed before the consumer started.
     earlier: Vec<Read>,
     /// What the brokers sent for the application, in order.
     sent: Vec<Read>,
@@ -116,7 +116,7 @@ impl Experience {
         self.printed.push(read);
     }
 
-    /// For a client whose output is not visible.
+    /// Treats every record that was sent as received by the application. Used if the client's output is not visible.
     pub(super) fn assume_all_printed(&mut self) {
         self.printed.clone_from(&self.sent);
     }
@@ -155,7 +155,7 @@ impl Experience {
 
         let surviving = readable(real_leader);
         let missing = surviving.iter().filter(|read| !received.contains(read)).map(|read| read.offset);
-        // A report excuses the records from the truncation on, but not those before it.
+        // If the application got an error, it may miss the records from the truncation offset on, but no earlier ones.
         let reported_from = self.error.as_ref().map(|_| self.truncated.first().copied().unwrap_or(0));
         let missing = missing.filter(|offset| reported_from.is_none_or(|from| *offset < from));
         let (allowed, skipped): (Vec<i64>, Vec<i64>) = missing.partition(|offset| *offset < self.reset_to);

@@ -3,26 +3,26 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// Expectation lists store the displayed text, so it must not change.
+/// What the consuming application experienced. Expectation lists store the displayed text, so it must not change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
-    /// It received every surviving record once.
+    /// The application received every record of the final log once.
     Correct,
-    /// It lost its position, and `earliest` made it read these offsets again.
+    /// The consumer lost its position, and `auto.offset.reset=earliest` made it read these offsets again.
     ResetToEarliest(Offsets),
-    /// It had no valid position, and `latest` made it skip these offsets.
+    /// The consumer had no valid position, and `auto.offset.reset=latest` made it skip these offsets.
     ResetToLatest(Offsets),
-    /// It got an error after records that it had consumed at these offsets left the log.
+    /// The application got an error after the records that it had consumed at these offsets were truncated.
     TruncationReported(Offsets),
-    /// It has no reset policy, and got no error although these offsets left the log.
+    /// The consumer has no reset policy, but the application got no error when these offsets were truncated.
     TruncationNotReported(Offsets),
     Skipped(Offsets),
     Repeated(Offsets),
-    /// It printed records that were aborted, never sent, or sent in another order.
+    /// The application printed records that were aborted, never sent, or sent in another order.
     WrongRecords(Offsets),
-    /// It got an error although no broker had shown it a truncation.
+    /// The application got an error although no broker response had shown a truncation.
     FalseAlarm,
-    /// It did not get past this offset.
+    /// The consumer did not get past this offset.
     Stalled(Option<i64>),
 }
 

@@ -42,9 +42,9 @@ pub(super) struct Leader {
 /// The committed offset that a new process finds.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Start {
-    /// The one that the trace gives.
+    /// The committed offset that the trace specifies.
     At(Option<Place>),
-    /// The one that the previous process committed. Some traces lose its leader epoch.
+    /// The offset that the previous consumer process committed. Some traces drop its leader epoch.
     Resume { keep_epoch: bool },
 }
 
@@ -55,7 +55,8 @@ impl Replica {
         let Question::Fetch(fetch @ Fetch { offset, last_epoch: Some(last_fetched_epoch), .. }) = *request else {
             return self.broker.answer(request);
         };
-        // The broker itself would treat the epoch as the draft of KIP-320 did.
+        // Remove the last fetched epoch. The reference's broker would apply an early KIP-320 proposal to it, which
+        // Kafka never shipped.
         let response = self.broker.answer(&Question::Fetch(Fetch { last_epoch: None, ..fetch }));
         if !matches!(response, Answer::Fetched(Ok(Fetched { preferred: None, .. }) | Err(OUT_OF_RANGE))) {
             return response;

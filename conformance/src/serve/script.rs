@@ -75,7 +75,7 @@ impl Script {
             match builder.step(step) {
                 Ok(()) => {}
                 Err(invalid @ Unplayable::Invalid(_)) => return Err(invalid),
-                // The decisive step is in the script, so the rest can be left out.
+                // This step cannot be served, but it comes after the step that the trace tests, so end the script here.
                 Err(_) if Some(builder.step) > trace.header.decisive => break,
                 Err(reason) => return Err(reason),
             }
@@ -94,7 +94,7 @@ fn is_released_or_fixed(header: &Header) -> bool {
     variants.any(|variant| !variant.kafka.is_empty() || variant.name == super::FIXED_VARIANT)
 }
 
-/// Collects changes until the trace lets the consumer see them, and then ends the phase.
+/// Builds a script. It collects the brokers' changes into one phase until the trace lets the consumer see them.
 #[derive(Default)]
 struct Builder {
     phases: Vec<Phase>,
@@ -148,7 +148,7 @@ impl Builder {
         self.advertise(Leader { broker, epoch: Some(self.replicas[broker].broker.view().leader_epoch) })?;
         self.release(broker, Offset(read.up_to));
         self.position = Some(read.up_to);
-        // The setup reads from this broker even if there is a preferred replica.
+        // The trace's `setup` reads from this broker, so it must not redirect the consumer to a preferred replica yet.
         let serving = self.replicas[broker].broker.serving_all();
         let redirecting = std::mem::replace(&mut self.replicas[broker].broker, serving);
         self.end_phase()?;

@@ -44,7 +44,8 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
     }
 }
 
-/// `rejected` describes a request that the brokers could not serve.
+/// Judges the consumer's outcome against the reference client's. `rejected` describes a request that the brokers could
+/// not serve.
 pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
     let outcome = &play.outcome;
     let passed = |remark: &str| Judgement { outcome: Some(format!("{outcome}{remark}")), ..Verdict::Passed.into() };
@@ -52,7 +53,8 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         return passed("");
     }
     let fixed = simulate(script, Rules::STRICT);
-    // A program that does nothing can stall or print an error too, so it must have come as far as the reference.
+    // A stall or false error is excused only if the program's last request came at the same step and broker as the
+    // reference client's. Otherwise a program that does nothing could pass.
     let last_contact = |play: &Play| play.exchanges.last().map(|exchange| (exchange.step, exchange.broker.clone()));
     let shares = |reference: &Play| {
         reference.outcome == *outcome

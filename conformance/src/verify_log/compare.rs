@@ -98,7 +98,8 @@ impl Comparison {
 
     /// Reads both logs in offset order, and returns the first divergence.
     fn merge(&mut self, mut replicas: [Replica<'_>; 2], stop: &AtomicBool) -> Result<Option<(i64, String)>, String> {
-        // For each replica, the values that only it has. A later record with the key explains their absence.
+        // For each replica, the keys of the records that the other lacks. A later record with the same key shows that
+        // compaction removed them.
         let mut unexplained = [Keys::default(), Keys::default()];
         let mut found: Option<(i64, String)> = None;
         while found.is_none() || unexplained.iter().any(|keys| keys.count() > 0) {
@@ -123,7 +124,8 @@ impl Comparison {
                 self.equal += u64::from(difference.is_none());
             } else if entry.offset < other.start || (heads[1 - side].is_none() && entry.offset >= other.end) {
                 self.not_compared += 1;
-                // A tombstone may have come and gone in a gap that the lagging replica has not reached.
+                // This replica has a compacted gap beyond the other's log end. It may have held tombstones, which would
+                // explain the records that only the other has.
                 if follows_a_gap && entry.offset > other.end && !std::mem::replace(&mut other.missed_a_gap, true) {
                     unexplained[1 - side] = Keys::default();
                 }
@@ -178,7 +180,7 @@ impl fmt::Display for Comparison {
     }
 }
 
-/// What is compared of a record. The cleaner preserves all of it.
+/// The fields of a record that are compared between replicas. The cleaner changes none of them.
 #[derive(Clone, Copy)]
 struct Entry {
     offset: i64,

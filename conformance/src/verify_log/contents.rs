@@ -81,7 +81,7 @@ impl<'a> Contents<'a> {
         problems: &mut Problems,
     ) {
         let (producer, offset) = (batch.producer_id().0, batch.base_offset().0);
-        // The cleaner never maps the records below the log start offset.
+        // Records below the log start offset never enter the cleaner's offset map, so their keys may be duplicates.
         let clean = self.listing.start()..self.listing.first_dirty.unwrap_or(0);
         let clean = records.iter().filter(|record| clean.contains(&record.offset.0));
         let keys = clean.filter_map(|record| Some((record.key?, record.offset.0)));
@@ -103,7 +103,8 @@ impl<'a> Contents<'a> {
                 Some(Ok(None)) => {}
             }
         } else if batch.is_transactional() && batch.last_offset().0 < self.latest_start {
-            // Nobody can read these records, and the cleaner drops their index entries and markers.
+            // This batch may be below the log start offset, where the cleaner drops transaction index entries and
+            // markers.
             if offset >= self.listing.start() {
                 for rule in [Rule::S8, Rule::S9, Rule::S13] {
                     problems.skip(rule, BELOW_THE_EPOCHS);
@@ -176,12 +177,14 @@ impl<'a> Contents<'a> {
     /// Applies the rules that need the whole log and a valid cleaner checkpoint.
     pub(super) fn end_log(&self, first_dirty: i64, problems: &mut Problems) {
         let segment_of = |offset| self.listing.segments.iter().rfind(|segment| segment.base <= offset);
-        // The checkpoint follows the log start offset even past an open transaction.
+        // The cleaner checkpoint moves up with the log start offset, even past an open transaction. Use it only if it
+        // is higher.
         for broken in self.transactions.end(Some(first_dirty).filter(|offset| *offset > self.latest_start)) {
             let file = segment_of(broken.1).map_or(&self.listing.path, |segment| &segment.log);
             problems.add(problem((file, 0), broken));
         }
-        // N2: the next cleaning gets all entries of this segment, but reads no marker below the first dirty offset.
+        // Warn of the stale abort entry bug (docs/findings/stale-abort-entry.md). The next cleaning loads all of this
+        // segment's aborted transactions, but reads no marker below the first dirty offset.
         let Some(segment) = segment_of(first_dirty) else { return };
         let path = self.listing.file(segment.base, FileKind::TransactionIndex);
         let Ok(entries) = indexes::aborted(&path) else {

@@ -43,7 +43,8 @@ impl Epochs {
         Ok(Self { path, entries })
     }
 
-    /// The broker moves the first entry with the log start offset, up to a minute before it checkpoints that offset.
+    /// The first epoch's start offset. The broker raises it with the log start offset, up to a minute before it
+    /// checkpoints that offset.
     pub(super) fn start(&self) -> Option<i64> {
         self.entries.first().map(|(_, start)| *start)
     }

@@ -61,7 +61,8 @@ impl Gaps {
         for base in listing.orphans() {
             let next = listing.segments.partition_point(|segment| segment.base <= base);
             let end = listing.segments.get(next).map_or(i64::MAX, |segment| segment.base);
-            // Orphans come in order, so only the latest of their ranges can hold this one.
+            // Avoid reporting a lost segment twice. Index files without a log come in offset order, so only a gap or
+            // the last reported range can contain `base`.
             let gap = lost[..gaps].get(lost[..gaps].partition_point(|range| range.end <= base));
             if Some(end) > listing.log_start && !gap.into_iter().chain(lost.last()).any(|range| range.contains(&base)) {
                 let text = "the segment is missing, but its indexes are still there".to_owned();

@@ -142,7 +142,8 @@ impl Listing {
     }
 }
 
-/// A symbolic link may lead into `log.dirs`, or out of it to another disk. Returns the end that is beside checkpoints.
+/// If `path` is a symbolic link into or out of a `log.dirs` folder, returns the end of the link that has the checkpoint
+/// files beside it.
 fn path_in_log_dir(path: &Path) -> io::Result<PathBuf> {
     let has_checkpoints = CHECKPOINTS.iter().any(|name| path.with_file_name(name).exists());
     if topic_partition(path).is_some() && has_checkpoints { Ok(path.to_owned()) } else { path.canonicalize() }

@@ -18,7 +18,7 @@ pub(super) const ATTEMPTS: usize = 5;
 /// The time that a broker gets to finish a write.
 const GRACE: Duration = Duration::from_millis(500);
 
-/// `progress` receives the bytes read and the total.
+/// Checks one partition directory. `progress` receives the bytes read and the total.
 pub(crate) fn inspect(
     path: &Path,
     checkpoints: &mut Checkpoints,

@@ -19,7 +19,8 @@ pub(crate) struct LogDir {
 impl LogDir {
     /// Returns `None` unless `path` holds or lists partitions and is not one itself.
     pub(crate) fn read(path: &Path, checkpoints: &mut Checkpoints) -> Option<Self> {
-        // The checkpoints come first, because a broker creates a directory before it lists it.
+        // Read the checkpoints before the directories, because a broker creates a partition's directory before it
+        // checkpoints it.
         let files = [HIGH_WATERMARK, RECOVERY_POINT].map(|name| checkpoints.read(&path.join(name)).ok().flatten());
         // A broker does not rewrite the high watermarks after it deletes a folder's last partition, so both must agree.
         let listed = files.iter().flatten().map(|file| file.partitions().collect::<BTreeSet<_>>());

@@ -36,7 +36,7 @@ pub enum Rule {
     Batch,
     /// Every batch has a valid CRC (docs/compaction.md 1.5).
     Checksum,
-    /// Offsets increase and stay within their segment (S4).
+    /// Offsets increase and stay within their segment (part of `records-unaltered`).
     Offsets,
     /// A transaction marker is removed or emptied only after its transaction's data (`marker-outlives-data`).
     S8,

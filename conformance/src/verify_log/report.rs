@@ -28,7 +28,8 @@ pub struct Counts {
 pub struct Report {
     /// The path of the partition directory.
     pub directory: PathBuf,
-    /// The first dirty offset from the cleaner checkpoint. Without it, [`Rule::S13`] and [`Rule::N2`] are not checked.
+    /// The first dirty offset from the cleaner checkpoint. Without it, duplicate keys ([`Rule::S13`]) and stale abort
+    /// entries ([`Rule::N2`]) are not checked.
     pub first_dirty: Option<i64>,
     /// The checkpointed high watermark, if there is one.
     pub high_watermark: Option<i64>,

@@ -26,7 +26,7 @@ use super::{Rule, VerifyError};
 const DAMAGED: &str = "part of the log is damaged";
 const PROGRESS_BYTES: u64 = 4 << 20;
 
-/// `progress` receives the number of bytes read so far.
+/// Reads every segment once and runs all checks. `progress` receives the number of bytes read so far.
 pub(super) fn scan(listing: &Listing, stop: &AtomicBool, progress: &mut dyn FnMut(u64)) -> Inspection {
     let epochs = Epochs::read(&listing.path);
     let mut scan = Scan {
@@ -74,7 +74,7 @@ struct Scan<'a> {
     gaps: Gaps,
     orphans: BTreeSet<i64>,
     unfinished: Vec<PathBuf>,
-    /// Those of the current segment.
+    /// The offset index and time index of the current segment.
     indexes: Vec<Index>,
     /// The lowest offset that the next batch may have. It is unknown after damage.
     next: Option<i64>,

@@ -70,8 +70,9 @@ impl Transactions {
         open.keys
     }
 
-    /// The first offsets with which an index entry hides the producer's open transaction and none of its committed records.
-    /// The exact offset is unknown after compaction or retention.
+    /// The valid first offsets for the transaction index entry that aborts this producer's open transaction. The entry
+    /// must cover all of its records and no committed ones. Compaction or retention may have removed the true first
+    /// offset.
     pub(super) fn valid_starts(&self, producer: i64, marker: i64) -> RangeInclusive<i64> {
         let lowest = self.last_committed.get(&producer).map_or(0, |last| last.saturating_add(1));
         lowest..=self.open.get(&producer).and_then(|open| open.records).map_or(marker, |(oldest, _)| oldest)

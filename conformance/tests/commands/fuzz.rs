@@ -52,8 +52,8 @@ fn a_run_that_compares_nothing_is_an_error() {
     }
 }
 
-/// These traces depend on Kafka's snapshots and file times, which other implementations need not copy. They are therefore
-/// not in the corpus. `.ci/checks/fuzz-kafka.sh` replays the folder `kafka` on Kafka.
+/// These traces depend on Kafka's producer snapshots and file times, which other implementations need not copy, so they
+/// are not built in. `.ci/checks/fuzz-kafka.sh` replays the folder `kafka` on Kafka.
 #[test]
 fn the_reference_passes_the_traces_of_earlier_differences() {
     let report = Sandbox::new().run("fencepost-conformance replay \"$CRATE/tests/data/fuzz\"", 0);

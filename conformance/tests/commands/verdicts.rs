@@ -112,9 +112,9 @@ fn a_wire_only_target_passes_a_silent_decisive_step_if_the_result_is_on_the_wire
     assert_eq!(verdict("consumer/s16/late-answer-not-taken"), Verdict::Passed);
     // The trace expects only that the cleaner does nothing.
     assert_eq!(verdict("compaction/regression/kafka-9826-nothing-left-to-clean"), Verdict::Passed);
-    // The counterexample returns records at this step.
+    // The counterexample with the same inputs returns records at this step, so returning none is evidence.
     assert_eq!(verdict("consumer/clean-elections/kip-320/violates-p5-zombie-twin"), Verdict::Passed);
-    // This counterexample is silent too.
+    // Here the counterexample with the same inputs has no output either, so the lack of output proves nothing.
     assert!(matches!(
         verdict("consumer/answer-after-a-seek/reply-after-seek/violates-p5-calm-twin"),
         Verdict::Inconclusive(_)

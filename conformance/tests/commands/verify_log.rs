@@ -297,8 +297,9 @@ fn each_defect_planted_in_a_directory_that_kafka_wrote_is_found() {
     assert_eq!(plant(segment, &|bytes| bytes[7] = 9), [Rule::Offsets, Rule::N2]);
     // Change the index entry's last offset to 3, where there is no ABORT marker.
     assert_eq!(plant("t-0/00000000000000000000.txnindex", &|bytes| bytes[25] = 3), [Rule::S11, Rule::N2]);
-    // Move the checkpoint past the cleaned range, so that it covers the duplicates of `b` (offsets 4 and 5) and `a` (3
-    // and 6). The N2 warning disappears, because the segment that contains offset 8 has no index entry.
+    // Move the cleaner checkpoint past the cleaned range, so that it covers the duplicates of `b` (offsets 4 and 5) and
+    // `a` (3 and 6). The warning about a stale abort entry (`Rule::N2`) disappears, because the segment that contains
+    // offset 8 has no transaction index entry.
     let beyond = plant("cleaner-offset-checkpoint", &|bytes| *bytes = b"0\n1\nt 0 8\n".to_vec());
     assert_eq!(beyond, [Rule::S13, Rule::S13]);
 }

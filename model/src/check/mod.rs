@@ -91,8 +91,8 @@ pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> R
     Ok(outcome.report)
 }
 
-/// Like [`check`], with the expected verdicts of each protocol taken from `matrix_of`. If there are `own`
-/// checks and no globs, it runs only those, and does not read the matrix.
+/// Like [`check`], with the expected results of each protocol taken from `matrix_of`. `own` lists user-defined
+/// configurations. If there are any and no globs, only those run, and the matrix is not read.
 pub(crate) fn against(
     registry: &Registry,
     options: &Options,
@@ -152,7 +152,7 @@ pub(crate) fn against(
         None => (execute_with(engine, &items, options, whole, watcher), Vec::new()),
     };
     for ((item, results), decider) in items.iter_mut().zip(&results).zip(&deciders) {
-        // The pinned counts include the states after a violation that the symbolic search does not mark.
+        // The matrix's state counts include states after a violating step that the symbolic search does not record.
         if let (Some(row), Some(counted), Decider::Symbolic { other_count: true }) =
             (&mut item.row, &results.counted, decider)
         {
@@ -185,7 +185,7 @@ pub(crate) fn against(
         let verdicts = first..first + 1 + results.shortest.len();
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
         let warnings = own.map(|own| own.judge(results, &mut report.verdicts[verdicts.clone()]));
-        // Workers also count the level that they are expanding and the one that they are filling.
+        // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
         let open_levels = if decider == Decider::Workers { 2 } else { 0 };
         let by_levels = counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Workers);
         runs.push(Run {

@@ -14,11 +14,11 @@ use crate::registry::Subject;
 
 /// The properties of one configuration that no state violated.
 pub(crate) struct Unviolated {
-    /// Some state met the antecedent.
+    /// The properties whose precondition was true in some state, so the run really tested them.
     pub(crate) exercised: Vec<&'static str>,
-    /// No state met the antecedent, so the run says nothing about them.
+    /// The properties whose precondition was never true, so the run says nothing about them.
     pub(crate) not_exercised: Vec<&'static str>,
-    /// The conditions that the run left.
+    /// The events in this run, such as an unclean election, after which some properties were not checked.
     pub(crate) unchecked: Vec<Unchecked>,
     /// True if the run took random walks, so that no property is known to hold.
     pub(crate) sampled: bool,
@@ -27,7 +27,7 @@ pub(crate) struct Unviolated {
 /// Properties that were not checked in some reachable states.
 #[derive(Serialize)]
 pub(crate) struct Unchecked {
-    /// For example "after an unclean election".
+    /// The situation in which the properties were not checked, such as "after an unclean election".
     pub(crate) when: &'static str,
     pub(crate) properties: Vec<&'static str>,
 }
@@ -64,7 +64,8 @@ impl Unviolated {
         self.exercised.iter().copied().filter(|id| self.unchecked_when(id).is_none())
     }
 
-    /// For example `9 hold, 12 not exercised`. Empty if all were exercised and checked in every state.
+    /// Summarises what the run did not test, as in `9 hold, 12 not exercised`. Empty if every property was exercised
+    /// and checked in every state.
     pub(crate) fn caveat(&self) -> String {
         let hold = self.throughout().count();
         let rest =
@@ -85,7 +86,7 @@ pub(crate) struct Run {
     pub(crate) subject: Arc<dyn Subject>,
     pub(crate) protocol: &'static str,
     pub(crate) decider: Decider,
-    /// Its place among the report's verdicts. The first is the summary.
+    /// The positions of this configuration's lines in the report's `verdicts`. The first is the summary line.
     pub(crate) verdicts: Range<usize>,
     /// `None` if the run was cut short.
     pub(crate) unviolated: Option<Unviolated>,

@@ -17,13 +17,14 @@ pub(crate) struct OwnCheck {
 #[derive(Default)]
 pub(crate) struct Expected {
     pub(crate) states: Option<u64>,
-    /// By the property's index.
+    /// The result that the user expects for each property, keyed by the property's index.
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ExpectedVerdict {
-    /// Exercised and not violated. It is also met, with a warning, by a sample or under a condition that the run left.
+    /// The property is exercised and not violated. This is also accepted, with a warning, if the run only took random
+    /// walks, or stopped checking the property after an event such as an unclean election.
     Holds,
     /// Exercised, and true in every reachable state.
     HoldsUnconditionally,
@@ -56,7 +57,8 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
-    /// Fills in what the user expects, in verdicts that were made without a matrix row. Returns the warnings.
+    /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them. Returns the
+    /// warnings.
     pub(super) fn judge(&self, results: &Results, verdicts: &mut [Verdict]) -> Vec<String> {
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
         summary.expected = Answer::Holds;

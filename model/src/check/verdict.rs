@@ -48,7 +48,8 @@ pub struct Verdict {
     pub configuration: String,
     /// The property's id. A summary line has `all`, or `others` if some properties fail or are expected to.
     pub property: String,
-    /// The property's statement. For `all` and `others`: how many of them were not exercised, if any.
+    /// The property's statement. On a summary line (`all` or `others`), it says how many properties were not exercised,
+    /// if any.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub statement: String,
     /// The result that the matrix expects.
@@ -352,10 +353,9 @@ pub(super) fn antecedents_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'
 }
 
 impl Dead {
-    /// Finds the coverage problems of one protocol.
+    /// Finds the coverage labels and property preconditions of one protocol that no search reached.
     ///
-    /// `check --all` must reach every label and antecedent. The default check may miss exactly those that the matrix
-    /// lists.
+    /// `check --all` must reach all of them. The default check may miss exactly those that the matrix file lists.
     pub(super) fn judge<'a>(
         entry: &Entry,
         matrix: &Matrix,

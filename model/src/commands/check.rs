@@ -179,7 +179,7 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
         return Ok(0);
     };
-    // The files come first, because a reader of standard output may block.
+    // Write the report files before printing, because a write to standard output can block on a slow reader.
     let saved = reports.write(&outcome);
     let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
         (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),

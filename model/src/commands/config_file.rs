@@ -86,7 +86,8 @@ impl ConfigFile {
         Ok(question)
     }
 
-    /// Lines that may not mean what their author intends. Released versions accepted them, so they are not errors.
+    /// Returns warnings for suspicious lines of the configuration file. Earlier releases accepted such lines, so they
+    /// are not errors.
     pub(super) fn warnings(&self, custom: &Custom) -> Vec<String> {
         let sections = || self.set.iter().chain(&self.rules);
         let empty = sections().flat_map(|entries| &entries.empty);

@@ -97,7 +97,8 @@ impl From<FileError> for CliError {
 }
 
 impl CliError {
-    /// Invalid input. This enum cannot gain a variant, so the one that holds a message serves.
+    /// Creates an error for invalid input. It reuses the variant that holds a message, because a new variant would
+    /// break the public API.
     pub(crate) fn invalid(message: String) -> Self {
         Self::Yaml(message)
     }

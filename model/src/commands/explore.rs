@@ -94,8 +94,8 @@ impl Arguments {
     }
 }
 
-/// Serves Stateright's explorer in this process. The index needs child processes, and the caller of the released
-/// `cli::run` may be a program that cannot be started with our arguments.
+/// Serves Stateright's explorer in this process, without the index of counterexamples. The index starts this executable
+/// again as a child, which may not work for another program that calls `cli::run`.
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
     let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
     let address = address::free_address(&args.address)?;

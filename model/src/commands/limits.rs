@@ -11,7 +11,7 @@ use crate::engine::limits::{Limits, resident_bytes};
 pub(super) const CUT_SHORT: u8 = 4;
 const MEMORY_MB: u64 = 4096;
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
-/// A search that has not stopped this many intervals after it reached a limit is stuck.
+/// The watchdog treats a search as stuck if it still runs this many polling intervals after it reached a limit.
 const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.

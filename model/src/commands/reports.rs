@@ -13,7 +13,8 @@ use crate::render::check::ci;
 pub(super) struct Reports([Option<PathBuf>; 3]);
 
 impl Reports {
-    /// Checks the paths before the run. If one is refused, the others get the error.
+    /// Checks before the run that the three report paths can be written. If one cannot, the error is written to the
+    /// other reports.
     pub(super) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
         let (mut reports, mut refusal) = (Self::default(), None);
         for (claimed, path) in reports.0.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {

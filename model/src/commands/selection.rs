@@ -20,12 +20,14 @@ use crate::findings::{FINDINGS, Finding};
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::show;
 
-/// Most counterexamples lie within the first states, where the explicit search finds them without exhausting the rest.
+/// `show` and `explore` switch to the symbolic (decision diagram) search after this many states. The state-by-state
+/// search finds most counterexamples before that.
 const SYMBOLIC_BEYOND_STATES: u64 = 10_000_000;
 
 pub(super) struct Selection {
     pub(super) subject: Arc<dyn Subject>,
-    /// `None` for a configuration alone, or if `property` has no counterexample there. The reason has been printed.
+    /// The steps to show. `None` if only a configuration was named, or if `property` has no counterexample, in which
+    /// case the reason has been printed.
     pub(super) path: Option<Indices>,
     /// The id of the property in question.
     pub(super) property: Option<String>,
@@ -125,7 +127,8 @@ impl Search {
         Self { _watchdog: Watchdog::start(&limits, |_| {}), limits, progress: Periodic::since(Instant::now()) }
     }
 
-    /// Explores the configuration until `enough`, or takes its random walks. Only the former gives a survey with paths.
+    /// Searches the configuration until `enough` returns true, or takes its random walks. Only a search also returns a
+    /// `Survey`, which holds the counterexample paths.
     pub(super) fn count(&self, subject: &dyn Subject, enough: &dyn Fn(&Survey) -> bool) -> (Counted, Option<Survey>) {
         let request = Request {
             enough,

@@ -67,7 +67,7 @@ pub(super) struct Arguments {
     limits: LimitArgs,
 }
 
-/// The released [`Format`] and the later formats.
+/// The output formats of `show`. It extends [`Format`], which is public and so cannot gain variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Output {
     /// Numbered steps with their changes
@@ -118,7 +118,8 @@ impl Arguments {
             (Output::Yaml, Some(path), Some(property)) => show::yaml(subject, path, property)?,
             (_, _, None) => return Err(CliError::Usage("name the violated property with --violates PROPERTY")),
         };
-        // The limits are for the search, not for a slow reader.
+        // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
+        // limit.
         drop(search);
         print(text)?;
         Ok(0)

@@ -8,7 +8,7 @@ use super::world::{World, WorldState};
 
 type Test<P> = fn(&World<P>, &WorldState<P>) -> bool;
 
-/// The condition that an event has not happened.
+/// An assumption of some properties that an event, such as an unclean election, has not happened.
 #[non_exhaustive]
 pub struct Condition<P: Protocol> {
     pub(crate) scope: ConditionScope,
@@ -26,8 +26,8 @@ pub struct ConditionScope {
 }
 
 impl<P: Protocol> Condition<P> {
-    /// `is_left` is true in the states outside the condition. Like a property, it may read only the views that
-    /// [`Reads`](super::survey::Reads) declares.
+    /// Creates a condition. `is_left` must return true in the states after the excluded event. Like a property, it may
+    /// read only the parts of a state that [`Reads`](super::survey::Reads) declares.
     pub const fn new(
         outside: &'static str,
         properties: &'static [&'static str],
@@ -44,8 +44,8 @@ impl<P: Protocol> Condition<P> {
     }
 }
 
-/// The test behind a bit of [`Counted::applied`](super::runs::Counted::applied): first the properties' antecedents, then
-/// one test per condition for having left it.
+/// Evaluates the test for one bit of [`Counted::applied`](super::runs::Counted::applied). The low bits test the
+/// properties' preconditions. Each further bit tests whether one condition's excluded event has happened.
 #[inline]
 pub(crate) fn observation<P: Protocol>(protocol: &P, bit: usize) -> Option<Test<P>> {
     let claims = protocol.properties();

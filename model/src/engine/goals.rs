@@ -1,4 +1,5 @@
-//! Finds the shortest path to each export goal, in one search of a configuration's states.
+//! Finds the shortest path to each violation or labelled step for which `export` writes a trace (a *goal*). One search
+//! of a configuration's states serves all its goals.
 
 use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::{Indices, PathError, walk};
@@ -50,7 +51,8 @@ fn resolve<P: Protocol>(protocol: &P, aim: &Aim) -> Result<Resolved, AimError> {
     }
 }
 
-/// Finds the shortest path to each aim: a state that violates a property, or a step with given labels.
+/// Finds the shortest path to each of `aims`. An aim is a state that violates a property, or a step with given coverage
+/// labels.
 pub fn seek<P: Exported>(protocol: &P, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
     seek_in(StateSpace::uncached(protocol), protocol, aims, limits)
 }
@@ -94,9 +96,10 @@ pub enum MissError {
     Aim(#[from] AimError),
 }
 
-/// Returns the number of steps after which `path` first meets `aim`, or `None` if it never does.
+/// Returns the number of steps after which `path` first reaches the violation or labelled step `aim`, or `None` if it
+/// never does.
 ///
-/// A stored trace must meet its aim at its last step and no earlier.
+/// A stored trace must reach its aim at its last step and no earlier.
 pub fn met_at<P: Exported>(protocol: &P, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
     let world = World::new(protocol.clone());
     let resolved = resolve(protocol, aim)?;

@@ -1,7 +1,8 @@
 //! The traits that a protocol implements for the checker, the explorer and the exporter.
 //!
 //! [`Protocol`] is the model: its actors, messages, timers, properties and text descriptions. [`Catalogue`] lists its
-//! configurations and export goals. [`Exported`] converts a path of the model into a trace.
+//! configurations, and the violations and steps to export as traces. [`Exported`] converts a path of the model into a
+//! trace.
 
 use std::fmt;
 use std::hash::Hash;
@@ -64,11 +65,13 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     ///
     /// The index of a step property in this list is its bit in [`WorldState::violated`].
     fn properties(&self) -> &'static [Claim<Self>];
-    /// The events after which some properties are not claimed. Empty once [`Self::without_conditions`] has dropped them.
+    /// Returns the events, such as an unclean election, after which some properties are no longer checked. Empty after
+    /// [`Self::without_conditions`].
     fn conditions(&self) -> &'static [Condition<Self>] {
         &[]
     }
-    /// This configuration with every property claimed in every state.
+    /// Returns a copy of this configuration that checks every property in every state, even after an event such as an
+    /// unclean election.
     #[must_use]
     fn without_conditions(&self) -> Self {
         self.clone()
@@ -128,7 +131,8 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     }
     /// Describes a message for an arrow in a diagram, for example `heartbeat 2 {t-0}`.
     fn describe_message(&self, msg: &Self::Msg) -> String;
-    /// The last state of a path, for its picture and for the list of what a step changed.
+    /// Returns the last state of a path as a table of named values. It is used to draw the state and to list what a
+    /// step changed.
     fn scene(&self, _walk: &Walk<Self>) -> Scene {
         Scene::default()
     }
@@ -177,11 +181,11 @@ pub enum Tier {
     Full,
 }
 
-/// The configurations and export goals of a protocol.
+/// Lists a protocol's configurations, and the violations and steps that `export` writes as traces.
 pub trait Catalogue: Protocol {
     /// Returns the configurations, in the order of the report.
     fn configurations() -> Vec<Configuration<Self>>;
-    /// Returns the goals for which `export` writes traces.
+    /// Returns the violations and labelled steps for which `export` writes traces.
     fn goals() -> Vec<Goal>;
 }
 
@@ -274,7 +278,7 @@ pub trait Exported: Catalogue {
         let _ = (goal, world, walk);
         Err(format!("the protocol {} does not export traces", Self::NAME))
     }
-    /// The name of the fixed variant, and this configuration under it.
+    /// Returns the name of the variant that has all known bug fixes, and this configuration with that variant's rules.
     fn fixed(&self) -> Option<(&'static str, Self)> {
         None
     }

@@ -1,4 +1,5 @@
-//! Repeats the choices of a path under other rules, where messages may have other contents or may not exist.
+//! Repeats the actions of a path in another variant of the protocol, where messages may have other contents or may not
+//! exist.
 
 use std::mem::discriminant;
 
@@ -32,7 +33,7 @@ impl<'a, P: Exported> Repetition<'a, P> {
         &self.walk[self.walk.len() - 1].0
     }
 
-    /// Takes `action` or its counterpart. Returns false if neither is enabled.
+    /// Takes `action`, or else the equivalent action of this variant. Returns false if neither is enabled.
     pub(crate) fn repeat(&mut self, action: &ActionOf<P>) -> bool {
         self.take_first(&|other| other == action) || self.take_first(&|other| P::same_choice(action, other))
     }

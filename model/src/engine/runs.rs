@@ -41,8 +41,8 @@ pub struct Counted {
     pub progress: Progress,
     /// The properties that at least one state violates, one bit each.
     pub failed: u64,
-    /// The properties whose antecedent some state meets, one bit each. The bits after those of the properties stand for the
-    /// protocol's [conditions](Protocol::conditions) that some state has left.
+    /// The properties whose precondition was true in some state, one bit each. Each further bit stands for one of the
+    /// protocol's [conditions](Protocol::conditions), and is set if its excluded event happened.
     pub applied: u64,
     /// The description of an event whose handler neither changed state nor sent a message. This is a bug in the model.
     pub ignored: Option<String>,

@@ -97,12 +97,12 @@ pub struct Harm {
     pub(crate) text: String,
     /// The offending cells: a row's name, a column and a short label.
     pub(crate) marks: Vec<(String, u8, &'static str)>,
-    /// The message whose arrival would do the harm, as an index into the network, and the result of its arrival.
+    /// If the violation concerns a message in flight: its index in the network, and what would happen if it arrived.
     pub(crate) delivery: Option<(usize, &'static str)>,
 }
 
 impl Harm {
-    /// A harm that is described by one or two sentences.
+    /// Creates the description of a violation from one or two sentences of text.
     #[must_use]
     pub fn new(text: String) -> Self {
         Self { text, marks: Vec::new(), delivery: None }

@@ -12,7 +12,8 @@ use std::time::Duration;
 
 use crate::registry::Subject;
 
-/// The most children at a time. A page whose child has ended gets a new one with its next request.
+/// The maximum number of child processes, each serving one configuration. A child that has ended is restarted at the
+/// next request for it.
 const CAPACITY: usize = 4;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -31,7 +32,7 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
 }
 
 pub(super) struct Backends {
-    /// Most recently used first.
+    /// The running child processes, most recently used first.
     running: VecDeque<Backend>,
     memory_mb: u64,
 }

@@ -1,4 +1,5 @@
-//! The counterexamples in the index: the findings, and every violation that the exporter has a goal for.
+//! Lists the counterexamples for the explorer's index page: the Kafka bugs in `docs/findings`, and every violation that
+//! `export` writes as a trace.
 
 use std::sync::Arc;
 
@@ -97,7 +98,8 @@ impl Counterexample {
         Some(corpus::find(&self.name.parse().ok()?)?.document)
     }
 
-    /// The stored path. A protocol from another crate has none, so it is searched.
+    /// Returns the counterexample's stored path. A protocol from another crate has no stored paths, so this searches
+    /// for one.
     pub(crate) fn path(&self) -> Result<Indices, RenderError> {
         if let Some(finding) = Finding::named(&self.name) {
             return Ok(finding.path.parse()?);

@@ -36,7 +36,8 @@ pub(crate) struct Server(pub(super) Receiver<Request>);
 impl Server {
     /// `address` is the listener's address as the user wrote it.
     pub(crate) fn start(listener: TcpListener, address: &str) -> io::Result<Self> {
-        // On another interface, users reach the server under names that it cannot know.
+        // Validate the `Host` header only on loopback. On other interfaces, the server cannot know all of its host
+        // names.
         let own_name = listener.local_addr()?.ip().is_loopback().then(|| host_name(address));
         let (sender, requests) = mpsc::channel();
         thread::spawn(move || {
@@ -79,7 +80,8 @@ fn exchange(mut stream: TcpStream, own_name: Option<&str>, server: &Sender<Reque
     stream.write_all(text.as_bytes())
 }
 
-/// A page of another site shows in `Origin`. If it has pointed its own DNS name at this machine, it shows in `Host`.
+/// Returns true for a request from another site's page. The `Origin` header reveals that, or the `Host` header does
+/// after DNS rebinding.
 fn is_foreign(host: Option<&str>, origin: Option<&str>, own_name: Option<&str>) -> bool {
     let is_local = |name: &str| {
         name.parse::<IpAddr>().is_ok() || name.rsplit('.').next() == Some("localhost") || Some(name) == own_name

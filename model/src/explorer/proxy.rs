@@ -25,7 +25,7 @@ const EDITS: [(&str, &str, &str); 7] = [
     ("app.js", "fetch(`/.", "fetch(`."),
     ("app.js", "fetch('/.", "fetch('."),
     ("app.js", "' Safety holds: '", "' Holds in this state: '"),
-    // The list starts with two entries that are not steps.
+    // Number the explorer's list from -1, because its first two entries are not steps.
     ("", "<ol class", "<ol start=\"-1\" class"),
     ("", "<h1><a href=\"/\">", "<h1><a href=\"./\">"),
     ("", "<a href=\"https://docs.rs", "<a href=\"/index.html\">All counterexamples</a> <a href=\"https://docs.rs"),
@@ -77,7 +77,8 @@ impl View {
         status
     }
 
-    /// The page shows a property as violated in a state if the path of its discovery is that state's path.
+    /// Corrects the property results of one state. Stateright's page shows a violation in a state only if the
+    /// property's counterexample path equals that state's path.
     fn state(&self, path: &Indices, state: &mut Value) {
         let violated = self.subject.violated(path).unwrap_or_default();
         let mut properties = self.subject.properties();
@@ -89,7 +90,7 @@ impl View {
                 json!(["Always", self.subject.property_title(property.id), found])
             })
             .collect();
-        // The child does not know which of several violations the user came for.
+        // The child process that drew this state does not know which of several violated properties the user selected.
         if violated.len() > 1
             && let Some(story) = self.subject.story(path).filter(Story::has_pictures)
         {

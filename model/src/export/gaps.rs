@@ -15,7 +15,7 @@ use super::{Made, files};
 #[must_use]
 pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String> {
     let mut lines = Vec::new();
-    // Skip protocols without goals. They export no traces, so every label would be reported.
+    // Skip protocols that export no traces, because all their coverage labels would be reported as missing.
     let exported = || registry.protocols.iter().filter(|entry| !entry.goals.is_empty());
     for entry in exported() {
         let mut reached = BTreeSet::new();
@@ -41,7 +41,7 @@ pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String>
     for document in made.iter().map(|made| &made.document) {
         collect(document, &mut errors);
     }
-    // The other traces of the corpus are in a sibling directory.
+    // The traces that are not generated are in the sibling directory `written`.
     let written = directory.parent().map(|parent| parent.join("written")).unwrap_or_default();
     for path in files(&written).unwrap_or_default() {
         if let Some(document) = fs::read_to_string(path).ok().and_then(|text| reader::document(&text).ok()) {

@@ -1,4 +1,5 @@
-//! The `export` command: writes a trace for each goal, or checks that the stored traces match the model.
+//! The `export` command: writes a trace for each *goal*, or checks that the stored traces match the model. A goal is a
+//! property violation or a kind of step that a protocol lists for export.
 //!
 //! A goal's trace is the shortest path to it. A trace that is a prefix of another is omitted, and
 //! `model/goals/PROTOCOL.yaml` records which trace covers its goal.
@@ -44,7 +45,7 @@ pub struct Options {
     pub globs: Vec<String>,
     /// The directory of the generated traces.
     pub directory: PathBuf,
-    /// The directory of the files that record which goals other traces cover.
+    /// The directory of the files that list the traces that were omitted because they are a prefix of another trace.
     pub goals: PathBuf,
     /// The number of searches to run in parallel.
     pub threads: usize,
@@ -90,12 +91,13 @@ pub enum ExportError {
 #[serde(deny_unknown_fields)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Contained {
-    /// Maps each such goal's id to the id of the trace that covers it.
+    /// Maps the id of each omitted trace to the id of the longer trace that starts with the same steps.
     pub contained: BTreeMap<String, String>,
 }
 
 impl Contained {
-    /// Beside the traces, a new record gets a name that `replay` does not take for a trace.
+    /// Returns the path of a protocol's list of omitted traces. Inside the trace directory, a new list gets a name that
+    /// `replay` does not mistake for a trace.
     fn file(options: &Options, protocol: &str) -> PathBuf {
         let usual = options.goals.join(format!("{protocol}.yaml"));
         if options.goals == options.directory && !usual.exists() {
@@ -105,7 +107,8 @@ impl Contained {
         }
     }
 
-    /// A trace directory without a record of its own uses the built-in one.
+    /// Reads a protocol's list of omitted traces. If the trace directory has no list, this uses the one compiled into
+    /// the program.
     fn read(options: &Options, protocol: &str) -> Result<Self, ExportError> {
         let path = Self::file(options, protocol);
         let embedded =
@@ -126,7 +129,7 @@ pub struct Report {
     pub changes: Vec<String>,
     /// The number of traces exported or checked.
     pub traces: usize,
-    /// The number of goals that another trace covers.
+    /// The number of traces that were omitted because they are a prefix of another trace.
     pub contained: usize,
     /// One sentence per problem, such as an unreachable goal or a trace that differs from the model.
     pub faults: Vec<String>,
@@ -181,7 +184,7 @@ impl Report {
     }
 }
 
-/// A goal with its configuration.
+/// A violation or step to export as a trace, with the configuration in which to search for it.
 type Chosen<'a> = (&'a Goal, &'a Arc<dyn Subject>);
 
 /// Returns the goals that match the globs, each with its configuration. Fails on a duplicate id or an unknown
@@ -339,7 +342,8 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
     for (path, text) in &output.goal_records {
         report.changes.extend(update(path, text)?);
     }
-    // A goal that failed has no new trace, and its old one must not be taken for obsolete.
+    // Remove obsolete files only after a complete, successful export. Otherwise a trace that failed to regenerate would
+    // look obsolete.
     if options.globs.is_empty() && report.faults.is_empty() {
         for entry in &registry.protocols {
             for path in
@@ -387,7 +391,8 @@ struct Output {
 pub struct Made {
     /// The contents of the trace.
     pub document: Document,
-    /// The configuration and path that produced it. `None` for a twin.
+    /// The configuration and path that produced the trace. `None` for a twin, which repeats a counterexample's inputs
+    /// with the bug fixed.
     pub from: Option<(Arc<dyn Subject>, Indices)>,
 }
 
@@ -411,7 +416,8 @@ fn export_protocol(
             report.faults.push(format!("{}: the goal is unreachable in {}", goal.id, subject.name()));
             continue;
         };
-        // A filtered export does not have all paths, so it uses the stored record of covered goals.
+        // Skip a trace that is a prefix of another. A filtered export does not have all paths, so it uses the stored
+        // list of such traces.
         if contained.contains_key(&index) || (!whole && recorded.contains_key(goal.id.as_str())) {
             report.contained += 1;
             continue;

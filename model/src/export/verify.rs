@@ -54,7 +54,8 @@ fn verify_protocol(
     let recorded = Contained::read(options, entry.name)?.contained;
     let mut made = Vec::new();
     let mut wanted = BTreeSet::new();
-    // The stored path to each goal. For a covered goal, this is a prefix of the covering trace's path.
+    // The stored path for each trace to export. If the trace was omitted as a prefix of another, this is a prefix of
+    // that trace's path.
     let mut stored = vec![None; goals.len()];
     for (index, (goal, subject)) in goals.iter().enumerate() {
         if recorded.contains_key(goal.id.as_str()) {

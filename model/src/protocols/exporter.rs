@@ -27,7 +27,8 @@ pub(crate) trait Exporter: Catalogue {
     fn with_fix(&self) -> (&'static str, Self);
     /// The steps of the path to a goal, or of a random path.
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String>;
-    /// The same choices in the `fixed` world. Returns `None` if they have the same outcome there.
+    /// Repeats a counterexample's actions in the `fixed` model, to get a trace with the correct responses (its twin).
+    /// Returns `None` if the outcome is the same.
     fn render_twin(
         goal: &Goal,
         world: &World<Self>,
@@ -43,7 +44,8 @@ pub(crate) trait Exporter: Catalogue {
     fn passes(variant: &Variant, document: &Document) -> bool {
         document.header().holds_for.iter().any(|name| name == variant.name)
     }
-    /// The name of a twin's bounds, given those of its counterexample.
+    /// Given the name of a counterexample's bounds, returns the name to use for its trace under the fixed variant (its
+    /// twin).
     fn twin_bounds(bounds: &str) -> &str {
         bounds
     }
@@ -79,7 +81,8 @@ impl<P: Exporter> Rendered<P> {
         Ok(rendered)
     }
 
-    /// The origin is a placeholder, because only the caller knows the path's indices.
+    /// Builds a trace document. Its `origin` is a placeholder, because only the caller knows the action indices of the
+    /// path.
     fn document(
         self,
         protocol: &P,
@@ -144,7 +147,8 @@ impl<P: Exporter> Exported for P {
         let configuration = format!("{}/{variant}/{bounds}", P::NAME);
         let mut document = twin.document(&fixed.protocol, &configuration, id, title, goal.rests_on.clone());
         let header = document.header_mut();
-        // A fencing twin may keep its faulty client, but the header describes the coordinator.
+        // The header names the fixed variant and no mutant. A fencing trace may still have a faulty client, but the
+        // header describes only the coordinator.
         (header.variant, header.mutant) = (variant.to_owned(), None);
         header.origin = Origin::Twin { of: goal.id.clone(), configuration };
         Ok(document)

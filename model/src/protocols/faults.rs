@@ -47,7 +47,7 @@ pub(super) fn replication(bounds: &replication::bounds::Bounds) -> Vec<&'static 
     let (crashing, elections) = (brokers(&bounds.crashes), bounds.epochs > 0 && bounds.brokers > 1);
     let restarting = if bounds.restarts { crashing } else { 0 };
     let fencing = bounds.fences > 0 && bounds.fenced != 0;
-    // A broker that registers again is fenced too.
+    // The controller also fences a broker that restarts, so restarts can make a broker inactive too.
     let inactive = fencing || restarting != 0 || bounds.shutdowns > 0;
     impossible(&[
         (elections && bounds.preferred > 0, "preferred leader elections"),

@@ -1,4 +1,5 @@
-//! Builds the exporter's goals from a protocol's tables. An invalid id in those tables panics.
+//! Builds the exporter's goals from a protocol's tables. A goal is a property violation or a labelled branch for which
+//! `export` writes a trace. An invalid id in those tables panics.
 //!
 //! Trace ids are never renamed, so there are two schemes for the ids of coverage traces.
 
@@ -16,7 +17,8 @@ pub(crate) type Coverage<Label> = [(&'static str, &'static [Label])];
 /// A configuration, the violated properties, and the sources to cite.
 pub(super) type Broken = (&'static str, &'static [&'static str], &'static [&'static str]);
 
-/// The goals of one protocol. Ids and configurations are given without the protocol's name.
+/// The violations and labelled branches (goals) for which one protocol exports traces. Ids and configurations omit the
+/// protocol's name.
 pub(crate) struct GoalList {
     protocol: &'static str,
     pub(crate) goals: Vec<Goal>,
@@ -27,7 +29,8 @@ impl GoalList {
         Self { protocol, goals: Vec::new() }
     }
 
-    /// Adds a goal. If `twin` is given, the twin's id is `id` with that suffix.
+    /// Requests a trace that reaches `aim`. If `twin` is given, a second trace shows the fixed variant's responses, and
+    /// its id is `id` with that suffix.
     pub(crate) fn add(&mut self, id: &str, configuration: &str, aim: Aim, rests_on: &[&str], twin: Option<&str>) {
         let protocol = self.protocol;
         let trace_id = |suffix| -> TraceId {
@@ -43,7 +46,8 @@ impl GoalList {
         });
     }
 
-    /// Adds the goals `BOUNDS/VARIANT/violates-PROPERTY`, with twins unless `unrepaired`.
+    /// Requests a trace `BOUNDS/VARIANT/violates-PROPERTY` for each violation. Unless `unrepaired`, each gets a second
+    /// trace with the fixed variant's responses.
     pub(super) fn scenario_violations<M>(
         &mut self,
         repaired: &[Broken],
@@ -62,7 +66,7 @@ impl GoalList {
         }
     }
 
-    /// Adds the goal `row/LABEL` for each label.
+    /// Requests a trace with the id `row/LABEL` for each labelled branch of the model.
     pub(crate) fn cover_rows<L: Copy + Into<&'static str>>(
         &mut self,
         configuration: &str,
@@ -75,7 +79,8 @@ impl GoalList {
         }
     }
 
-    /// Adds the goal `BOUNDS/VARIANT/LABEL` for each label. It cites the label's section of `page`.
+    /// Requests a trace with the id `BOUNDS/VARIANT/LABEL` for each labelled branch of the model. The trace cites the
+    /// label's section of `page`.
     pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(&mut self, table: &Coverage<L>, page: &str) {
         for (configuration, labels) in table {
             for label in labels.iter().map(|label| (*label).into()) {
@@ -105,7 +110,8 @@ pub(super) fn title(id: &TraceId) -> Option<&'static str> {
     titles.get(&id.as_str().split_once('/')?).copied()
 }
 
-/// A goal that another trace covers has no trace in the corpus, and needs no written title.
+/// Returns a generated title for a trace that `titles.txt` does not list. That happens if another trace already covers
+/// the same goal.
 fn default_title(aim: &Aim, configuration: &str) -> String {
     match aim {
         Aim::Violation(property) => format!("Counterexample to {property} in {configuration}"),

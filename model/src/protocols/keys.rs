@@ -1,22 +1,22 @@
-//! The bounds that users can change, as named keys with their allowed values.
+//! The bounds that users can change. Each is a *key*: a named setting with its allowed values.
 
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 use serde_json::{Value, json};
 
-/// Turns the value of a Kafka setting into the key's, given the key's current value.
+/// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
 type Translate = fn(&str, &Value) -> String;
 /// Stores a value. Returns `None`, and changes nothing, if the value is not allowed.
 type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
 
-/// A key, with the field that it stands for.
+/// A bound that users can set by name, with access to the field that stores it.
 pub(crate) struct Key<'a> {
     pub(crate) about: About,
     pub(crate) store: Store<'a>,
 }
 
-/// The description of a key.
+/// The description of a bound that users can set by name.
 #[derive(Clone)]
 pub(crate) struct About {
     pub(crate) name: String,
@@ -24,7 +24,7 @@ pub(crate) struct About {
     pub(crate) help: String,
     pub(crate) allowed: String,
     pub(crate) schema: Value,
-    /// The field's value when the key was made.
+    /// The bound's value at the time when this description was created.
     pub(crate) value: Value,
 }
 
@@ -166,7 +166,7 @@ impl<'a> Key<'a> {
         self
     }
 
-    /// Adds the name of a Kafka setting that enables the events that this key counts.
+    /// Adds the name of a Kafka setting that switches on the events that this bound limits.
     pub(crate) fn kafka_switch(self, name: &'static str) -> Self {
         self.kafka_as(name, |value, budget| match value.to_ascii_lowercase().as_str() {
             "true" => budget.as_u64().unwrap_or(0).max(1).to_string(),
@@ -176,7 +176,7 @@ impl<'a> Key<'a> {
     }
 }
 
-/// Checks a limit that involves several keys.
+/// Checks that `value`, which is computed from several bounds, lies in `range`.
 pub(crate) fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
     require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", integers(&range).0))
 }

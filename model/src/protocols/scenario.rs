@@ -33,7 +33,7 @@ pub(super) struct Violation<Mutant> {
 }
 
 impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
-    /// Collects what each group adds. `fixed` is the protocol's fixed variant.
+    /// Builds the list by calling each function in `groups`. `fixed` names the protocol's variant with all known fixes.
     pub(super) fn of(fixed: &'static str, groups: &[fn(&mut Self)]) -> Self {
         let mut list = Self { fixed, all: Vec::new() };
         for group in groups {
@@ -101,7 +101,8 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
             {
                 continue;
             }
-            // Some names stand for several bounds. A control must not change which of them the name selects.
+            // Scenarios with different bounds can share a name. Adding a configuration without the mutant must not
+            // change which bounds that name selects.
             let ambiguous = self.all.iter().any(|other| other.name == scenario.name && !scenario.has_bounds_of(other));
             let suffix = if ambiguous { format!("-without-{mutant}") } else { String::new() };
             controls.push((scenario, variant, format!("{variant}/{}{suffix}", scenario.name)));
@@ -136,7 +137,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
         self
     }
 
-    /// Exports the preceding mutant's counterexample for each of the properties.
+    /// Requests a trace for each of `properties`, showing how the mutant that was added last violates it.
     pub(super) fn violates(&mut self, properties: &'static [&'static str]) -> &mut Self {
         let &(variant, mutant) = self.runs.last().expect("a mutant precedes its violations");
         let configuration = self.configuration(variant, mutant);
@@ -144,7 +145,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
         self
     }
 
-    /// Sets the sources that the preceding counterexamples cite.
+    /// Sets the sources that the traces from the preceding `violates` call cite.
     pub(super) fn citing(&mut self, sources: &'static [&'static str]) -> &mut Self {
         self.violations.last_mut().expect("a violation precedes its sources").sources = sources;
         self

@@ -12,13 +12,14 @@ use crate::engine::protocol::Exported;
 pub(crate) trait Tunable: Exported {
     type Bounds;
     type Mutant: Copy;
-    /// A struct of flags and enums. Its schema gives the keys of `--rule`.
+    /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.
     type Rules: DeserializeOwned + JsonSchema;
 
     /// The variant with all known fixes.
     const FIXED: &'static str;
 
-    /// By default, the variants of the trace protocol with the same name.
+    /// Returns the protocol's variants. By default, they are those that the trace format defines for the protocol of
+    /// the same name.
     fn variants() -> Vec<Variant> {
         let convert = |variant: &variants::Variant| {
             let rules = match variant.rules {
@@ -32,16 +33,17 @@ pub(crate) trait Tunable: Exported {
         let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
         variants::of(protocol.expect("the protocol has traces")).map(convert).collect()
     }
-    /// Each with its name and summary. The first is "no mutant".
+    /// Returns each planted bug (mutant) with its name and summary. The first entry stands for no bug.
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)>;
     fn bounds(&self) -> Self::Bounds;
-    /// Each key allows only what the packed state can hold.
+    /// Returns the fields of `bounds` that users can set by name. Each allows only values that fit the model's packed
+    /// state.
     fn keys(bounds: &mut Self::Bounds) -> Vec<Key<'_>>;
-    /// Checks the limits that involve several keys.
+    /// Checks the limits that involve several bounds at once.
     fn validate(_: &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
         Ok(())
     }
-    /// Returns this configuration with other parts.
+    /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
 }
 
@@ -49,7 +51,7 @@ pub(crate) trait Tunable: Exported {
 pub(crate) struct Variant {
     pub(crate) name: &'static str,
     pub(crate) summary: &'static str,
-    /// The Kafka releases that have it.
+    /// The Kafka releases that behave like this variant.
     pub(crate) kafka: &'static [&'static str],
     pub(crate) rules: Value,
 }

@@ -24,16 +24,16 @@ pub(crate) struct Question {
     pub(crate) base: String,
     pub(crate) bounds: Vec<(String, String)>,
     pub(crate) rules: Vec<(String, String)>,
-    /// Zero walks ask for an exhaustive search.
+    /// The random walks to take instead of a search. A count of zero forces an exhaustive search.
     pub(crate) walks: Option<Walks>,
-    /// Drops the conditions of the properties.
+    /// True to check every property in every state, even after an event that it excludes, such as an unclean election.
     pub(crate) unconditional: bool,
 }
 
 /// The longest walk. Each step of a counterexample is kept in memory.
 pub(crate) const MAX_WALK_STEPS: u64 = 100_000;
 
-/// The configuration that a question describes.
+/// A user-defined configuration, built from a name and the user's changes to its bounds and rules.
 pub(crate) struct Custom<S = Arc<dyn Subject>> {
     pub(crate) subject: S,
     pub(crate) protocol: &'static str,
@@ -152,7 +152,8 @@ pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Config
     apply(question, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
     P::validate(&bounds, mutant.0).map_err(QuestionError::Invalid)?;
 
-    // Rules that equal another variant's take its name, so that the reference can replay the traces.
+    // If the changed rules equal those of a known variant, use that variant's name. fencepost's reference
+    // implementation needs it to replay the traces.
     let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
     name.variant = variant.name;
     let template = &configurations[template(&registered, name)?];
@@ -174,7 +175,8 @@ fn find_variant<'a>(variants: &'a [Variant], name: &str, fixed: &str) -> Result<
     found.ok_or_else(|| UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())))
 }
 
-/// The registered configuration that defines the named bounds. Some names stand for several bounds, so the closest wins.
+/// Returns the index of the registered configuration from which to copy the bounds in `name`. If several use that
+/// bounds name, the one most similar to `name` wins.
 fn template(registered: &[Name<'_>], name: Name<'_>) -> Result<usize, UnknownName> {
     let same_bounds = registered.iter().enumerate().filter(|(_, other)| other.bounds == name.bounds);
     let closest = same_bounds
@@ -207,7 +209,7 @@ fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>])
     let changes = question.bounds.iter().map(|change| (change, false));
     for ((name, value), is_rule) in changes.chain(question.rules.iter().map(|change| (change, true))) {
         let is_kafka = |key: &Key<'_>| key.about.has_kafka_name(name);
-        // A Kafka setting works with either flag.
+        // A key that is a Kafka setting is accepted by both `--set` and `--rule`.
         let is_rule = is_rule && !bounds.iter().any(is_kafka);
         let (keys, others) = if is_rule { (&mut *rules, &*bounds) } else { (&mut *bounds, &*rules) };
         let Some(key) = keys.iter_mut().find(|key| key.about.is_named(name)) else {

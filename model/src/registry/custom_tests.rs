@@ -1,4 +1,5 @@
-//! Any values of the keys are either refused or safe.
+//! Tests that every value for a `--set` or `--rule` key is either rejected, or gives a model that runs without
+//! panicking.
 //!
 //! These tests avoid the registry, which would compile every search and exporter a second time.
 
@@ -20,7 +21,8 @@ use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
 use crate::protocols::{compaction::Compaction, consumer::Consumer, fencing::Fencing, replication::Replication};
 
-/// A key, and two choices for its value.
+/// A random change to a configuration: the index of a key, and two random inputs from which `candidate` picks its
+/// value.
 type Change = (Index, Index, u16);
 /// Applies changes to one configuration, and takes walks with a seed.
 type Check = Box<dyn Fn(&[Change], u64) + Send + Sync>;
@@ -41,7 +43,8 @@ fn custom<P: Tunable>(name: &str) -> Result<Custom<Configuration<P>>, QuestionEr
     configure(&Question::parse(name).expect("a well-formed name"))
 }
 
-/// Also asserts that every registered configuration is within the limits and keeps its name.
+/// Builds the checks for a protocol's configurations. Also asserts that every registered configuration is within the
+/// limits and keeps its name.
 fn checks<P: Tunable>(space: fn(&P) -> StateSpace) -> Vec<Check> {
     let of = |Configuration { name, .. }| -> Check {
         assert_eq!(custom::<P>(&name).expect(&name).subject.name, name);

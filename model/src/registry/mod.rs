@@ -25,7 +25,7 @@ pub struct Entry {
     pub name: &'static str,
     /// The protocol's configurations, in the order of the report.
     pub subjects: Vec<Arc<dyn Subject>>,
-    /// The goals for which `export` writes traces.
+    /// The violations and labelled steps for which `export` writes traces.
     pub goals: Vec<Goal>,
     /// The errors that the protocol's responses can carry.
     pub errors: &'static [KafkaError],

@@ -15,11 +15,11 @@ pub(crate) struct Shipped {
     pub(crate) name: &'static str,
     /// The expected verdicts, as YAML.
     pub(crate) matrix: &'static str,
-    /// The record of covered goals, as YAML.
+    /// The list of traces that `export` omits because they are a prefix of another trace, as YAML.
     pub(crate) goals: &'static str,
     pub(crate) fixed: &'static str,
     pub(crate) variants: fn() -> Vec<Variant>,
-    /// Each with its summary.
+    /// Returns the name and summary of each of the protocol's mutants (planted bugs).
     pub(crate) mutants: fn() -> Vec<(String, &'static str)>,
     pub(super) register: fn(Registry) -> Registry,
     pub(super) customize: fn(&Question) -> Result<Custom, QuestionError>,
@@ -40,7 +40,7 @@ macro_rules! shipped {
     };
 }
 
-// A static would compile every protocol's searches into the unit tests too.
+// This is a `const`, because a `static` would compile every protocol's searches into the unit tests too.
 pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("fencing", Fencing, StateSpace::cached),
     shipped!("compaction", Compaction, Compaction::state_space),

@@ -66,9 +66,10 @@ pub trait Subject: Send + Sync {
     fn svg(&self, path: &Indices) -> Result<Option<String>, PathError>;
     /// Returns the sequence diagram of a path as Mermaid text.
     fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
-    /// Finds the shortest path to each aim.
+    /// Finds the shortest path to each of `aims`, which are property violations or steps with given coverage labels.
     fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError>;
-    /// Returns the number of steps after which `path` first meets `aim`, or `None` if it never does.
+    /// Returns the number of steps after which `path` first reaches the violation or step `aim`, or `None` if it never
+    /// does.
     fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
     /// Returns the names of the labels of all steps of a path.
     fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
@@ -95,11 +96,12 @@ pub trait Subject: Send + Sync {
     fn story(&self, _path: &Indices) -> Option<Story> {
         None
     }
-    /// The same choices under the fixed variant, if the protocol has one.
+    /// Repeats a path's actions in the variant that has all known bug fixes, if the protocol has one.
     fn fixed_story(&self, _path: &Indices) -> Option<FixedStory> {
         None
     }
-    /// Its states for the one-pass search. With `None`, a check uses [`Self::count`] and [`Self::shortest`].
+    /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
+    /// [`Self::count`] and [`Self::shortest`].
     fn state_space(&self) -> Option<StateSpace> {
         None
     }
@@ -107,12 +109,14 @@ pub trait Subject: Send + Sync {
     fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
         self.shortest(property, limits, observer)
     }
-    /// The same configuration under another name, sampled by these walks or else exhausted.
+    /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
+    /// is `None`.
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
         let _ = (name, walks);
         None
     }
-    /// The conditions of its properties, in the order of their bits in [`Counted::applied`].
+    /// Returns the events after which some properties are not checked, in the order of their bits in
+    /// [`Counted::applied`].
     fn conditions(&self) -> Vec<ConditionScope> {
         Vec::new()
     }

@@ -16,9 +16,9 @@ pub(super) type Point = (usize, usize);
 #[derive(Default)]
 pub(super) struct Canvas {
     shapes: String,
-    /// Kept apart so that no shape hides a label.
+    /// The SVG text elements. They are written after all shapes, so that no shape hides a label.
     labels: String,
-    /// The top of the free space.
+    /// The y coordinate below everything drawn so far, in pixels.
     pub(super) y: usize,
 }
 

@@ -9,7 +9,8 @@ use crate::engine::story::Story;
 /// The left edge of the first column.
 const GRID: usize = 96;
 const RIGHT: usize = WIDTH - MARGIN;
-/// The facts of a row stand beside its cells if this much room is left, and above them otherwise.
+/// The width in pixels that a row's named values, such as its leader epoch, need beside its cells. With less room, they
+/// go above the cells.
 const FACTS: usize = 270;
 const COLOURS: u8 = 7;
 
@@ -158,7 +159,8 @@ impl Grid<'_> {
         bottom + 2
     }
 
-    /// Gives each pointer its own line. The rightmost comes first, so that no bar crosses a label to its right.
+    /// Draws a row's named offsets, such as the high watermark, one per line. The rightmost comes first, so that no bar
+    /// crosses a label to its right.
     fn pointers(&mut self, row: &Row, before: &Row, top: usize, mut y: usize) -> usize {
         let mut pointers = row.pointers.clone();
         pointers.sort_by_key(|(_, column)| std::cmp::Reverse(*column));

@@ -84,7 +84,8 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
     }
 }
 
-/// The lanes' names and the index of the first actor. The party that causes the first input stands left of the actors.
+/// Returns the names of the diagram's columns, and the index of the first actor's column. An outside party, such as a
+/// producer, gets a column left of the actors.
 fn lanes(story: &Story) -> (Vec<&str>, usize) {
     let scenes = || story.frames.iter().map(|frame| &frame.scene);
     let mut lanes: Vec<&str> = scenes()
@@ -102,7 +103,8 @@ fn lanes(story: &Story) -> (Vec<&str>, usize) {
     (lanes, first_actor)
 }
 
-/// Adds a band with a number and labels, each with its class. Returns the level of each label's first line.
+/// Adds one step's horizontal band, with its number and labels (each with a CSS class). Returns the y coordinate of
+/// each label's first line.
 fn band(canvas: &mut Canvas, class: &str, left: usize, number: &str, labels: &[(&str, &str)]) -> Vec<usize> {
     let (top, mut levels) = (canvas.y, Vec::new());
     let mut y = top + PADDING;

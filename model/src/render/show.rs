@@ -37,7 +37,8 @@ pub enum StoredError {
         /// The path of the trace file.
         path: PathBuf,
     },
-    /// The trace has no path in the model, because it is a twin or a written trace.
+    /// The trace has no path in the model, because it was not found by a search: it repeats another trace's inputs (a
+    /// twin), or was written directly.
     #[error("{}: this trace has no path in the model ({what}); use `fencepost-conformance show`", path.display())]
     NoPath {
         /// The path of the trace file.
@@ -144,7 +145,7 @@ pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Re
     steps::text(subject, path, property, Detail::Changes)
 }
 
-/// Returns any counterexample as a YAML trace, even if it is not an export goal. The trace id is derived from the
+/// Returns any counterexample as a YAML trace, even one that `export` does not write. The trace id is derived from the
 /// configuration and the property.
 pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<String, RenderError> {
     let name = crate::registry::names::trace_id_prefix(subject.name());

@@ -1,4 +1,5 @@
-//! The one-pass search agrees with Stateright, and the audit catches a wrong declaration.
+//! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
+//! implementation.
 
 use fencepost_model::engine::survey::{Reads, Scope, StateSpace};
 use fencepost_model::engine::world::{Action, ActionOf, Envelope};
@@ -7,7 +8,7 @@ use serde_json::Value;
 use crate::program::Folder;
 use crate::toy::{Msg, Rule, State, Timer, Toy};
 
-/// What the toy leaves out of its declaration.
+/// The dependency that the toy protocol deliberately omits from its `Reads` implementation, for `audit` to detect.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Hidden {
     Nothing,
@@ -72,7 +73,7 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
 fn counts_and_paths_depend_on_neither_the_engine_nor_the_threads() {
     let folder = Folder::new();
     let verdicts = |flags: &str| -> Vec<[Value; 3]> {
-        // Its levels are wide enough to be shared.
+        // This configuration has enough states at each depth for the search to split them between threads.
         let (code, text) = folder.run(&format!("check consumer/kip-320/clean-elections --report r.json {flags}"));
         assert_eq!(code, 0, "{text}");
         let report = folder.report();

@@ -67,11 +67,13 @@ fn the_matrix_of_the_toy_says_what_the_rules_say() {
     let directory = blessed();
     let matrix = Matrix::read(directory.path(), "toy").expect("a matrix");
     let careless = matrix.row("toy/careless/one-ask").expect("a row");
-    // Two grants take two requests and two deliveries. Two holders need both responses to be delivered too.
+    // In the toy protocol, two grants of the ticket take two requests and two deliveries. Two holders need both
+    // responses to be delivered too.
     assert_eq!(careless.fails.get("T2"), Some(&4));
     assert_eq!(careless.fails.get("T1"), Some(&6));
     assert!(matrix.row("toy/polite/one-ask").expect("a row").fails.is_empty());
-    // The polite desk fails only L1, and only because a lost message can keep the ticket from returning.
+    // The correct toy variant (`polite`) fails only the liveness property (L1), because a lost message can keep the
+    // ticket from returning.
     assert_eq!(matrix.row("toy/polite/lossy").expect("a row").fails.keys().collect::<Vec<_>>(), ["L1"]);
     insta::assert_snapshot!(std::fs::read_to_string(Matrix::file(directory.path(), "toy")).expect("a file"));
 }
@@ -177,7 +179,7 @@ fn unreached_labels_and_antecedents_fail_the_check() {
     let directory = tempfile::tempdir().expect("a directory");
     let registry = Registry::default().with::<crate::toy::DeadToy>();
     let report = check(&registry, &Options { bless: true, ..options(directory.path()) }, &Nothing).expect("blessed");
-    // `--bless` does not accept a label or antecedent that even `--all` misses.
+    // `--bless` does not accept a coverage label or property precondition that even `check --all` never reaches.
     assert_eq!(report.exit_code(), 1);
     let messages: Vec<_> = report.dead.iter().map(|dead| dead.message.as_str()).collect();
     assert_eq!(

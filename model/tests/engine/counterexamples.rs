@@ -85,7 +85,8 @@ fn gallery_replaces_only_a_gallery() {
     assert_eq!(fs::read_to_string(index).expect("a file"), "mine");
 }
 
-/// The explorer lets a user leave the stored paths, also after a violation.
+/// In the explorer, a user can take any action, even after a violation. So every path must be displayable, not only the
+/// stored ones.
 #[test]
 fn a_random_path_of_every_configuration_can_be_shown() {
     fn check<P: Exported>(registry: &Registry) {

@@ -47,7 +47,8 @@ fn a_fresh_export_passes_the_check_and_is_reproducible() {
     let directory = exported();
     let report = check(directory.path());
     assert_eq!(report.exit_code(), 0, "{report:?}");
-    // The traces are `two-holders`, its twin, `given-back` and `refused`. `granted` is a prefix of the last two.
+    // Four traces are written: `two-holders`, its fixed counterpart (twin), `given-back` and `refused`. `granted` is
+    // omitted, because it is a prefix of the last two.
     assert_eq!((report.traces, report.contained, report.proved), (4, 1, 4));
     let again = export::export(&registry(), &options(directory.path())).expect("exported");
     assert_eq!(again.changes, Vec::<String>::new(), "an unchanged model changes no byte");
@@ -145,7 +146,7 @@ fn the_check_rejects_a_path_other_than_the_first_shortest_one() {
     assert!(report.faults.iter().any(|fault| fault.contains("the first of the shortest")), "{report:?}");
 }
 
-/// Exports again after the goal `refused` was removed from the model.
+/// Exports again from a model that no longer lists the trace `refused`.
 fn export_without_refused(directory: &Path) -> Report {
     let mut registry = registry();
     registry.protocols[0].goals.retain(|goal| goal.id.as_str() != "fencing/toy/refused");

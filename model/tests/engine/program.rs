@@ -45,7 +45,8 @@ fn every_help_example_runs() {
         let folder = Folder::new();
         let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {
-            // The other program is not built with this crate; the agreement gate runs that pipe.
+            // Run only the part of the example before any pipe, because the program after it is not built with this
+            // crate.
             let example = line.split(['#', '|']).next().expect("a command").trim();
             count += 1;
             if example.starts_with("explore") {
@@ -82,7 +83,7 @@ fn a_closed_pipe_changes_neither_the_exit_code_nor_the_report() {
 
 #[test]
 fn a_property_that_is_not_exercised_is_not_said_to_hold() {
-    // No member commits an offset in this configuration, and S3 is about commits.
+    // No member commits an offset in this configuration, so it never exercises the property about commits (id S3).
     let folder = Folder::new();
     let (code, text) = folder.run(&format!("check {SMALL} --report r.json"));
     assert!(code == 0 && text.contains("not exercised"), "{text}");

@@ -45,7 +45,7 @@ fn a_pass_states_its_bounds_and_what_was_not_exercised() {
 
 #[test]
 fn a_change_without_effect_is_pointed_out() {
-    // The other bounds never let a log grow this long.
+    // Raising `offsets` has no effect, because the configuration's other bounds never let a log reach 7 offsets.
     expect(&Folder::new(), &format!("check {FIXED} --set offsets=7"), 0, &["may block your change"]);
 }
 
@@ -152,7 +152,7 @@ fn the_summary_starts_with_what_is_unexpected() {
     assert!(read(&folder, "j").contains("the matrix is stale"));
 }
 
-/// Set `FENCEPOST_BLESS` to rewrite them.
+/// Set `FENCEPOST_BLESS` to regenerate the stored schema and index instead of comparing them.
 #[test]
 fn the_generated_schema_and_index_are_current() {
     let folder = Folder::new();

@@ -1,11 +1,13 @@
-//! A green result says what it did not cover, and a run that fails leaves no green report.
+//! Tests that a passing check reports what it did not cover, and that a failed run leaves no passing report file
+//! behind.
 
 use std::fs;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
-/// A is fenced with the only copy of an acknowledged record, and B wins an unclean election.
+/// A configuration in which broker A is fenced with the only copy of an acknowledged record, and broker B wins an
+/// unclean election.
 const UNCLEAN: &str = "replication/fixed/unclean-elections:shutdowns=0:unfences=0:shrinks=0:start.isr=A:writes=1,0";
 const SAMPLED: &str = "replication/kafka-4.4/skipped-epoch:walks=20,1,20";
 

@@ -144,7 +144,8 @@ impl Actor for ToyActor {
 pub(crate) struct AnyToy<const DEAD: bool> {
     actors: Vec<ToyActor>,
     lossy: bool,
-    /// If set, a client asks only while the desk has the ticket, and its steps are judged by the desk's state.
+    /// If set, a client's timers and step properties read the desk's state. The value is the dependency to hide from
+    /// `Reads`, for the audit tests.
     pub(crate) peeks: Option<crate::caching::Hidden>,
 }
 

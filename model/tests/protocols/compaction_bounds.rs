@@ -20,7 +20,7 @@ const ABORT: Timer = Timer::End { producer: 1, commit: false };
 const COMMIT: Timer = Timer::End { producer: 1, commit: true };
 const CLEAN: Timer = Timer::Clean { entries: 3 };
 
-/// A path of the fixed variant.
+/// An execution of the compaction model with all known bug fixes.
 struct Run {
     world: World<Compaction>,
     walk: Vec<(WorldState<Compaction>, Option<ActionOf<Compaction>>)>,

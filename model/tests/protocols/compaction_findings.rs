@@ -28,10 +28,10 @@ impl Log {
         self
     }
 
-    /// Runs the cleaner with an offset map that holds `entries` keys.
+    /// Runs the cleaner with an offset map that holds `entries` record keys.
     ///
-    /// Returns the first dirty offset, the first uncleanable offset, the offset cleaned to, and the number of mapped
-    /// keys.
+    /// Returns the first dirty offset, the first uncleanable offset, the offset cleaned to, and the number of keys in
+    /// the offset map.
     fn cleans(&mut self, entries: u8) -> (u8, u8, u8, usize) {
         let round = self.broker.time_out(&self.setting, Timer::Clean { entries }).round.expect("a round");
         let mapped = round.map.iter().filter(|offset| **offset != NONE).count();

@@ -1,4 +1,4 @@
-//! The bounds of the consumer model limit what they name.
+//! Tests that each bound of the consumer model really limits the kind of event that it is named after.
 
 use fencepost_model::engine::protocol::Catalogue;
 use fencepost_model::engine::world::{Action, World};

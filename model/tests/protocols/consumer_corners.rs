@@ -1,5 +1,5 @@
-//! Combinations of consumer bounds that no registered configuration has. Each script must give the steps of a written trace,
-//! which the reference replays too.
+//! Tests combinations of consumer bounds that no registered configuration has. Each scripted run of the model must give
+//! the steps of a trace in `fixtures/written`, which fencepost's reference implementation also replays.
 
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::{Document, corpus};
@@ -11,7 +11,7 @@ use fencepost_model::protocols::consumer::export::steps::{Choice, Rendering};
 use fencepost_model::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
 use stateright::Model;
 
-/// A has two records, which the consumer has read. B and C have the first.
+/// Broker A has two records, which the consumer has read. Brokers B and C have only the first.
 const START: Start = Start { epoch: 0, ends: [2, 1, 1], alone: true, high: 1, read: 2, committed: None, stored: None };
 const BOUNDS: Bounds = Bounds {
     brokers: 3,
@@ -168,7 +168,8 @@ fn a_committed_offset_has_no_topic_id() {
     assert_gives("topic/commit-has-no-topic-id", "strict", bounds, script);
 }
 
-/// After the first record, C has two of epoch 1 and B has one of epoch 2. The consumer learns that B leads.
+/// A script after which broker C has two more records from leader epoch 1, and broker B has one from epoch 2. The
+/// consumer then learns that B is the leader.
 const THREE_EPOCHS: &str = "elect C, append C, append C, elect B, append B, metadata B 2";
 
 #[test]

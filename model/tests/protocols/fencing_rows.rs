@@ -1,4 +1,4 @@
-//! Every expected violation of the fencing matrix has a trace.
+//! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
 use fencepost_fixtures::corpus;
 use fencepost_model::engine::protocol::{Aim, Catalogue as _};

@@ -1,4 +1,5 @@
-//! The table of findings agrees with the model, the matrix and the manual.
+//! Tests that `FINDINGS`, the list of known Kafka bugs, agrees with the model, with `model/matrix` and with
+//! `docs/findings`.
 
 use fencepost_model::engine::path::Indices;
 use fencepost_model::findings::FINDINGS;

@@ -48,8 +48,8 @@ fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
 
 #[test]
 fn the_strict_rule_holds_where_the_position_has_an_epoch() {
-    // The exceptions are positions without an epoch, offsets that were never read, and transactions that span an
-    // unclean election.
+    // Skip the configurations in which even the strict consumer can miss a truncation: positions without an epoch,
+    // offsets that were never read, and transactions that span an unclean election.
     let said = [
         "without-epoch",
         "/old-message-format",
@@ -64,8 +64,8 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
     let rows: Vec<_> = matrix.rows.iter().filter(|row| of_oracle(&row.configuration)).collect();
     assert!(rows.len() > 10);
     for row in rows {
-        // One offset and epoch cannot always locate the divergence, so `no-record-skipped` (P5-ALO) needs the full
-        // history.
+        // Exempt `no-record-skipped` (P5-ALO). One offset and epoch cannot always locate the divergence, so that
+        // property holds only if the consumer remembers every epoch that it has read.
         let broken: Vec<_> = row.fails.keys().filter(|property| *property != "P5-ALO").collect();
         assert!(broken.is_empty(), "{}: {broken:?}", row.configuration);
     }
@@ -74,7 +74,7 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
 #[test]
 fn with_the_full_history_no_record_is_skipped() {
     for row in matrix("consumer").rows.iter().filter(|row| row.configuration.starts_with("consumer/history-kept/")) {
-        // The exception is a seek without an epoch to an offset that the history does not cover.
+        // Exempt a seek without an epoch to an offset that the consumer's epoch history does not cover.
         if !row.configuration.ends_with("/seek-to-offset") {
             assert!(!row.fails.contains_key("P5-ALO"), "{}", row.configuration);
         }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use fencepost_model::engine::protocol::{Catalogue, Configuration};
 use fencepost_model::protocols::{compaction, consumer, fencing, replication};
 
-/// The mutants that violate a property which their control, the same variant and bounds without them, does not violate.
-/// `split` returns a configuration's mutant, if any, and its setting without the mutant.
+/// Returns the mutants (planted bugs) that violate a property which holds for the same variant and bounds without the
+/// mutant. `split` returns a configuration's mutant, if any, and its remaining settings.
 fn detected<P: Catalogue, S: PartialEq>(split: impl Fn(&P) -> (Option<&'static str>, S)) -> BTreeSet<&'static str> {
     let (matrix, configurations) = (crate::matrix::matrix(P::NAME), P::configurations());
     let fails = |name: &str| &matrix.row(name).unwrap_or_else(|| panic!("{name} has no row")).fails;

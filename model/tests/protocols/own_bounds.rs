@@ -32,7 +32,7 @@ fn violated<P: Protocol>(protocol: P) -> Vec<&'static str> {
     ids.into_iter().collect()
 }
 
-/// A has two records, and the consumer has read neither.
+/// Broker A has two records, and the consumer has read neither.
 const UNREAD: ConsumerBounds = ConsumerBounds {
     start: Start { ends: [2, 1, 0], high: 2, read: 0, ..ConsumerBounds::BASE.start },
     ..ConsumerBounds::BASE

@@ -79,7 +79,8 @@ fn no_configuration_exceeds_the_epochs_that_a_packed_state_can_hold() {
     for configuration in consumer::Consumer::configurations() {
         let bounds = configuration.protocol.setting.bounds;
         let last = bounds.start.epoch + (bounds.clean + bounds.unclean).cast_signed();
-        // If the topic is recreated, each of the two topics gets half of the bits that record what was read.
+        // A packed state has a fixed number of bits for the records read in each leader epoch. A recreated topic takes
+        // half of them, so fewer epochs fit.
         let limit = if bounds.recreations > 0 { 3 } else { 6 };
         assert!(last <= limit, "{}", configuration.name);
     }

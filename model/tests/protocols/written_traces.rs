@@ -1,4 +1,5 @@
-//! The models must give the results of the written traces that settled a disagreement with the reference.
+//! Tests the models against the traces in `fixtures/written` that settled a disagreement between a model and
+//! fencepost's reference implementation.
 
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};

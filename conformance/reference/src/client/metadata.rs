@@ -39,7 +39,8 @@ pub fn accept_metadata(rules: Rules, last_seen: Option<LeaderEpoch>, known: Opti
     match (rules.detection, rules.topic, known) {
         // Clients before KIP-320 accept any metadata.
         (Detection::None, ..) => true,
-        // KIP-232's partition epoch rises across recreations. The ids stand in for it here.
+        // KIP-232's partition epoch rises when a topic is recreated. Topic ids rise here too, so they stand in for that
+        // epoch.
         (_, TopicIdentity::PartitionEpoch, Some(known)) if heard.topic != known => heard.topic > known,
         (_, TopicIdentity::LeaderEpoch | TopicIdentity::PartitionEpoch, _) | (_, _, None) => not_older,
         // Epochs restart in a recreated topic, so another topic id overrides the epoch check (KIP-516).

@@ -15,7 +15,8 @@ impl Client {
         self.setup.rules.detection != Detection::None
     }
 
-    /// The metadata of old brokers has no epoch that could catch up.
+    /// Raises the last seen leader epoch to `epoch`. It is ignored with old brokers, whose metadata has no reliable
+    /// epoch and so could never catch up with it.
     pub(super) fn raise_last_seen(&mut self, epoch: Option<LeaderEpoch>) {
         let comparable = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
         self.metadata.raise_last_seen(self.setup.rules, epoch.filter(|_| comparable));

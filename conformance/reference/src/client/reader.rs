@@ -127,9 +127,9 @@ pub struct Effects {
 /// The context of a request in flight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Asked {
-    /// Records, at this position.
+    /// A fetch from this position.
     Records(Position),
-    /// The validation of this position.
+    /// An `OffsetsForLeaderEpoch` request that validates this position.
     Validation(Position),
     /// A `ListOffsets` request for this reset.
     Offset(ResetStrategy),
@@ -147,7 +147,8 @@ pub(super) struct Partition {
     pub(super) reset: Option<ResetStrategy>,
     /// True while a validation or reset request is in flight, or backing off after an error.
     pub(super) waits: bool,
-    /// True if that wait is for a response, and so outlasts a back-off. Any error turns it into a back-off.
+    /// True if the client is waiting for a response, so that the end of a backoff does not end the wait. After an error
+    /// it waits only for the backoff.
     pub(super) in_flight: bool,
     /// An earlier position that the client is validating to find the exact divergence (docs/consumers.md 7c).
     pub(super) walk: Option<Position>,
@@ -164,7 +165,7 @@ pub struct Client {
     pub(super) metadata: Metadata,
     pub(super) partition: Option<Partition>,
     pub(super) outstanding: BTreeMap<Correlation, (BrokerId, Asked)>,
-    /// A look-up that waits for a leader.
+    /// The offset and epoch of a `findOffsets` call whose request waits until a leader is known.
     pub(super) lookup: Option<Place>,
     next_correlation: Correlation,
     pub(super) requests: Vec<Request>,
@@ -248,7 +249,8 @@ impl Client {
         });
     }
 
-    /// Kafka's consumer fetches the committed offset in its first poll, unless the application has sought by then.
+    /// Starts from the group's committed offset. Like Kafka's consumer, the client does this in its first poll, unless
+    /// the application has called `seek` by then.
     fn fetch_committed(&mut self) {
         let initializing = self.partition.as_mut().filter(|partition| partition.state == FetchState::Initializing);
         if let Some(place) = initializing.and_then(|partition| partition.committed.take()) {

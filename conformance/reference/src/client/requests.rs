@@ -82,7 +82,8 @@ impl Client {
         self.ask(to, Asked::Records(sent), Question::Fetch(question));
     }
 
-    /// Sends the pending look-up (7e). Each call by the application gets its own request.
+    /// Sends the request for a pending `findOffsets` call (docs/consumers.md 7e). Each call by the application gets its
+    /// own request.
     pub(super) fn look_up(&mut self) {
         let Some(place) = self.lookup else { return };
         let known = self.metadata.current_leader();
@@ -99,14 +100,16 @@ impl Client {
         }
     }
 
-    /// Waits for a response, or else for a back-off.
+    /// Holds back further validation and reset requests: until a response arrives if `in_flight` is true, else until
+    /// the backoff ends.
     fn wait(&mut self, in_flight: bool) {
         if let Some(partition) = &mut self.partition {
             (partition.waits, partition.in_flight) = (true, in_flight);
         }
     }
 
-    /// A request has failed. A fetch goes to the leader at once, a look-up ends, and anything else backs off.
+    /// Handles a failed request. After a failed fetch, the client returns to the leader at once. A `findOffsets` call
+    /// ends, and a validation or reset backs off.
     pub(super) fn on_failure(&mut self, correlation: Correlation) {
         let (Some((_, asked)), Some(partition)) = (self.outstanding.remove(&correlation), &mut self.partition) else {
             return;
@@ -145,7 +148,8 @@ impl Client {
         fetched: Result<Fetched, ReadError>,
     ) -> Option<Returned> {
         let partition = self.partition.as_mut()?;
-        // Only the current preferred replica responds in the leader's name.
+        // Treat a response from the current preferred read replica as if it came from the leader. Any other response
+        // keeps its real sender, so that one from a former leader can be recognised.
         let leader = partition.position.and_then(|position| position.leader.leader);
         sent.leader.leader = if partition.preferred == Some(from) { leader } else { Some(from) };
         let current = partition.position.map(|position| Position { topic: self.metadata.topic(), ..position });
@@ -154,7 +158,8 @@ impl Client {
             position: current.as_ref(),
             sent: &sent,
             policy: self.setup.policy,
-            // Kafka looks at the current preferred replica, whichever broker has responded.
+            // Like Kafka, treat the response as a follower's if the client now has a preferred read replica, whichever
+            // broker sent it.
             from_follower: partition.preferred.is_some(),
         };
         match (on_fetch_reply(self.setup.rules, fetching, fetched.as_ref().err().copied()), fetched) {
@@ -231,7 +236,8 @@ impl Client {
                 partition.waits = false;
             }
             OnValidationReply::Reset(strategy) => {
-                // The response does not say which of the remembered epochs the leader still has.
+                // Clear the history of consumed epochs, because the response does not say which of them the leader
+                // still has.
                 partition.history = History::default();
                 self.give_up_position(strategy);
             }
@@ -257,7 +263,7 @@ impl Client {
         None
     }
 
-    /// Moves the position back to the divergence, and forgets the history beyond it.
+    /// Moves the position back to where the logs diverge, and forgets the consumed epochs beyond that offset.
     fn move_to(&mut self, offset: Offset, epoch: Option<LeaderEpoch>, state: FetchState) {
         let Some(partition) = &mut self.partition else { return };
         if let Some(position) = &mut partition.position {
@@ -288,7 +294,8 @@ impl Client {
         }
     }
 
-    /// An error ends the application's call without a result, and so does the loss of the leader between two requests.
+    /// Handles the `OffsetsForLeaderEpoch` response for a `findOffsets` call. An error ends the call without a result,
+    /// and so does the loss of the leader between two requests.
     fn on_found(&mut self, place: Place, end: Result<EpochEnd, ReadError>) -> Option<Returned> {
         if let Some(partition) = &mut self.partition {
             partition.in_flight = false;

@@ -67,7 +67,7 @@ pub enum Lookup {
 pub enum ResetEpoch {
     /// The new position has no offset epoch, because the client has consumed nothing there.
     Dropped,
-    /// It becomes the position's offset epoch (docs/consumers.md 7h).
+    /// The epoch in the `ListOffsets` response becomes the position's offset epoch (docs/consumers.md 7h).
     Taken,
 }
 

@@ -146,7 +146,8 @@ pub fn on_validation_reply(
         () if !same && !rules.slips(Slip::LateValidationUsed) => OnValidationReply::Ignore,
         // The leader has no epoch as high as ours, so it lacks our last record. The divergence is unknown.
         () if !end.is_defined() || end.epoch == LeaderEpoch::NONE => match (rules.undefined, policy) {
-            // franz-go takes this to mean that the broker has no epochs.
+            // The franz-go client takes an undefined end offset to mean that the broker has no leader epochs, and keeps
+            // fetching.
             (UndefinedAnswer::CannotTell, _) => OnValidationReply::Fetch,
             // Mutant: treats the response as a successful validation (KAFKA-9840).
             _ if rules.slips(Slip::UndefinedConfirms) => OnValidationReply::Fetch,
@@ -163,7 +164,7 @@ pub fn on_validation_reply(
         // The log was truncated. `seekToNearest` moves back without an exception, and never forward.
         () if asked.nearest => OnValidationReply::MoveTo(end.end_offset.min(position.offset), Some(end.epoch)),
         () => match policy {
-            // The history can locate the divergence more precisely than the response alone.
+            // The client's history of consumed epochs can locate the divergence more precisely than the response alone.
             _ if rules.remembers() && !asked.history.entries().is_empty() => {
                 walk(asked.history, position.offset, end, policy.is_some())
             }
@@ -182,7 +183,8 @@ fn walk(history: &History, position: Offset, end: EpochEnd, has_policy: bool) ->
     let epoch = history.epoch_before(part.offset);
     match (part.finished, epoch) {
         (false, Some(_)) => OnValidationReply::AskAt(part.offset, epoch),
-        // The position takes the response's epoch, as in Kafka. After a seek, the history can have a gap there.
+        // With a reset policy, move to the divergence. As in Kafka, the position takes the response's epoch, because
+        // after a seek the history of consumed epochs may not cover that offset.
         _ if has_policy => OnValidationReply::MoveTo(part.offset, (part.offset > Offset(0)).then_some(end.epoch)),
         _ => OnValidationReply::Throw(Some(EpochEnd { epoch: end.epoch, end_offset: part.offset })),
     }

@@ -96,7 +96,8 @@ pub(crate) fn sync(
 /// Handles `Heartbeat`. Returns `REBALANCE_IN_PROGRESS` if rejoining would move the member towards its target
 /// assignment.
 ///
-/// The session timer restarts even then. This is the only error for which the caller applies the draft's timer actions.
+/// The session timer restarts even then. This is the only error after which the caller still applies the timer changes
+/// that the handler collected.
 pub(crate) fn heartbeat(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -162,7 +163,8 @@ pub(crate) fn leave_group(
     Ok(errors)
 }
 
-/// `LeaveGroup` removes members of either protocol. With an instance id, an administrator may leave the member id empty.
+/// Checks one member that a `LeaveGroup` request names. It may use either group protocol. With an instance id, an
+/// administrator may leave the member id empty.
 fn leaver(draft: &Draft<'_>, member_id: &MemberId, instance_id: Option<&InstanceId>) -> Result<MemberId, ErrorCode> {
     match instance_id {
         None => draft.member(member_id).map(|_| member_id.clone()).ok_or(ErrorCode::UnknownMemberId),

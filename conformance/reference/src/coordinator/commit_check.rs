@@ -110,7 +110,7 @@ impl CommitValidator<'_> {
                     // The commit predates the current grant, so another member may have owned the partition in between.
                     Some(&assigned_at) if epoch < assigned_at => {
                         if mutation == Some(Mutation::AssignmentEpochIgnored) {
-                            // Mutant: accepts the commit anyway.
+                            // Mutant: accepts a commit whose epoch is below the partition's assignment epoch.
                             Ok(())
                         } else {
                             Err(stale)
@@ -153,7 +153,7 @@ pub fn commit_check<'a>(
     }
     // A member that was removed owns nothing, so its late commits must fail.
     let Some(member) = member else {
-        // Mutant: accepts them.
+        // Mutant: accepts a commit from a member that is not in the group.
         if rules.slips(Mutation::UnknownMemberAccepted) {
             return accept_all;
         }
@@ -180,7 +180,8 @@ pub fn commit_check<'a>(
                 // Mutant: skips the ownership check, as Kafka does.
                 accept_all
             } else {
-                // The validator's mutants apply only to older epochs.
+                // Check ownership without any mutant, because the mutants of `CommitValidator` concern only commits
+                // with older epochs.
                 Ok(CommitValidator::AssignmentEpoch { member, epoch: call.epoch, stale, mutation: None })
             }
         }
@@ -197,8 +198,8 @@ pub fn commit_check<'a>(
         }
         // Before KIP-1251, an older epoch always fails, even if a heartbeat merely overtook the commit.
         (CommitCheck::Strict, std::cmp::Ordering::Less) => Err(stale),
-        // The KIP's rejected alternative accepts an older epoch if the member has revoked nothing since then. After a
-        // load the revocation epoch is unknown, and the commit fails.
+        // An alternative that KIP-1251 rejected accepts an older epoch if the member has revoked nothing since then.
+        // After the coordinator reloads its log, the revocation epoch is unknown, and the commit fails.
         (CommitCheck::RevocationEpoch, std::cmp::Ordering::Less) => match member.revocation_epoch {
             Some(revoked_at) if revoked_at < call.epoch => accept_all,
             _ => Err(stale),
@@ -213,7 +214,7 @@ pub fn commit_check<'a>(
 
 /// Returns the error for a stale epoch. A classic client does not understand `STALE_MEMBER_EPOCH` (Kafka PR 16145).
 fn stale_error(rules: &Rules, protocol: Protocol) -> ErrorCode {
-    // Mutant: `ClassicCommitStale` sends it to classic members too.
+    // Mutant: `ClassicCommitStale` sends `STALE_MEMBER_EPOCH` to classic members too.
     match protocol {
         Protocol::Classic if !rules.slips(Mutation::ClassicCommitStale) => ErrorCode::IllegalGeneration,
         Protocol::Classic | Protocol::Consumer => ErrorCode::StaleMemberEpoch,

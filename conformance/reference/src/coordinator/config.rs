@@ -18,7 +18,8 @@ pub struct Config {
     pub offset_metadata_max_size: usize,
     /// The time for which an offset is kept after its commit, if no member subscribes to its topic. Default: 7 days.
     pub offsets_retention_ms: i64,
-    /// The least time between two targets of a group (KIP-1263). Default: `None`, no wait. Kafka defaults to 1 s since 4.3.
+    /// The minimum time between two target assignments of a group (KIP-1263). Default: `None`, no wait. Kafka defaults
+    /// to 1 s since 4.3.
     pub assignment_interval_ms: Option<i64>,
     /// The clock's initial value. It must not be 0, because a target assignment with timestamp 0 counts as never
     /// computed.

@@ -1,4 +1,5 @@
-//! Collects the records that a request produces, and applies them to a copy of the group before they are written.
+//! A *draft* collects the records that a request produces, and applies them to a copy of the group before they are
+//! written.
 //!
 //! Dropping a draft changes nothing, so a request can fail at any point (`rejection-changes-nothing`). All records of a
 //! draft form one atomic batch (docs/fencing.md 2.4).
@@ -26,15 +27,16 @@ pub(crate) struct Context<'a> {
     pub(crate) rules: &'a Rules,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
-    /// The group's scripted target assignment and its version, if one is set.
+    /// The target assignment that a test has set in place of the assignor's result, and its version.
     pub(crate) script: Option<(&'a ScriptedTarget, u64)>,
-    /// True if topics or scripted targets may have changed since the group last checked its metadata hash.
+    /// True if topics or test-supplied target assignments may have changed since the group last checked its metadata
+    /// hash.
     pub(crate) refresh: bool,
     /// The current time for the assignment interval. It can run ahead of the timers' clock.
     pub(crate) assignor_now_ms: i64,
 }
 
-/// A timer change that takes effect when the draft is accepted.
+/// A change to a member's timers that takes effect only if the request is accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum TimerAction {
     /// Starts or restarts the timer.
@@ -53,11 +55,11 @@ pub(crate) struct Draft<'a> {
     group: Cow<'a, ConsumerGroup>,
     pub(crate) records: Vec<Record>,
     pub(crate) timers: Vec<TimerAction>,
-    /// New revocation epochs, which only `CommitCheck::RevocationEpoch` uses.
+    /// For each member, the new epoch of its last revocation. Only `CommitCheck::RevocationEpoch` uses these.
     pub(crate) revocation_epochs: Vec<(MemberId, Epoch)>,
 }
 
-/// The changes from an accepted draft, ready to be written.
+/// The records and timer changes of an accepted request, ready to be written.
 pub(crate) struct Accepted {
     /// The group after the records, or `None` if there are no records.
     pub(crate) group: Option<ConsumerGroup>,
@@ -67,12 +69,12 @@ pub(crate) struct Accepted {
 }
 
 impl<'a> Draft<'a> {
-    /// Starts a draft for an existing group.
+    /// Starts an empty set of unwritten changes to an existing group.
     pub(crate) fn of(rules: &'a Rules, group: &'a ConsumerGroup) -> Self {
         Self::over(rules, Cow::Borrowed(group))
     }
 
-    /// Starts a draft that creates a group.
+    /// Starts a set of unwritten changes that creates a group.
     pub(crate) fn new_group(rules: &'a Rules, group_id: GroupId) -> Self {
         Self::over(rules, Cow::Owned(ConsumerGroup::new(group_id, rules.first_group_epoch)))
     }
@@ -82,7 +84,7 @@ impl<'a> Draft<'a> {
         Self { rules, group, records, timers, revocation_epochs }
     }
 
-    /// Returns the group with the draft's records applied.
+    /// Returns the group as it will be once the collected records are written.
     pub(crate) fn group(&self) -> &ConsumerGroup {
         &self.group
     }
@@ -97,8 +99,8 @@ impl<'a> Draft<'a> {
         Accepted { group, records, timers, revocation_epochs }
     }
 
-    /// Adds a record in this version's format. A record that cannot be replayed is a coordinator bug, and gives
-    /// `UNKNOWN_SERVER_ERROR`.
+    /// Adds a record in the record format that the rules select. A record that cannot be replayed is a coordinator bug,
+    /// and gives `UNKNOWN_SERVER_ERROR`.
     fn push(&mut self, record: Record) -> Result<(), ErrorCode> {
         let record = record.known_to(self.rules.record_format);
         self.group.to_mut().replay(self.rules, &record).map_err(|_| ErrorCode::UnknownServerError)?;

@@ -104,7 +104,8 @@ impl Coordinator {
     /// After [`Coordinator::lose_leadership`], the high watermark stays, and all waiting requests fail with
     /// `NOT_COORDINATOR`.
     pub fn replicate(&mut self, through: Option<Ticket>) -> Vec<(Ticket, Answer)> {
-        // The new leader may have replaced our records, so its high watermark says nothing about them.
+        // This broker no longer leads the partition. The new leader may have replaced its records, so a higher high
+        // watermark does not show that they were replicated.
         // Mutant: `HighWatermarkAfterLeadership` acknowledges them anyway (KAFKA-20634).
         if self.activity == Activity::Resigned && !self.rules.slips(Mutation::HighWatermarkAfterLeadership) {
             return self.fail_waiting();

@@ -11,8 +11,8 @@ use crate::coordinator::request::{HeartbeatRequest, HeartbeatResponse};
 use crate::coordinator::rules::EmptyGroup;
 use crate::coordinator::target;
 
-/// Handles a heartbeat with epoch -1 or -2. There is no epoch check, so a delayed leave removes a member that has since
-/// rejoined (H6 in docs/fencing.md 7).
+/// Handles a heartbeat with epoch -1 (leave) or -2 (leave temporarily). There is no epoch check, so a delayed leave
+/// removes a member that has since rejoined. This is a known Kafka hazard (docs/fencing.md 7).
 pub(crate) fn leave(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -58,7 +58,7 @@ fn static_leaver(
 fn leave_temporarily(context: &Context<'_>, draft: &mut Draft<'_>, member_id: &MemberId) -> Result<(), ErrorCode> {
     let Some(member) = draft.member(member_id) else { return Err(ErrorCode::UnknownMemberId) };
     let current = member.current_or_joining();
-    // Mutant: keeps the assignment epochs.
+    // Mutant: the departing static member keeps its partitions' assignment epochs, instead of resetting them to 0.
     let keeps_epochs = context.rules.slips(Mutation::StaticLeaveKeepsAssignmentEpochs);
     let assigned = current.assigned.iter().map(|(&p, &a)| (p, if keeps_epochs { a } else { Epoch(0) })).collect();
     // Mutant: keeps the partitions pending revocation, so no other member can get them.

@@ -98,7 +98,7 @@ pub struct UnknownTopic(
 /// The group coordinator for one partition of `__consumer_offsets`.
 ///
 /// Its durable state is the result of replaying its log. A failover loses its timers and waiting responses. Topics,
-/// scripted targets and the clock belong to the cluster, and survive.
+/// test-supplied target assignments and the clock belong to the cluster, and survive.
 #[derive(Debug, Clone)]
 pub struct Coordinator {
     pub(crate) rules: Rules,
@@ -119,7 +119,8 @@ pub struct Coordinator {
     /// Markers that the `MarkerAppliedLate` mutant has acknowledged but not yet applied (KAFKA-17507).
     pub(crate) late_markers: Vec<Entry>,
 
-    // The environment, which survives a failover. `world_version` rises with each change of a topic or scripted target.
+    // The environment, which survives a failover. `world_version` rises with each change of a topic or of a
+    // test-supplied target assignment.
     pub(crate) topics: Topics,
     pub(crate) scripts: BTreeMap<GroupId, (ScriptedTarget, u64)>,
     pub(crate) world_version: u64,
@@ -273,8 +274,8 @@ impl Coordinator {
                 Ok(self.write_draft(group_id, accepted, response))
             }
             Err(error) => {
-                // Unlike other errors, this one has effects: it can restart the session timer, and starts the join
-                // timer.
+                // Unlike other errors, `REBALANCE_IN_PROGRESS` has effects: it can restart the member's session timer,
+                // and starts its join timer.
                 if error == ErrorCode::RebalanceInProgress {
                     self.apply_timers(group_id, accepted.timers);
                 }
@@ -395,7 +396,7 @@ impl Coordinator {
         }
     }
 
-    /// Writes an accepted draft's records and applies its timer changes.
+    /// Writes the records of an accepted request, and applies its timer changes.
     pub(crate) fn write_draft(&mut self, group_id: &GroupId, accepted: Accepted, response: Response) -> Output {
         for (member_id, epoch) in accepted.revocation_epochs {
             self.revocation_epochs.insert((group_id.clone(), member_id), epoch);
@@ -405,7 +406,8 @@ impl Coordinator {
         self.write(entries, accepted.group, response)
     }
 
-    /// Like `write_draft`, for a change that has no request and so no response.
+    /// Writes records and applies timer changes like `write_draft`, but for a change that has no request and so no
+    /// response, such as a timeout.
     pub(crate) fn write_unasked(&mut self, group_id: &GroupId, accepted: Accepted) -> Range<u64> {
         self.apply_timers(group_id, accepted.timers);
         let entries = accepted.records.into_iter().map(|record| Entry::Record { record, producer: None }).collect();
@@ -455,8 +457,8 @@ impl Coordinator {
         &self.topics
     }
 
-    /// Replaces a group's assignor with a scripted result. Without a script, a group uses the assignor that its members
-    /// prefer.
+    /// Makes a group use `target` (a *script*) in place of its assignor's result. Without a script, a group uses the
+    /// assignor that its members prefer.
     ///
     /// The next accepted heartbeat of any member bumps the group epoch and computes the target assignment. If that
     /// heartbeat bumps the epoch for another reason too, the epoch still rises only by one.

@@ -107,7 +107,8 @@ pub(crate) fn commit(context: &CommitContext<'_>, commit: &Commit<'_>) -> Result
             (Ok(resolved), Some(validator)) => {
                 match commit_partition(context, &group_id, &resolved, *validator, commit, &mut decision) {
                     Ok(error) => error,
-                    // Mutant: keeps the records of the earlier partitions.
+                    // Mutant: the request fails, but the offsets of the partitions before the rejected one are still
+                    // stored.
                     Err(error) if context.rules.slips(Mutation::PartialCommit) => {
                         decision.refused = Some(error);
                         return Ok(decision);

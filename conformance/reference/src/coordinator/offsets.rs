@@ -48,7 +48,8 @@ impl Offsets {
         self.pending(group_id).any(|(_, offsets)| offsets.contains_key(partition))
     }
 
-    /// Returns true if the group has a committed or pending offset. This alone makes a simple group exist.
+    /// Returns true if the group has a committed or pending offset. A group without members exists as long as it has
+    /// one.
     pub(crate) fn has_any(&self, group_id: &GroupId) -> bool {
         self.committed.contains_key(group_id) || self.pending(group_id).next().is_some()
     }
@@ -106,7 +107,7 @@ impl Offsets {
     /// the committed one. ABORT discards them.
     pub(crate) fn replay_marker(&mut self, rules: &Rules, producer_id: ProducerId, outcome: TxnOutcome) {
         let Some(groups) = self.pending.remove(&producer_id) else { return };
-        // Mutant: `AbortCommits` applies them after an ABORT marker too.
+        // Mutant: `AbortCommits` commits the transaction's pending offsets after an ABORT marker too.
         if outcome == TxnOutcome::Abort && !rules.slips(Mutation::AbortCommits) {
             return;
         }

@@ -72,7 +72,7 @@ impl PartitionEpochs {
                 self.0.remove(&partition);
                 Ok(())
             }
-            // Mutant: fails the replay instead.
+            // Mutant: fails the replay if the partition's owner does not match, instead of ignoring the release.
             _ if rules.slips(Mutation::ReplayRefusesTakeover) => Err(ReplayError::NotHeld { partition }),
             _ => Ok(()),
         }

@@ -15,7 +15,8 @@
 //! b owns nothing     b: STABLE         3      t-1@3
 //! ```
 //!
-//! [`reconcile`] chooses the step. [`next`] and [`strip`] implement the actions that the page calls NEXT and STRIP.
+//! [`reconcile`] chooses the step. [`next`] moves towards the target, and [`strip`] revokes the partitions of
+//! unsubscribed topics. docs/fencing.md 2.5 calls these actions NEXT and STRIP.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -139,7 +140,8 @@ impl Inputs<'_> {
     /// Returns true if the member may still hold any of these partitions.
     fn reports(&self, rules: &Rules, partitions: &BTreeMap<TopicPartition, Epoch>) -> bool {
         match self.owned {
-            // Clients omit the field when it is unchanged, so its absence does not prove a release.
+            // Clients omit their owned partitions from a heartbeat when they are unchanged, so an absent field does not
+            // prove a release.
             // Mutant: `AbsentOwnedIsEmpty` takes it as one.
             None => !rules.slips(Mutation::AbsentOwnedIsEmpty),
             Some(owned) => partitions.keys().any(|p| owned.contains(p)),
@@ -242,7 +244,7 @@ pub fn next(rules: &Rules, member: &CurrentAssignment, e: Epoch, inputs: &Inputs
 
     // Kept partitions keep their assignment epochs, so that commits in flight stay valid.
     if rules.slips(Mutation::KeptPartitionRenewed) {
-        // Mutant: renews them.
+        // Mutant: gives the kept partitions a new assignment epoch.
         for assigned_at in keep.values_mut() {
             *assigned_at = inputs.target_epoch;
         }

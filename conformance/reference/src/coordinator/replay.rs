@@ -182,7 +182,8 @@ impl CurrentAssignment {
     /// (docs/fencing.md 3.7). It is never below the true assignment epoch, so the fallback can only reject more
     /// commits.
     pub(crate) fn from_value(rules: &Rules, value: &ConsumerGroupCurrentMemberAssignmentValue) -> Self {
-        // Mutant: `MissingEpochsAreZero` falls back to 0, which accepts commits from before the grant.
+        // Mutant: `MissingEpochsAreZero` uses 0 for missing assignment epochs, which accepts commits from before the
+        // member got the partition.
         let missing =
             if rules.slips(Mutation::MissingEpochsAreZero) { Epoch(0) } else { Epoch(value.member_epoch.max(0)) };
         let read = |topics: &[CurrentTopicPartitions]| {

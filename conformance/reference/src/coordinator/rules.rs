@@ -21,10 +21,10 @@ pub enum CommitCheck {
     /// An older epoch is accepted if it is at least the partition's assignment epoch (KIP-1251, since Kafka 4.3).
     AssignmentEpoch,
     /// Like [`CommitCheck::AssignmentEpoch`], but a commit with the current epoch must also come from the partition's
-    /// owner. This rejects late commits after a second revocation or a smaller subscription (H1 and H2 in
-    /// docs/fencing.md 7).
+    /// owner. This rejects late commits after a second revocation or a smaller subscription (docs/fencing.md 7).
     ///
-    /// This value identifies the fixed variant, which also lets a static member repeat its join (H5).
+    /// This value identifies the fixed variant, which also lets a static member repeat its join, for example after a
+    /// lost response.
     AssignmentEpochOwned,
 }
 
@@ -48,13 +48,13 @@ pub enum UnsubscribedTopics {
     Stripped,
 }
 
-/// The previous member epoch after the partitions of unsubscribed topics are revoked (STRIP in docs/fencing.md 2.5).
+/// The previous member epoch after the partitions of unsubscribed topics are revoked (docs/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum StripPreviousEpoch {
-    /// It stays unchanged, as in Kafka 4.2.
+    /// The previous member epoch stays unchanged, as in Kafka 4.2.
     Kept,
-    /// It is set to the member epoch like in every other reconciliation step, since Kafka 4.3.
+    /// The previous member epoch is set to the member epoch like in every other reconciliation step, since Kafka 4.3.
     Follows,
 }
 
@@ -69,7 +69,7 @@ pub enum FullGroup {
     TakesSuccessors,
 }
 
-/// The meaning of a heartbeat with epoch 0 from an existing member (docs/fencing.md 2.3, row 1; KAFKA-19233).
+/// The meaning of a heartbeat with epoch 0 from an existing member (docs/fencing.md 2.3; KAFKA-19233).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EpochZero {
@@ -151,7 +151,7 @@ pub struct Rules {
     pub unrevoked_exit: UnrevokedExit,
     /// The handling of partitions of unsubscribed topics.
     pub unsubscribed_topics: UnsubscribedTopics,
-    /// The previous member epoch after such partitions are revoked.
+    /// The previous member epoch after the partitions of unsubscribed topics are revoked.
     pub strip_previous_epoch: StripPreviousEpoch,
     /// The members that may join a full group.
     pub full_group: FullGroup,
@@ -286,7 +286,8 @@ impl Rules {
         self.instance_mapping == InstanceMapping::OldRemoved && !self.slips(Mutation::StaleInstanceMappingKept)
     }
 
-    /// True if a static member may repeat its join with the same member id (H5). Only the fixed variant allows it.
+    /// True if a static member may repeat its join with the same member id, for example after a lost response. Only the
+    /// fixed variant allows it; Kafka returns `UNRELEASED_INSTANCE_ID`.
     pub(crate) fn accepts_repeated_static_join(&self) -> bool {
         self.commit_check == CommitCheck::AssignmentEpochOwned
     }

@@ -13,8 +13,8 @@ use crate::coordinator::records::Record;
 /// caller then handles the join as usual, which moves the successor to the target's epoch.
 ///
 /// Fails with `UNRELEASED_INSTANCE_ID` if the old member has not left and both use the consumer protocol. This applies
-/// even if the two ids are equal (H5 in docs/fencing.md 7). The old member's timers keep running, and expire without
-/// effect.
+/// even if the two ids are equal, which is a known Kafka hazard (docs/fencing.md 7). The old member's timers keep
+/// running, and expire without effect.
 pub(crate) fn replace(
     context: &Context<'_>,
     draft: &mut Draft<'_>,
@@ -24,7 +24,8 @@ pub(crate) fn replace(
 ) -> Result<(), ErrorCode> {
     let rules = context.rules;
     let Some(old) = draft.member(old_id).cloned() else {
-        // The mapping is stale (KAFKA-20747), so there is nothing to inherit.
+        // The instance id maps to a member that no longer exists (KAFKA-20747), so the new member has nothing to
+        // inherit.
         return Ok(());
     };
     let both_consumer = old.protocol() == Protocol::Consumer && joiner == Protocol::Consumer;

@@ -81,8 +81,8 @@ fn partition_counts(context: &Context<'_>) -> BTreeMap<crate::coordinator::recor
     context.topics.iter().map(|(_, id, count)| (id, count)).collect()
 }
 
-/// Hashes the assignor's inputs other than the members: the subscribed topics and the version of the scripted target.
-/// Returns 0 if there are none.
+/// Hashes the assignor's inputs other than the members: the subscribed topics, and the version of any target assignment
+/// that a test has supplied. Returns 0 if there are none.
 ///
 /// The group's record stores the hash. If a failover loses that record, the next heartbeat detects the change again.
 pub(crate) fn metadata_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
@@ -90,16 +90,17 @@ pub(crate) fn metadata_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64
     context.script.map_or(topics, |(_, version)| (version.cast_signed() << 32) | (topics & TOPIC_BITS))
 }
 
-/// The hash that a removal writes (`GroupMetadataManager#consumerGroupFenceMembers`).
+/// Returns the metadata hash to store when members are removed (`GroupMetadataManager#consumerGroupFenceMembers`).
 ///
-/// It covers the topics of the remaining members, so they cause no second epoch bump. A new scripted target stays pending
-/// until the next heartbeat.
+/// It covers the topics of the remaining members, so they cause no second epoch bump. A new test-supplied target
+/// assignment stays pending until the next heartbeat.
 pub(crate) fn hash_after_removal(context: &Context<'_>, group: &ConsumerGroup) -> i64 {
     let topics = topics_hash(context, group);
     context.script.map_or(topics, |_| (group.metadata_hash() & !TOPIC_BITS) | (topics & TOPIC_BITS))
 }
 
-/// The part of a scripted group's hash that covers its topics. The other bits hold the script's version.
+/// The bits of the metadata hash that cover the topics, if a test has supplied the group's target assignment. The other
+/// bits hold that assignment's version.
 const TOPIC_BITS: i64 = 0xffff_ffff;
 
 fn topics_hash(context: &Context<'_>, group: &ConsumerGroup) -> i64 {

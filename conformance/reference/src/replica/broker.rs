@@ -140,7 +140,7 @@ impl BrokerSetup {
         let marker = self.log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
         if clean_shutdown {
-            // Remove the marker, so that the next start detects a crash.
+            // Remove the clean shutdown file, so that the next start detects a crash.
             fs::remove_if_exists(&**fs, &marker)?;
             fs.sync_dir(&self.log_dir)?;
         }

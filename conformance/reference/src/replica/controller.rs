@@ -277,7 +277,8 @@ impl Controller {
             // Without ELR, the last member stays in the ISR, so that a clean election is possible when it returns.
             target.isr.clone_from(&before.isr);
         } else if self.setup.elr && before.leader.is_some() && target.isr.is_empty() {
-            // Remember the leader as the last resort, in case the ELR becomes empty too.
+            // Remember the last leader, which can be elected as a last resort if there is no eligible leader replica
+            // (ELR) either.
             target.last_known = before.leader;
         }
         if target == *before {

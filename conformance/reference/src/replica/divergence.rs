@@ -40,10 +40,12 @@ pub fn check_divergence(
         // The follower needs records that we have deleted. It must restart at our log start offset, not truncate.
         // Mutant: `DivergenceBelowLogStart` reports a divergence instead (KAFKA-12996).
         () if fetch.offset < log_start && !slips(Slip::DivergenceBelowLogStart) => Err(ErrorCode::OffsetOutOfRange),
-        // We never had the follower's epoch, so its records from that epoch diverge, whatever their offsets (B).
+        // The leader never had the follower's last epoch, so the follower's records from that epoch diverge, whatever
+        // their offsets (follower B in the example above).
         // Mutant: `DivergenceByOffsetAlone` skips this check.
         () if end.epoch < fetch.last_fetched_epoch && !slips(Slip::DivergenceByOffsetAlone) => Ok(Some(end)),
-        // We have the epoch, but the follower got more of it than we did before the next election (C).
+        // The leader has the follower's last epoch, but the follower has more records from it (follower C in the
+        // example above).
         () if end.end_offset < fetch.offset => Ok(Some(end)),
         () => Ok(None),
     }

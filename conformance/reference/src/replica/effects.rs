@@ -57,7 +57,7 @@ pub enum Input {
     Deliver(Message),
     /// One of this broker's requests times out or loses its connection.
     Fail(Correlation),
-    /// A parked fetch reaches its maximum wait time.
+    /// A fetch that is waiting for new records reaches its maximum wait time.
     ExpireFetch {
         /// The sender of the fetch.
         from: Node,
@@ -90,7 +90,7 @@ pub struct Effects {
     pub answer: Option<Answer>,
     /// The requests and responses to send to other brokers and the controller.
     pub sends: Vec<Message>,
-    /// The responses to parked fetches.
+    /// The responses to fetches that were waiting for new records.
     pub completed_fetches: Vec<Message>,
     /// The responses to waiting produce requests: the batch's base offset, or an error.
     pub completed_produces: Vec<(ProduceId, Result<Offset, ErrorCode>)>,

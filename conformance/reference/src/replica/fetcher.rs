@@ -25,7 +25,7 @@ pub struct FetchEntry {
     pub leader: BrokerId,
     /// The next fetch offset. While truncating, it is the offset to truncate to if epochs give no result.
     pub offset: Offset,
-    /// The leader epoch in which the entry was created.
+    /// The leader epoch in which the partition was added to the fetcher.
     pub leader_epoch: LeaderEpoch,
     /// The epoch of the last record before `offset`, if known.
     pub last_fetched_epoch: Option<LeaderEpoch>,
@@ -73,7 +73,7 @@ pub struct FollowerLog {
     pub latest_epoch: Option<LeaderEpoch>,
 }
 
-/// Creates the fetcher's entry for a new leader epoch (docs/replication.md 2.2).
+/// Creates the fetcher's state for the partition in a new leader epoch (docs/replication.md 2.2).
 #[must_use]
 pub fn initial_entry(
     leader: BrokerId,

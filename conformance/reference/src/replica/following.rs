@@ -94,7 +94,8 @@ impl Process {
         let leader = self.outstanding.iter().find(given_up).map(|(leader, _)| *leader);
         if let Some(leader) = leader {
             self.outstanding.remove(&leader);
-            // The backoff applies even if the entry was replaced after the request.
+            // Back off from this leader even if a new leader epoch has replaced the partition's fetch state since the
+            // request.
             if let Some(entry) = self.entry.as_mut().filter(|entry| entry.leader == leader) {
                 entry.backing_off = true;
             }
@@ -104,7 +105,8 @@ impl Process {
         }
     }
 
-    /// Handles a leader's response. It is dropped if its request has failed or its entry has been replaced.
+    /// Handles a leader's response. It is dropped if its request has failed, or no longer matches the partition's fetch
+    /// state.
     pub(super) fn on_reply(&mut self, message: Message) -> Result<(), LogError> {
         let Node::Broker(leader) = message.from else { return Ok(()) };
         let awaited = self.outstanding.get(&leader).copied();
@@ -138,13 +140,13 @@ impl Process {
         }
     }
 
-    /// Returns true if the response to `outstanding` still applies to the current entry.
+    /// Returns true if the response to `outstanding` still applies to `entry`, the partition's current fetch state.
     fn belongs(&self, entry: &FetchEntry, outstanding: Outstanding) -> bool {
         let same_epoch = entry.leader_epoch == outstanding.leader_epoch;
         match outstanding.asked {
             Asked::Records(offset) => {
-                // After an election the entry can have the same offset over different records, so the epoch must match
-                // too.
+                // After an election the follower can have the same fetch offset but different records, so the request's
+                // leader epoch must match too.
                 // Mutant: `LateFetchReplyUsed` compares only the offset, like `kafka-4.0` (KAFKA-18991).
                 let offset_alone =
                     self.setup.rules.reply_match == ReplyMatch::Offset || self.slips(Slip::LateFetchReplyUsed);
@@ -232,7 +234,8 @@ impl Process {
         let last = BatchReader::new(wanted).filter_map(Result::ok).last();
         let last_fetched_epoch = match last {
             Some(batch) => Some(epoch_of(&batch)).filter(|epoch| *epoch != LeaderEpoch::NONE),
-            // Mutant: forgets the epoch, which disables the leader's divergence check (KAFKA-15510).
+            // Mutant: an empty response clears the last fetched epoch, which disables the leader's divergence check
+            // (KAFKA-15510).
             None if self.slips(Slip::EmptyReplyForgetsEpoch) => None,
             None => entry.last_fetched_epoch,
         };
@@ -243,7 +246,7 @@ impl Process {
     /// Returns the batches before the first one whose epoch is above our current leader epoch. Such a batch shows that
     /// the leader has moved on, so its log may no longer extend ours (KAFKA-18723).
     fn within_own_epoch<'a>(&self, batches: &'a [u8]) -> &'a [u8] {
-        // Mutant: `LaterEpochAppended` appends them all.
+        // Mutant: `LaterEpochAppended` also appends batches from later leader epochs.
         if self.setup.rules.appended == Appended::All || self.slips(Slip::LaterEpochAppended) {
             return batches;
         }

@@ -92,7 +92,8 @@ impl Future {
         self.replica.as_mut().filter(|_| !self.offline).map_or(Ok(()), |replica| replica.log.flush_epochs())
     }
 
-    /// Renews the fetcher's entry for a new leader epoch, because the old entry would be fenced (KAFKA-9654).
+    /// Renews the future replica's fetch state for a new leader epoch, because fetches with the old epoch would be
+    /// fenced (KAFKA-9654).
     pub(super) fn follow_epoch(&mut self, epoch: LeaderEpoch, rule: FutureReplica) {
         let Some(replica) = self.replica.as_mut().filter(|_| !self.offline) else { return };
         replica.entry = match rule {
@@ -101,8 +102,8 @@ impl Future {
         };
     }
 
-    /// Marks the future replica for truncation after the current replica has truncated. The mark is lost while the disk
-    /// is offline.
+    /// Tells the future replica to truncate to `to`, because the current replica has done so. The instruction is lost
+    /// if the future replica's disk is offline.
     pub(super) fn on_truncated(&mut self, to: Offset) {
         let Some(replica) = self.replica.as_mut().filter(|replica| !self.offline && !replica.entry.failed) else {
             return;
@@ -129,7 +130,7 @@ impl Process {
         self.future.offline = true;
     }
 
-    /// Brings the disk back with its contents, and creates a new fetcher entry.
+    /// Brings the future replica's disk back with its contents, and restarts its fetcher.
     pub(super) fn disk_online(&mut self) {
         self.future.offline = false;
         let (epoch, rule) = (self.leader_epoch, self.setup.rules.future);
@@ -155,7 +156,8 @@ impl Process {
 
     /// Returns true if this iteration fetched from the current replica.
     fn copy_round(&mut self, replica: &mut Replica) -> Result<bool, LogError> {
-        // The broker need not be the leader, but the entry must have its current leader epoch (KAFKA-9750).
+        // The broker need not be the leader, but the future replica's fetcher must use the broker's current leader
+        // epoch (KAFKA-9750).
         let local = LocalReplica { leader_epoch: self.leader_epoch, is_leader: true, has_log: true };
         if replica.entry.failed || check_leader_epoch(local, Some(replica.entry.leader_epoch), false).is_err() {
             return Ok(false);

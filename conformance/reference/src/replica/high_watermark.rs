@@ -47,12 +47,13 @@ pub const fn effective_min_isr(min_isr: usize, replicas: usize) -> usize {
 #[must_use]
 pub fn risen_high_watermark(leader: LeaderEnd, remotes: impl IntoIterator<Item = Awaited>) -> Option<Offset> {
     if leader.committed_isr < leader.min_isr {
-        // Replicas that have left the ISR must keep every committed record, so that they can be elected from the ELR
-        // (KAFKA-15583).
+        // Below `min.insync.replicas` the high watermark must not rise. Replicas that have left the ISR then still have
+        // every committed record, and stay eligible as leaders (KAFKA-15583).
         return None;
     }
-    // The controller may elect any member of the maximal ISR. We also wait for a caught-up follower outside it, which
-    // could otherwise never reach a steadily rising high watermark and join.
+    // Wait for every member of the confirmed or proposed ISR, because the controller may elect any of them. Also wait
+    // for a caught-up follower outside the ISR, which could otherwise never reach a steadily rising high watermark and
+    // join.
     let waits_for = remotes.into_iter().filter(|remote| remote.in_maximal_isr || remote.about_to_join);
     // A follower whose position is unknown may have nothing, so it blocks the high watermark.
     let candidate = waits_for.map(|remote| remote.end.unwrap_or(Offset(-1))).fold(leader.log_end, Offset::min);

@@ -76,7 +76,8 @@ impl IsrState {
         isr
     }
 
-    /// Returns the replicas that the high watermark waits for. Without a mutant, this is the maximal ISR.
+    /// Returns the replicas that the high watermark waits for. Without a mutant, this is the union of the confirmed and
+    /// the proposed ISR.
     #[must_use]
     pub(super) fn awaited(&self, slip: Option<Slip>) -> Vec<BrokerId> {
         match (self, slip) {
@@ -103,7 +104,8 @@ impl IsrState {
 #[must_use]
 pub fn is_eligible(broker: Option<&BrokerRecord>, fetched_with: Option<BrokerEpoch>, slip: Option<Slip>) -> bool {
     let Some((broker, fetched_with)) = broker.zip(fetched_with) else { return false };
-    // A broker that restarted after its fetch may have lost those records (KIP-903). Old versions send no epoch.
+    // A broker that restarted after its last fetch may have lost the records that it had then (KIP-903). Old fetch
+    // versions have no broker epoch.
     // Mutant: `BrokerEpochIgnored` skips this check.
     let same_incarnation = fetched_with == BrokerEpoch::UNKNOWN
         || fetched_with == broker.broker_epoch
@@ -142,7 +144,7 @@ pub struct Candidate {
 #[must_use]
 pub fn may_expand(candidate: Candidate) -> bool {
     match () {
-        // Each proposal builds on a confirmed ISR, so only one can be pending.
+        // Each `AlterPartition` request builds on a confirmed ISR, so only one can be pending.
         () if candidate.proposal_pending => false,
         () if candidate.in_isr => false,
         () if !candidate.eligible => false,
@@ -183,8 +185,8 @@ pub fn on_alter_partition_reply(
         Ok(_) => AlterReaction::Commit,
         // The controller's ISR is unchanged, so it is safe to stop waiting for a proposed member.
         Err(ErrorCode::IneligibleReplica | ErrorCode::OperationNotAttempted) => AlterReaction::RollBack,
-        // The controller's state differs from ours, perhaps because an earlier attempt succeeded. Keep the maximal ISR
-        // until metadata shows the outcome.
+        // The controller's state differs from ours, perhaps because an earlier attempt succeeded. Keep waiting for both
+        // the confirmed and the proposed ISR until metadata shows the outcome.
         Err(
             ErrorCode::UnknownTopicOrPartition
             | ErrorCode::UnknownTopicId

@@ -212,7 +212,7 @@ impl Process {
         }
     }
 
-    /// Resends a proposal unchanged, with a new correlation id.
+    /// Resends an `AlterPartition` request unchanged, with a new correlation id.
     pub(super) fn send_again(&mut self, sent: SentProposal) {
         if self.slips(Slip::IsrChangeNotRetried) {
             // Mutant: never retries, so the change stays pending (KAFKA-14010).

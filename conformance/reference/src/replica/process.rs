@@ -112,7 +112,8 @@ impl Process {
             Input::DiskOnline => self.disk_online(),
         }
         if std::mem::take(&mut self.has_risen) {
-            // Kafka rechecks parked fetches here, although a higher high watermark alone does not complete them.
+            // Like Kafka, recheck the fetches that are waiting for records, although a higher high watermark alone does
+            // not complete them.
             self.complete_parked()?;
         }
         self.run_fetcher()?;

@@ -59,8 +59,9 @@ impl Process {
             Role::None | Role::Follower(_) => (false, None),
         };
         let later_epoch = epoch > self.leader_epoch;
-        // A record that we already have from an `AlterPartition` response says nothing about a later proposal. Kafka
-        // still drops that proposal, and the fixed variant keeps it.
+        // Metadata can repeat a partition state that an `AlterPartition` response has already delivered. That says
+        // nothing about an ISR change proposed since then. Kafka still drops the pending change, and the fixed variant
+        // keeps it.
         let is_known = !later_epoch && partition_epoch == self.partition_epoch;
         let keeps_proposal = is_known && self.setup.rules.pending_proposal == PendingProposal::Kept;
         let (epoch_start, known, proposal) = match before {
@@ -106,7 +107,8 @@ impl Process {
     /// Returns true if a broker that was already the leader keeps its followers' positions in `epoch`.
     fn keeps_remote_state(&self, epoch: LeaderEpoch) -> bool {
         match self.setup.rules.remote_state {
-            // Kafka keeps them even across a skipped epoch, which can lose acknowledged records.
+            // Kafka keeps the followers' positions even if this broker skipped a leader epoch, which can lose
+            // acknowledged records.
             RemoteState::Kept => true,
             // Another broker may have led in a skipped epoch, and the followers may have truncated to its log.
             RemoteState::KeptIfNext => epoch.0 == self.leader_epoch.0.saturating_add(1) || epoch == self.leader_epoch,
@@ -127,7 +129,8 @@ impl Process {
         if !later_epoch {
             return Ok(());
         }
-        // The new leader may lack these records, so a later high watermark must not acknowledge them.
+        // Fail the waiting `acks=all` requests. The new leader may lack their records, so a later high watermark must
+        // not acknowledge them.
         // Mutant: `PendingSurvivesDemotion` keeps the requests waiting.
         if !self.slips(Slip::PendingSurvivesDemotion) {
             for pending in std::mem::take(&mut self.produces) {
@@ -150,7 +153,8 @@ impl Process {
     }
 
     fn follows_only_new_leader(&self) -> bool {
-        // Mutant: `FollowsOnlyNewLeader` restores this rule from before KIP-101 (KAFKA-7164).
+        // Before KIP-101, a follower truncated only when a different broker became the leader.
+        // Mutant: `FollowsOnlyNewLeader` restores that rule (KAFKA-7164).
         self.setup.rules.truncation == Truncation::HighWatermark || self.slips(Slip::FollowsOnlyNewLeader)
     }
 

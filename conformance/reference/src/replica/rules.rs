@@ -44,7 +44,7 @@ pub enum Fencing {
     CurrentEpoch,
 }
 
-/// The fields of a fetch request that must still match the fetcher's entry when the response arrives.
+/// The fields of a fetch request that must still match the follower's fetch state for the response to be used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ReplyMatch {
@@ -69,11 +69,12 @@ pub enum Appended {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RemoteState {
-    /// They are kept, as in Kafka 3.3 and later.
+    /// The leader keeps its followers' log end offsets, as in Kafka 3.3 and later.
     Kept,
-    /// They are kept only if the epoch rose by one, so that no other broker can have led in between.
+    /// The leader keeps its followers' log end offsets only if the epoch rose by one, so that no other broker can have
+    /// led in between.
     KeptIfNext,
-    /// They are always reset.
+    /// The leader forgets its followers' log end offsets in every new epoch.
     Forgotten,
 }
 
@@ -123,7 +124,7 @@ pub struct Rules {
     pub fencing: Fencing,
     /// The highest version of `OffsetsForLeaderEpoch` that the broker supports.
     pub understands: EpochRequestVersion,
-    /// The version that it sends, which the inter-broker protocol selects.
+    /// The version of `OffsetsForLeaderEpoch` that the broker sends, which the inter-broker protocol selects.
     pub sends: EpochRequestVersion,
     /// The check that discards late fetch responses.
     pub reply_match: ReplyMatch,
@@ -200,8 +201,8 @@ impl ReplicationRules {
         Self::ALL.iter().copied().find(|rules| rules.name() == name)
     }
 
-    /// Returns the variant's rules. Variants older than `kafka-4.0` have the fixed variant's leader, so that each shows
-    /// only its own bug.
+    /// Returns the variant's rules. Variants older than `kafka-4.0` use the fixed variant's leader-side rules, so that
+    /// each shows only its own bug.
     #[must_use]
     pub const fn rules(self) -> Rules {
         use EpochRequestVersion::{V0, V1, V2, V3, V4};

@@ -41,7 +41,7 @@ impl Process {
         check_leader_epoch(local, requested, leader_required)
     }
 
-    /// Handles a follower's fetch: reads the log, records the follower's position, and parks the request if there are
+    /// Handles a follower's fetch: reads the log, records the follower's position, and delays the response if there are
     /// no new records.
     pub(super) fn serve_fetch(&mut self, message: Message) -> Result<(), LogError> {
         let Content::Fetch(request) = message.content else { return Ok(()) };
@@ -61,7 +61,8 @@ impl Process {
             answer = Err(error);
         }
         if let (Ok(reply), true) = (&mut answer, self.slips(Slip::ReplyHasRaisedHighWatermark)) {
-            // Mutant: sends the high watermark from after the position was recorded.
+            // Mutant: sends the high watermark as it is after this fetch has raised it, instead of the value at the
+            // time of the read.
             reply.high_watermark = self.log.high_watermark();
         }
         match &answer {
@@ -71,8 +72,8 @@ impl Process {
         Ok(())
     }
 
-    /// Runs all checks and builds a fetch response, without recording the follower's position. A parked fetch repeats
-    /// this.
+    /// Runs all checks and builds a fetch response, without recording the follower's position. It runs again for a
+    /// fetch that is waiting for records.
     fn read_for(&self, from: Node, request: &FetchRequest) -> Result<Result<FetchReply, ErrorCode>, LogError> {
         if let Err(error) = self.check_request(request.current_leader_epoch, true) {
             return Ok(Err(error));
@@ -103,7 +104,8 @@ impl Process {
         reply(Fetched::Records(read_to(&self.log, request.offset, Isolation::LogEnd)?))
     }
 
-    /// Rechecks the parked fetches, and completes those that now have records, a divergence or an error.
+    /// Rechecks the fetches that are waiting for records, and completes those that now have records, a divergence or an
+    /// error.
     pub(super) fn complete_parked(&mut self) -> Result<(), LogError> {
         for message in std::mem::take(&mut self.parked) {
             let Content::Fetch(request) = message.content else { continue };

@@ -14,8 +14,8 @@ pub struct OwnLog<'a> {
     pub epochs: &'a EpochCache,
     /// The follower's log end offset.
     pub log_end: Offset,
-    /// The offset in the fetcher's entry, which is the fallback target. While truncating, it is the high watermark or a
-    /// future replica's mark.
+    /// The offset to truncate to if leader epochs give no result. It is the high watermark, or for a future replica the
+    /// offset to which the current replica truncated.
     pub entry_offset: Offset,
 }
 
@@ -56,7 +56,8 @@ pub fn truncation_target(
     match () {
         // The leader cannot say where our epoch ends, so only the committed records are known to match.
         () if !reply.is_defined() => done(own.entry_offset),
-        // KIP-101: a follower without epochs has nothing to compare, and also falls back.
+        // Under KIP-101, a follower without leader epochs has nothing to compare, so it uses its fallback offset
+        // (normally the high watermark).
         () if one_answer && own.epochs.latest().is_none() => done(own.entry_offset),
         // KIP-101: trust the leader's offset, although it may be the end of an epoch that we do not have.
         // Mutant: `OwnEpochsIgnored` does this in every variant.

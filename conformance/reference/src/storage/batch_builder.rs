@@ -200,7 +200,8 @@ pub fn set_leader_epoch(batch: &mut [u8], epoch: LeaderEpoch) -> Result<(), Batc
 /// Sets the timestamp type and max timestamp. If either changes, this also clears the unused high byte of the
 /// attributes and updates the CRC.
 ///
-/// Bit 6 is preserved, so a delete horizon that a client set survives (N6 in docs/compaction.md 5.3).
+/// Attribute bit 6, the delete horizon flag, is preserved. A delete horizon that a client set therefore survives, which
+/// is a Kafka bug (docs/findings/horizon-of-a-client.md).
 pub fn set_max_timestamp(batch: &mut [u8], kind: TimestampType, timestamp: Millis) -> Result<(), BatchError> {
     let view = RecordBatch::new(batch)?;
     if view.timestamp_type() == kind && view.max_timestamp() == timestamp {
@@ -216,7 +217,8 @@ pub fn set_max_timestamp(batch: &mut [u8], kind: TimestampType, timestamp: Milli
     Ok(())
 }
 
-/// Clears the delete horizon bit and updates the CRC, so that a client cannot choose a horizon (the fix for N6).
+/// Clears the delete horizon bit and updates the CRC, so that a client cannot choose when its tombstones expire
+/// (docs/findings/horizon-of-a-client.md).
 ///
 /// The base timestamp is left alone, so record timestamps do not change.
 pub fn clear_delete_horizon(batch: &mut [u8]) -> Result<(), BatchError> {

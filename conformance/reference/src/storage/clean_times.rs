@@ -43,7 +43,8 @@ impl CleanTimes {
         }
     }
 
-    /// Forgets the rounds that ended above `offset`. They would date the tombstones that are written after a truncation.
+    /// Forgets the cleaning rounds that ended above `offset`, where the log was truncated. Otherwise new tombstones at
+    /// those offsets would count as cleaned by the old rounds, and expire too early.
     pub(super) fn truncate(&mut self, offset: Offset) {
         self.pairs.retain(|(end, _)| *end <= offset);
     }

@@ -7,7 +7,7 @@
 //!
 //! | Outcome | Files | First dirty offset |
 //! | --- | --- | --- |
-//! | success | Every group is swapped in. | advances past the last mapped offset |
+//! | success | Every group of segments is swapped in. | advances past the last offset that the offset map covers |
 //! | abort | The current group's `.cleaned` files are removed. Earlier groups stay swapped. | unchanged |
 //! | other error | The current group's `.cleaned` files stay until the next round or start, as after a crash. The partition is marked uncleanable. | unchanged |
 
@@ -56,8 +56,8 @@ impl CleaningHook for NoHook {
     }
 }
 
-/// Runs a whole round over the range in `to_clean`. Groups that were swapped in stay even if the round fails later. The
-/// caller must then call [`done`], which writes the checkpoint.
+/// Runs a whole cleaning round over the range in `to_clean`. Cleaned segments that were swapped in stay even if the
+/// round fails later. The caller must then call [`done`], which writes the cleaner's checkpoint.
 pub fn clean(
     log: &mut Log,
     to_clean: &LogToClean,
@@ -109,7 +109,8 @@ fn input(log: &Log, to_clean: &LogToClean, now: Millis, chunk_bytes: usize) -> R
     }
 }
 
-/// Runs part of a round on the log's files. If the round is aborted, this removes the current group's `.cleaned` files.
+/// Runs part of a cleaning round on the log's files. If the round is aborted, this removes the unfinished segment's
+/// `.cleaned` files.
 fn on_files<T>(
     log: &mut Log,
     now: Millis,
@@ -126,9 +127,9 @@ fn on_files<T>(
 
 /// Finishes a round that started at `now`, and writes the checkpoint.
 ///
-/// After a successful round, the first dirty offset advances past the last mapped offset. Otherwise it is unchanged,
-/// and any error other than an abort marks the partition uncleanable. A power cut is returned as an error, because the
-/// log directory is offline.
+/// After a successful round, the first dirty offset advances past the last offset that the offset map covers. Otherwise
+/// it is unchanged, and any error other than an abort marks the partition uncleanable. A power cut is returned as an
+/// error, because the log directory is offline.
 pub fn done(
     manager: &mut CleanerManager,
     log: &Log,
@@ -137,7 +138,7 @@ pub fn done(
     outcome: &Result<RoundOutcome, CleaningError>,
 ) -> Result<(), LogError> {
     let end = match outcome {
-        // Mutant: a partial round also marks its unmapped range as clean.
+        // Mutant: marks the whole range as clean, even if the offset map filled up before the end of it.
         Ok(_) if log.rules().cleaner.slips(Mutation::DirtyFromTheBound) => to_clean.upper_bound,
         Ok(outcome) => outcome.cleaned_to,
         Err(_) => to_clean.first_dirty,
@@ -153,7 +154,7 @@ pub fn done(
         times.add(end, now, removal);
         times.write(&**log.fs(), log.directory())?;
     }
-    // Mutant: keeps the checkpoint that was advanced before the groups were swapped in.
+    // Mutant: after a failed round, keeps the checkpoint that it advanced before any cleaned segment was swapped in.
     if outcome.is_err() && log.rules().cleaner.slips(Mutation::CheckpointFirst) {
         manager.forget(&to_clean.partition);
         return Ok(());

@@ -19,7 +19,7 @@ use super::rules::{CheckpointClamp, Removal, Worth};
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
-/// The validated start of the next round.
+/// The offset at which the next cleaning round starts, after checking the cleaner's checkpoint against the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct FirstDirty {
@@ -57,7 +57,7 @@ pub fn round_bound(first_dirty: Offset, uncleanable: Offset, bases: &[Offset]) -
 pub struct LogToClean {
     /// The log's partition.
     pub partition: TopicPartition,
-    /// The first dirty offset, where the round starts to map keys.
+    /// The first dirty offset, from which the cleaner adds record keys to its offset map.
     pub first_dirty: Offset,
     /// The round's exclusive upper bound: the base offset of the segment with the first uncleanable offset.
     pub upper_bound: Offset,
@@ -94,7 +94,7 @@ impl LogToClean {
 pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Result<LogToClean, LogError> {
     let fs = &**log.fs();
     let slips = |mutation| log.rules().cleaner.slips(mutation);
-    // Mutant: these two use a checkpoint that is outside the log.
+    // Mutant: both mutants below use the cleaner's checkpoint even if it is outside the log.
     let first = if slips(Mutation::CheckpointNotReset) || slips(Mutation::CheckpointBelowStartFails) {
         FirstDirty { offset: checkpoint.unwrap_or(log.log_start()), correct_checkpoint: false }
     } else {
@@ -119,7 +119,7 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
         }
     }
     let bases: Vec<_> = log.segments().map(Segment::base).collect();
-    // Mutant: `BoundBelowFirstDirty` lets the bound fall below the start of the round.
+    // Mutant: `BoundBelowFirstDirty` lets the cleaning round's upper bound fall below the first dirty offset.
     let lowest = if slips(Mutation::BoundBelowFirstDirty) { uncleanable } else { first.offset };
     let upper_bound = round_bound(lowest, uncleanable, &bases);
     let bytes = |from: Offset, to: Offset| log.segments_between(from, to).map(Segment::size).sum();
@@ -140,7 +140,7 @@ pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Resul
 
 /// True if a batch below the first dirty offset has an expired delete horizon.
 fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, LogError> {
-    // The round would copy the active segment.
+    // With the first dirty offset inside the active segment, cleaning would rewrite that segment, which is not allowed.
     if first_dirty > log.active_base() {
         return Ok(false);
     }
@@ -341,7 +341,8 @@ impl CleanerManager {
     /// Lowers the checkpointed first dirty offset to `offset` after a truncation.
     ///
     /// Kafka does this only while the cleanup policy includes `compact`. Otherwise the checkpoint stays above the
-    /// truncation, so records appended below it are never mapped (N8 in docs/compaction.md 5.3).
+    /// truncation, so records appended below it never enter the offset map
+    /// (docs/findings/checkpoint-above-a-truncation.md).
     pub fn truncate_checkpoint(&mut self, log: &Log, offset: Offset) -> Result<(), LogError> {
         if self.clamp == CheckpointClamp::WhileCompacting && !log.config().compact {
             return Ok(());

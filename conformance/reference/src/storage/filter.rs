@@ -21,7 +21,8 @@ pub struct Kept {
 
 /// Appends the retained part of `batch` to `out`.
 ///
-/// `can_discard` is the transaction tracker's result for the batch. `limit` is the maximum decompressed size in bytes.
+/// `can_discard` is true for aborted data, and for a marker whose transaction has no data left. `limit` is the maximum
+/// decompressed size in bytes.
 pub fn filter_batch(
     batch: &LogBatch<'_>,
     can_discard: bool,

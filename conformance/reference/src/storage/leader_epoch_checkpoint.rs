@@ -116,7 +116,7 @@ impl LeaderEpochs {
     pub fn truncate_from_start(&mut self, start: Offset) {
         let before = self.cache.clone();
         self.cache.truncate_from_start(start);
-        // Compare the entries instead of using the return value, so that opening an intact log writes nothing.
+        // Mark the file as outdated only if the entries really changed, so that opening an intact log writes nothing.
         self.unwritten |= self.cache != before;
     }
 

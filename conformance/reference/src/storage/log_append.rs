@@ -2,9 +2,9 @@
 //! `LogValidator`).
 //!
 //! A leader normally updates only the batch header: the base offset, the leader epoch, and under `LogAppendTime` the
-//! max timestamp. A delete horizon that a client set therefore survives (N6), unless the rule is
-//! [`ClientHorizon::Cleared`]. If the topic's codec differs from the batch's, the leader rebuilds the batch, which
-//! drops the horizon. A follower appends batches unchanged.
+//! max timestamp. A delete horizon that a client set therefore survives (docs/findings/horizon-of-a-client.md), unless
+//! the rule is [`ClientHorizon::Cleared`]. If the topic's codec differs from the batch's, the leader rebuilds the
+//! batch, which drops the horizon. A follower appends batches unchanged.
 
 use super::batch::{RecordBatch, TimestampType};
 use super::batch_builder::{self, BatchBuilder};
@@ -137,7 +137,8 @@ impl Log {
         let clears = self.rules.cleaner.client_horizon == ClientHorizon::Cleared && origin == AppendOrigin::Client;
         let mut bytes = match wanted {
             Some(codec) if codec != batch.compression()? => rebuilt(batch, codec, records)?,
-            // Its timestamps are deltas from the horizon, so clearing the bit alone would leave them longer than needed.
+            // Rebuild the batch to remove a client's delete horizon. Record timestamps are stored as deltas from the
+            // horizon, so clearing only its flag would leave those deltas larger than needed.
             _ if clears && batch.delete_horizon().is_some() => rebuilt(batch, batch.compression()?, records)?,
             _ => batch.bytes().to_vec(),
         };
@@ -170,8 +171,8 @@ impl Log {
             self.producers.undo(undo);
         }
         if must_roll && folded.is_ok() {
-            // Rolling takes a producer snapshot, which must not include these batches. They were undone above for that
-            // reason.
+            // Rolling a segment takes a producer snapshot, which must not include the batches being appended. Their
+            // changes to the producer state were undone above for that reason.
             self.roll_at(appended.first_offset, now)?;
             folded = self.fold_producers(&batches, origin);
         }
@@ -182,8 +183,8 @@ impl Log {
                 LogBatch::V2(batch) => {
                     self.epochs.assign(&*fs, leader.unwrap_or(batch.leader_epoch()), batch.base_offset())?;
                 }
-                // A batch without a leader epoch would be attributed to the latest entry, so clear the cache
-                // (KAFKA-7601).
+                // A v0 or v1 batch has no leader epoch, and would be attributed to the latest cached one. Clear the
+                // leader epoch cache to prevent that (KAFKA-7601).
                 LogBatch::Legacy(_) => self.epochs.clear(&*fs)?,
             }
         }
@@ -259,7 +260,7 @@ impl Log {
     }
 }
 
-/// The batch written again with this codec, and without a delete horizon.
+/// Encodes the batch again with `codec`, and without a delete horizon.
 fn rebuilt(batch: &RecordBatch<'_>, codec: Compression, records: Vec<Record>) -> Result<Vec<u8>, AppendError> {
     let mut header = batch.header()?;
     header.compression = codec;

@@ -9,7 +9,8 @@ use super::log_error::LogError;
 use super::names::Offset;
 use super::segment_files::FileKind;
 
-/// Values that Kafka caches. They are part of the behaviour, because not every operation refreshes them.
+/// Cached inputs to the last stable offset and the high watermark. Like Kafka, the log does not refresh them in every
+/// operation, so clients can observe stale values.
 #[derive(Debug, Default)]
 pub(super) struct ReadBounds {
     /// The first offset of the oldest transaction that is open or whose marker is not replicated.
@@ -49,7 +50,9 @@ impl Log {
         self.update_first_unstable();
     }
 
-    /// Kafka knows the position of a transaction that it appended. It looks up any other position on every call.
+    /// Recomputes the first unstable offset, which limits the last stable offset. Kafka knows the file position of a
+    /// transaction that it appended itself. It looks up any other position on every call, which moves the offset to a
+    /// batch boundary.
     pub(super) fn update_first_unstable(&mut self) {
         self.read_bounds.first_unstable = self.producers.first_unstable_offset().map(|first| {
             if first >= self.log_start && !self.producers.was_reloaded(first) {

@@ -57,7 +57,8 @@ impl Log {
             return Err(LogError::OffsetOutOfRange { asked: from, log_start, end });
         }
         let mut fetched = Fetched { batches: Vec::new(), aborted: Vec::new(), upper_bound };
-        // `LocalLog#read` returns nothing from the bound on, even if a batch spans it.
+        // Like `LocalLog#read`, return nothing at or above the isolation level's upper bound, even if a batch spans
+        // that bound.
         if from >= upper_bound {
             return Ok(fetched);
         }

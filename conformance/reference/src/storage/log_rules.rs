@@ -91,7 +91,8 @@ impl LogConfig {
     }
 }
 
-/// How the producer state treats a marker that the cleaner has emptied (N5 in docs/compaction.md 5.3).
+/// How the producer state treats a transaction marker's batch after the cleaner has removed its record
+/// (docs/findings/epoch-of-an-emptied-marker.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EmptyMarker {
@@ -106,9 +107,10 @@ pub enum EmptyMarker {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct LogRules {
-    /// The cleaner's rules. They also cover clients' delete horizons (N6) and the checkpoint after a truncation (N8).
+    /// The cleaner's rules. They also cover delete horizons that clients set, and the cleaner's checkpoint after a
+    /// truncation.
     pub cleaner: Rules,
-    /// The effect of an emptied marker on the producer state (N5).
+    /// The effect on the producer state of a marker batch whose record the cleaner has removed.
     pub empty_marker: EmptyMarker,
 }
 

@@ -61,8 +61,9 @@ impl Log {
         // Epochs that start in the removed suffix no longer describe this log.
         self.epochs.truncate_from_end(offset);
         self.rebuild_producers(offset, now)?;
-        // The rebuild counts completed transactions as unreplicated again. Kafka clears them only if the high watermark is
-        // affected; otherwise the next append moves the last stable offset back.
+        // After the producer state is rebuilt, completed transactions count as unreplicated again. Setting the high
+        // watermark clears them. Kafka does that only if the truncation affects the high watermark; otherwise the next
+        // append moves the last stable offset back.
         if self.high_watermark >= offset || self.rules.is_fixed() {
             self.set_high_watermark(self.high_watermark.min(offset));
         }

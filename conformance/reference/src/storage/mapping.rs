@@ -12,8 +12,8 @@ use super::round::{Progress, RoundError, RoundInput, RoundStorage, aborted_from}
 use super::rules::IndexFilter;
 use super::transaction_tracker::TransactionTracker;
 
-/// Maps keys from the first dirty offset until the upper bound or until the map is full. Returns the last mapped
-/// offset.
+/// Adds record keys to the offset map, from the first dirty offset until the upper bound or until the map is full.
+/// Returns the last offset that the map covers.
 pub(super) fn build<S: RoundStorage>(
     storage: &mut S,
     input: &RoundInput,
@@ -27,8 +27,9 @@ pub(super) fn build<S: RoundStorage>(
     let mut mapping =
         Mapping { input, map, tracker: TransactionTracker::within(input.max_decompressed_bytes), mapped: None };
     let from = match input.rules.index_filter {
-        // Kafka includes transactions whose marker is below the first dirty offset. Mapping never passes those markers
-        // to the tracker, so the producer's later committed data can look aborted (N2).
+        // Kafka also loads aborted transactions whose marker is below the first dirty offset. The scan starts after
+        // those markers and never ends the transactions, so the producer's later committed data can look aborted
+        // (docs/findings/stale-abort-entry.md).
         IndexFilter::LogStart => input.log_start,
         IndexFilter::FirstDirty => input.first_dirty,
     };
@@ -40,7 +41,7 @@ pub(super) fn build<S: RoundStorage>(
         storage.check(Progress::MapSegment(segment.base))?;
         let end = dirty.get(index + 1).map_or(input.upper_bound, |next| next.base);
         if mapping.segment(storage, segment, end)? {
-            // Mutant: fails instead of running a partial round.
+            // Mutant: fails when the offset map is full, instead of cleaning only the range that the map covers.
             if input.rules.slips(Mutation::FullMapFails) {
                 return Err(RoundError::MapFull(segment.base));
             }
@@ -58,7 +59,7 @@ struct Mapping<'a> {
 }
 
 impl Mapping<'_> {
-    /// Maps one segment. Returns true if mapping stopped because the map is full.
+    /// Adds one segment's record keys to the offset map. Returns true if it stopped because the map is full.
     fn segment<S: RoundStorage>(
         &mut self,
         storage: &mut S,
@@ -77,8 +78,8 @@ impl Mapping<'_> {
                 return Ok(true);
             }
         }
-        // The gap between the last batch and the next segment has no records, so it counts as mapped. Otherwise the
-        // first dirty offset would stall there (KAFKA-8764).
+        // The offset gap between the last batch and the next segment has no records, so the offset map covers it too.
+        // Otherwise the first dirty offset would stall there (KAFKA-8764).
         if !self.input.rules.slips(Mutation::GapHoldsFirstDirtyBack) {
             self.mapped = Some(Offset(end.0.saturating_sub(1)));
         }
@@ -92,7 +93,8 @@ impl Mapping<'_> {
             let Some(batch) = reader.next() else { return Ok(false) };
             let batch = batch?;
             if self.batch(&batch).map_err(|error| error.within(position))? {
-                // Mutant: counts the rest of the batch as mapped, although its keys did not fit.
+                // Mutant: claims that the offset map covers the whole batch, although some of the batch's keys did not
+                // fit.
                 if self.input.rules.slips(Mutation::FullMapCoversItsBatch) {
                     self.mapped = Some(batch.last_offset());
                 }
@@ -107,7 +109,8 @@ impl Mapping<'_> {
     fn batch(&mut self, batch: &LogBatch<'_>) -> Result<bool, BatchError> {
         let rules = self.input.rules;
         let can_discard = self.tracker.read(batch, rules)?;
-        // Control records and aborted data must not supersede committed records. Only mutants map them.
+        // Control records and aborted data must not supersede committed records, so only mutants add them to the offset
+        // map.
         let is_mapped = match (batch.is_control(), can_discard) {
             (true, _) => rules.slips(Mutation::ControlRecordsKeyed),
             (false, aborted) => !aborted || rules.slips(Mutation::AbortedRecordsMapped),
@@ -123,7 +126,7 @@ impl Mapping<'_> {
             {
                 continue;
             }
-            // A full map accepts no record, even if it already has the key.
+            // A full offset map accepts no further record, even one whose key it already has.
             let takes_it = rules.slips(Mutation::FullMapTakesKnownKeys) && self.map.get(key).is_some();
             if self.map.is_full() && !takes_it {
                 return Ok(true);

@@ -53,7 +53,7 @@ pub enum Mutation {
     /// Empty batches do not count towards a chunk's largest offset, so a chunk of them fails the round (KAFKA-7385).
     #[strum(serialize = "empty-output-fails")]
     EmptyHeadersNotCounted,
-    // Decisions on batches (table A)
+    // Decisions on whole batches (table A in docs/compaction.md 2.6)
     /// Aborted records stay until they are superseded (A1).
     AbortedRecordsKept,
     /// Aborted data is kept and given a delete horizon, like a marker (A1; PR 10914).
@@ -75,7 +75,7 @@ pub enum Mutation {
     LastDataOfProducerDropped,
     /// A marker's batch is removed although no other batch has its producer's current epoch (KAFKA-8335).
     LastMarkerOfProducerDropped,
-    // Decisions on records (table B)
+    // Decisions on single records (table B in docs/compaction.md 2.6)
     /// Records above the last mapped offset are cleaned like mapped ones (B1).
     UnmappedJudged,
     /// Records without a key are kept (B2).
@@ -91,7 +91,7 @@ pub enum Mutation {
     TombstoneIgnoresHorizon,
     /// A round that starts exactly at a tombstone's delete horizon keeps the tombstone (B7).
     TombstoneStaysAtHorizon,
-    // Writing batches (table C, and docs/compaction.md 1.8)
+    // Writing cleaned batches (table C in docs/compaction.md 2.6, and docs/compaction.md 1.8)
     /// Every round gives a batch with a tombstone a new delete horizon.
     HorizonRenewed,
     /// A rebuilt batch loses its delete horizon.

@@ -1,4 +1,4 @@
-//! The numbers of a log that must not be mixed up: offsets, times, producers.
+//! Distinct types for a log's offsets, times, producer ids, epochs and sequence numbers.
 
 use std::fmt;
 

@@ -6,8 +6,8 @@
 //! until the segment is closed, so an index must be rebuilt after an unclean shutdown.
 //!
 //! The index is sparse: a batch gets an entry if more than `index.interval.bytes` were written since the last entry.
-//! The entries affect behaviour, because they determine where a read and the cleaner's mapping start
-//! (docs/compaction.md 2.4).
+//! The entries affect behaviour, because they determine where a read starts, and where the cleaner starts to build its
+//! offset map (docs/compaction.md 2.4).
 
 use std::path::{Path, PathBuf};
 

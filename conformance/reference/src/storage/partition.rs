@@ -158,7 +158,7 @@ impl Partition {
         let marker = log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
         if clean_shutdown {
-            // Remove the marker now, so that a crash from here on counts as an unclean shutdown.
+            // Remove the clean shutdown file now, so that a crash from here on counts as an unclean shutdown.
             fs::remove_if_exists(&*fs, &marker)?;
             fs.sync_dir(log_dir)?;
         }
@@ -187,7 +187,8 @@ impl Partition {
         if setup.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always
             && manager.checkpoints(&**log.fs())?.get(log.partition()).is_some_and(beyond)
         {
-            // A crash lost the end of the log. That is a truncation, so the fix for N8 lowers the checkpoint here too.
+            // A crash lost the end of the log. Treat that as a truncation and lower the cleaner's checkpoint, so that
+            // new records count as dirty (docs/findings/checkpoint-above-a-truncation.md).
             manager.truncate_checkpoint(&log, log.active_base())?;
         }
         Ok(Self { log, manager, setup, log_dir: log_dir.to_owned(), now, leader_epoch: LeaderEpoch(0) })
@@ -334,7 +335,7 @@ impl Partition {
         let OpenRound { chosen, now, map, mapped } = round;
         let built = cleaner::build_map(&mut self.log, chosen, *now, self.setup.chunk_bytes, map, &mut NoHook)?;
         let outcome = *built.outcome();
-        // Mutant: advances the checkpoint before any group is swapped in.
+        // Mutant: advances the cleaner's checkpoint before any cleaned segment is swapped in.
         if self.log.rules().cleaner.slips(Mutation::CheckpointFirst) {
             let fs = self.log.fs().clone();
             self.manager.update_checkpoint(&*fs, &[&self.log], &chosen.partition, outcome.cleaned_to)?;
@@ -351,8 +352,8 @@ impl Partition {
         }
     }
 
-    /// Ends the round. The first dirty offset advances past the last mapped offset, unless the round was aborted or
-    /// built no map.
+    /// Ends the cleaning round. The first dirty offset advances past the last offset that the offset map covers, unless
+    /// the round was aborted or built no map.
     pub fn finish_round(&mut self, round: OpenRound, aborted: bool) -> Result<(), LogError> {
         let outcome = match round.mapped {
             Some(mapped) if !aborted => Ok(*mapped.outcome()),

@@ -17,9 +17,10 @@ use super::segment_files::FileKind;
 impl Log {
     /// Loads the producer state of a log that is being opened.
     pub(super) fn load_producers(&mut self, clean_shutdown: bool, now: Millis) -> Result<(), LogError> {
-        // Only `LogLoader#load` does this. A truncation can therefore reload the snapshot of an earlier clean stop.
+        // Kafka removes stray snapshots only at startup (`LogLoader#load`). A truncation can therefore reload the
+        // snapshot of an earlier clean shutdown.
         self.remove_stray_snapshots()?;
-        // Kafka assumes that such a log was written before producer state existed.
+        // Kafka assumes that a cleanly closed log without snapshots was written before producer state existed.
         if clean_shutdown && self.producers.snapshots(&*self.fs)?.is_empty() && !self.rules.is_fixed() {
             let mut offsets = self.last_two_bases().into_iter().chain([self.next_offset]);
             return offsets.try_for_each(|offset| self.snapshot_producers_at(offset));

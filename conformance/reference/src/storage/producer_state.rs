@@ -24,7 +24,7 @@ struct Transaction {
     producer: ProducerId,
     /// The marker's offset, once there is one.
     last_offset: Option<Offset>,
-    /// True if it comes from a snapshot or a replay.
+    /// True if the transaction was restored from a snapshot or a log replay, instead of being seen in a live append.
     reloaded: bool,
 }
 
@@ -166,7 +166,7 @@ impl ProducerState {
         let records = batch.records()?;
         let Some(record) = records.first() else {
             // The cleaner has removed the marker's record, but the batch header still has the producer's epoch. Kafka
-            // ignores it (N5).
+            // ignores that epoch, and the fixed variant restores it (docs/findings/epoch-of-an-emptied-marker.md).
             if self.empty_marker == EmptyMarker::RestoresEpoch && batch.producer_epoch() > entry.epoch {
                 entry.set_epoch(batch.producer_epoch());
                 entry.last_timestamp = batch.max_timestamp();
@@ -186,8 +186,9 @@ impl ProducerState {
         )
     }
 
-    /// Kafka merges a replayed segment into the state at once (`UnifiedLog#loadProducersFromRecords`). A producer that expired
-    /// and then returned to its epoch from `before` the offset `from` therefore keeps its earlier batches.
+    /// Restores each producer's recent batches from `before`, the state before a segment was replayed from offset
+    /// `from`, if the producer's epoch is the same again. This matches Kafka, which merges a replayed segment into the
+    /// state at once (`UnifiedLog#loadProducersFromRecords`), and so ignores an epoch change in between.
     pub(super) fn keep_batches_of_unchanged_epochs(
         &mut self,
         before: BTreeMap<ProducerId, ProducerEntry>,

@@ -71,7 +71,8 @@ pub fn rebuild(
     horizon: Option<Millis>,
     rules: Rules,
 ) -> Result<Vec<u8>, BatchError> {
-    // Mutant: keeps the old deltas, so the records' timestamps shift with the new base timestamp.
+    // Mutant: stores the delete horizon as the base timestamp but keeps the old timestamp deltas, so the records'
+    // timestamps shift.
     if let (Some(horizon), true) = (horizon, rules.slips(Mutation::DeltasKeptWhenStamped)) {
         for record in &mut retained {
             let delta = record.timestamp.0.wrapping_sub(batch.base_timestamp().0);

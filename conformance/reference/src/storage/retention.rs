@@ -55,7 +55,7 @@ pub struct Pass<'a> {
     pub delete_retention: Millis,
     /// The first dirty offset. The log below it was clean before this round.
     pub first_dirty: Offset,
-    /// The highest offset that the offset map covers.
+    /// The highest offset that the offset map covers. Records above it are not compacted in this round.
     pub mapped: Offset,
     /// The round's exclusive upper bound.
     pub upper_bound: Offset,
@@ -124,15 +124,17 @@ fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
 /// True if a replica needs this batch to reach the end of the log. Without it, the replica's log could end below the
 /// high watermark (KAFKA-17076).
 fn last_of_round(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
-    // Mutant: lets compaction remove the end of the log.
+    // Mutant: does not keep the log's last batch once it is empty, so the log can end below the high watermark.
     if pass.slips(Mutation::LastBatchNotKept) {
         return false;
     }
     match pass.rules.last_of_round {
         LastOfRound::Off => false,
-        // The original fix, which leaves an empty batch at the bound of every round.
+        // The original fix for KAFKA-17076 keeps the batch that ends at the cleaning round's upper bound, so every
+        // round can leave an empty batch.
         LastOfRound::UpperBound => batch.next_offset() == pass.upper_bound,
-        // Below the high watermark, a later batch already moves a replica past the gap (KAFKA-20452).
+        // Keep only the batch that ends at the high watermark. After any earlier batch, a later one moves a replica
+        // past the offset gap (KAFKA-20452).
         LastOfRound::HighWatermark => batch.next_offset() == pass.high_watermark,
     }
 }
@@ -151,7 +153,8 @@ pub enum BatchVerdict {
     JudgeRecords,
 }
 
-/// Decides what happens to a batch's records (table A).
+/// Decides if the cleaner keeps or drops all of a batch's records, or decides for each record (table A in
+/// docs/compaction.md 2.6).
 ///
 /// `can_discard` comes from the transaction tracker. It is true for aborted data, and for a marker whose transaction
 /// has no data in this round. A marker is therefore removed in three steps:
@@ -170,16 +173,16 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
         (false, true) if slip(Mutation::AbortedRecordsKept) => JudgeRecords,
         // Mutant: keeps aborted data and gives it a delete horizon.
         (false, true) if slip(Mutation::AbortedDataStamped) => StampRecords,
-        // Aborted data is invisible to `read_committed` consumers, so remove it immediately (A1).
+        // Aborted data is invisible to `read_committed` consumers, so remove it immediately.
         (false, true) => DropRecords,
-        // Other data is compacted by key (A2).
+        // Data that is not aborted is compacted by key.
         (false, false) => JudgeRecords,
         // Mutant: compacts markers by key, although all markers of one type have the same key.
         (true, _) if slip(Mutation::ControlRecordsKeyed) => JudgeRecords,
         // Mutant: removes a marker even while its transaction has data.
         (true, _) if slip(Mutation::MarkersDroppedAtOnce) => DropRecords,
-        // A marker must outlive its transaction's data, or consumers could not tell how the transaction ended (A3).
-        // Other control records are never removed (A8).
+        // A marker must outlive its transaction's data, or consumers could not tell how the transaction ended. Other
+        // control records are never removed.
         (true, false) => KeepRecords,
         // Before KIP-534, and in the rejected designs, a marker expires by its segment's modification time.
         (true, true) if pass.rules.removal != Removal::DeleteHorizon => {
@@ -192,10 +195,10 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
         (true, true) => match batch.delete_horizon() {
             // Mutant: removes the marker without waiting for `delete.retention.ms`.
             None if slip(Mutation::MarkerNotStamped) => DropRecords,
-            // A consumer that read the data may not have reached the marker yet, so start the retention period now
-            // (A4). An empty control batch has no record to keep, so it is not stamped (A7).
+            // A consumer that read the transaction's data may not have reached the marker yet, so keep the marker and
+            // set its delete horizon now. An empty control batch has no record to keep, so it gets no horizon.
             None => StampRecords,
-            // The retention period has not ended (A5).
+            // The marker's delete horizon has not passed yet, so keep it.
             // Mutant: `MarkerIgnoresHorizon` removes the marker anyway.
             Some(horizon) if horizon > pass.now && !slip(Mutation::MarkerIgnoresHorizon) => KeepRecords,
             // Mutant: keeps the marker exactly at its horizon, when it has already expired.
@@ -207,25 +210,28 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
             }
             // A replica that missed the marker would leave the transaction open (docs/compaction.md 6.2).
             Some(_) if batch.base_offset() >= pass.replicated => KeepRecords,
-            // The data is gone, and consumers have had a full retention period to read the marker (A6).
+            // The transaction's data is gone, and consumers have had all of `delete.retention.ms` to read the marker.
             Some(_) => DropRecords,
         },
     }
 }
 
-/// Returns true if the cleaner keeps `record` (table B). It applies to batches with [`BatchVerdict::JudgeRecords`].
+/// Returns true if the cleaner keeps `record` (table B in docs/compaction.md 2.6). It applies to batches with
+/// [`BatchVerdict::JudgeRecords`].
 #[must_use]
 pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn OffsetMap, pass: &Pass<'_>) -> bool {
     let slip = |mutation| pass.slips(mutation);
-    // The round did not map this record, so older values of its key may remain. Leave it for a later round (B1).
+    // The offset map does not cover this record, so older values of its key may remain. Leave it for a later cleaning
+    // round.
     // Mutant: `UnmappedJudged` cleans it anyway.
     if record.offset > pass.mapped && !slip(Mutation::UnmappedJudged) {
         return true;
     }
-    // A compacted log has no use for a record without a key (B2).
+    // A compacted log has no use for a record without a key.
     // Mutant: `UnkeyedKept` keeps it.
     let Some(key) = record.key else { return slip(Mutation::UnkeyedKept) };
-    // A newer record supersedes this one, even a tombstone, because consumers will read the newer record (B3).
+    // The offset map has a newer record with the same key. Drop this one even if it is a tombstone, because consumers
+    // will read the newer record.
     // Mutant: `SupersededTombstoneWaits` keeps a tombstone until its horizon.
     if map.get(key).is_some_and(|newest| newest > record.offset)
         && !(slip(Mutation::SupersededTombstoneWaits) && record.is_tombstone())
@@ -233,23 +239,26 @@ pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn Off
         return false;
     }
     match (record.value, batch.is_legacy(), pass.horizon(batch)) {
-        // This is the newest value of its key (B4).
+        // Keep the newest value of each key.
         // Mutant: `EmptyValueIsTombstone` confuses an empty value with null.
         (Some(value), ..) if !(value.is_empty() && slip(Mutation::EmptyValueIsTombstone)) => true,
-        // Only tombstones get this far. Formats v0 and v1 cannot store a horizon, so they expire by the segment's
-        // modification time (B8).
+        // Only tombstones get this far. Formats v0 and v1 cannot store a delete horizon, so their tombstones expire by
+        // the segment's modification time.
         (_, true, _) => pass.young_file,
         // A replica that missed the tombstone would keep the deleted key (docs/compaction.md 6.2).
         _ if record.offset >= pass.replicated => true,
-        // These variants have no delete horizons.
+        // Kafka before KIP-534 and that KIP's rejected designs have no delete horizons, and expire tombstones by their
+        // own rules.
         _ if !pass.rules.removal.has_horizons() => stays_by_rejected_rule(record, pass),
-        // The retention period has not started. `judge_output` starts it by stamping the batch (B5).
+        // The tombstone has no delete horizon yet, so keep it. `judge_output` then sets the horizon on its batch.
         // Mutant: `UnstampedTombstoneDropped` removes the tombstone before any consumer can see it.
         (_, false, None) => !slip(Mutation::UnstampedTombstoneDropped),
-        // A consumer that read an older value may not have reached the tombstone yet (B6).
+        // Keep the tombstone until its delete horizon, because a consumer that read an older value may not have reached
+        // it yet.
         // Mutant: `TombstoneIgnoresHorizon` removes it anyway.
         (_, false, Some(horizon)) if pass.now < horizon => !slip(Mutation::TombstoneIgnoresHorizon),
-        // Consumers have had a full retention period to read the tombstone, so remove it (B7).
+        // The delete horizon has passed. Consumers have had all of `delete.retention.ms` to read the tombstone, so
+        // remove it.
         (_, false, Some(horizon)) => {
             // Mutant: keeps the tombstone exactly at its horizon, when it has already expired.
             let stays = slip(Mutation::TombstoneStaysAtHorizon) || slip(Mutation::StaysAtTheHorizon);
@@ -268,8 +277,8 @@ fn stays_by_rejected_rule(record: &RecordView<'_>, pass: &Pass<'_>) -> bool {
     }
 }
 
-/// The record header that stores the start time of the first round that found a tombstone clean
-/// ([`Removal::RecordHeader`]).
+/// The record header that stores the start time of the first cleaning round that found a tombstone in the log's clean
+/// section. Only [`Removal::RecordHeader`], a rejected design of KIP-534, uses it.
 pub const CLEAN_SINCE_HEADER: &str = "__deleteHorizonMs";
 
 /// Reads the time in [`CLEAN_SINCE_HEADER`].
@@ -316,8 +325,8 @@ pub enum Output {
     },
 }
 
-/// Decides how to write a batch, given its `retained` records (table C). `all_retained` is true if no record was
-/// removed or changed.
+/// Decides how to write a batch, given its `retained` records (table C in docs/compaction.md 2.6). `all_retained` is
+/// true if no record was removed or changed.
 #[must_use]
 pub fn judge_output(
     batch: &LogBatch<'_>,
@@ -334,12 +343,13 @@ pub fn judge_output(
     let same_format = match (batch, pass.rules.legacy) {
         (LogBatch::V2(_), _) => true,
         (LogBatch::Legacy(_), LegacyBatches::Convert) => false,
-        // A wrapper whose inner records have a different magic must be rewritten (KAFKA-4298).
+        // A compressed v0 or v1 batch must be rewritten if its inner records have a different magic byte (KAFKA-4298).
         (LogBatch::Legacy(legacy), LegacyBatches::PassThrough) => {
             pass.slips(Mutation::InnerMagicIgnored) || !legacy.mixes_formats()
         }
     };
-    // A retained tombstone or a discardable marker needs a horizon, or it would never expire.
+    // A retained tombstone, or a marker whose transaction has no data left, needs a delete horizon, or it would never
+    // expire.
     let starts_clock = verdict == BatchVerdict::StampRecords || has_stamping_tombstone(batch, retained, pass);
     // Mutant: replaces the horizon in every round, so frequent rounds keep a tombstone forever.
     let renewed = pass.slips(Mutation::HorizonRenewed);
@@ -352,24 +362,29 @@ pub fn judge_output(
         (false, true) => Output::Verbatim,
         // The batch lost records or changes format. The remaining tombstones keep their horizon.
         (false, false) => Output::Rebuild { horizon: old },
-        // Mutant: counts from the record timestamps, so an old tombstone expires as soon as it is stamped.
+        // Mutant: computes the delete horizon from the record timestamps, so an old tombstone expires as soon as it
+        // gets one.
         (true, _) if pass.slips(Mutation::HorizonFromRecordTimes) => {
             Output::Rebuild { horizon: Some(batch.max_timestamp().wrapping_add(pass.delete_retention)) }
         }
-        // Count from the round's start, because older values of the key were readable until this round.
+        // The delete horizon counts from the cleaning round's start, because older values of the key were readable
+        // until this round.
         (true, _) => Output::Rebuild { horizon: Some(pass.now.wrapping_add(pass.delete_retention)) },
     }
 }
 
 /// True if a retained record requires a delete horizon. Only the value is tested, so a record with a null key and a
-/// null value counts too. Such a record is retained only above the last mapped offset.
+/// null value counts too. Such a record is retained only beyond the range that the offset map covers.
 fn has_stamping_tombstone(batch: &LogBatch<'_>, retained: &[RecordView<'_>], pass: &Pass<'_>) -> bool {
     let in_place = match pass.rules.stamping {
-        // Kafka also stamps unmapped tombstones, so their retention runs while older values are still readable (N1).
+        // Kafka sets the delete horizon even for tombstones that the offset map does not cover. They can then expire
+        // while older values of their keys are still readable (docs/findings/early-stamp.md).
         Stamping::WhereverRetained => true,
-        // A mapped tombstone's older values are removed by this round (the fix for N1).
+        // Set the delete horizon only if the offset map covers the batch, because this round then removes the older
+        // values of the tombstone's key (docs/findings/early-stamp.md).
         Stamping::OnlyIfMapped => batch.last_offset() <= pass.mapped,
-        // An earlier round has removed the older values, so a slow round cannot shorten the retention (the fix for N3).
+        // Set the delete horizon only after an earlier round has removed the key's older values. A slow round then
+        // cannot shorten the tombstone's retention (docs/findings/length-of-the-round.md).
         Stamping::OnlyIfClean => batch.last_offset() < pass.first_dirty,
     };
     in_place && retained.iter().any(|record| record.value.is_none())

@@ -8,7 +8,8 @@
 //!     ├── 2. copy; each group becomes one segment ──┤
 //! ```
 //!
-//! Mapping stops before the upper bound only if the map fills up. The next round starts after the last mapped offset.
+//! To *map* a record is to add its key to the offset map. Mapping stops before the upper bound only if the map fills
+//! up. The next round starts after the last mapped offset.
 //!
 //! A round does no I/O and reads no clock. It reads and writes one chunk at a time through a [`RoundStorage`], which
 //! can use files or memory. The storage can stop the round at each [`Progress`] report.
@@ -36,9 +37,10 @@ pub use super::grouping::SourceSegment;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Progress {
-    /// The round is about to map the segment with this base offset.
+    /// The round is about to add the keys of the segment with this base offset to the offset map.
     MapSegment(Offset),
-    /// The round is about to map a chunk, identified by the segment's base offset and a byte position.
+    /// The round is about to add a chunk's keys to the offset map. The fields are the segment's base offset and the
+    /// chunk's byte position.
     MapChunk(Offset, u64),
     /// The round is about to copy a chunk, identified by the segment's base offset and a byte position.
     RecopyChunk(Offset, u64),
@@ -104,20 +106,20 @@ pub trait RoundStorage {
         Offset(i64::MAX)
     }
 
-    /// The producers that have not expired. Called once per group.
+    /// The producers that have not expired. Called once per group of segments.
     fn producers(&mut self) -> ActiveProducers;
 
-    /// Called before mapping each segment, and before mapping or copying each chunk. An implementation can throttle,
-    /// report progress, or return an error to stop the round.
+    /// Called before each segment is read into the offset map, and before each chunk is read or copied. An
+    /// implementation can throttle, report progress, or return an error to stop the round.
     fn check(&mut self, progress: Progress) -> Result<(), Self::Error>;
 
-    /// Starts a new segment, which will replace the group that starts at `base`.
+    /// Starts a new segment, which will replace the group of segments that starts at `base`.
     fn begin(&mut self, base: Offset) -> Result<(), Self::Error>;
 
     /// Appends to the new segment.
     fn append(&mut self, chunk: Recopied) -> Result<(), Self::Error>;
 
-    /// Completes the new segment and swaps it in for its group.
+    /// Completes the new segment, and swaps it in for the segments that it was merged from.
     fn replace(&mut self, group: FinishedGroup) -> Result<(), Self::Error>;
 }
 
@@ -127,7 +129,7 @@ pub trait RoundStorage {
 pub struct RoundInput {
     /// The log start offset.
     pub log_start: Offset,
-    /// The first dirty offset, where mapping starts.
+    /// The first dirty offset, from which record keys are added to the offset map.
     pub first_dirty: Offset,
     /// The round's exclusive upper bound, which is a segment's base offset.
     pub upper_bound: Offset,
@@ -167,13 +169,13 @@ impl RoundInput {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct RoundOutcome {
-    /// The last mapped offset. If it is `None`, there was nothing to map and nothing was copied.
+    /// The last offset that the offset map covers. If it is `None`, the map covers nothing and no segment was copied.
     pub mapped: Option<Offset>,
     /// The first dirty offset for the next round.
     pub cleaned_to: Offset,
     /// The number of keys in the offset map.
     pub map_entries: usize,
-    /// The number of groups that were replaced.
+    /// The number of segment groups that were each replaced by one cleaned segment.
     pub groups: usize,
     /// The total size of the copied segments before cleaning.
     pub bytes_read: u64,
@@ -181,7 +183,7 @@ pub struct RoundOutcome {
     pub bytes_kept: u64,
 }
 
-/// An error that ends a round. Groups that were already replaced stay replaced.
+/// An error that ends a cleaning round. Segments that were already replaced stay replaced.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RoundError<E> {
@@ -224,8 +226,8 @@ pub fn run<S: RoundStorage>(
     Ok(round.outcome)
 }
 
-/// A round whose offset map is built and whose groups are replaced one at a time. As on a broker, the partition can be
-/// used between groups.
+/// A cleaning round that has built its offset map, and replaces one group of segments at a time. As on a broker, the
+/// partition can be used between groups.
 #[derive(Debug)]
 pub struct MappedRound {
     input: RoundInput,
@@ -235,12 +237,12 @@ pub struct MappedRound {
     all: Vec<SourceSegment>,
     groups: VecDeque<Vec<SourceSegment>>,
     clean_times: CleanTimes,
-    /// All groups share one tracker, because a transaction can span groups (KAFKA-8351).
+    /// All groups of segments share one transaction tracker, because a transaction can span groups (KAFKA-8351).
     tracker: TransactionTracker,
 }
 
 impl MappedRound {
-    /// Builds the offset map, and plans the groups.
+    /// Builds the offset map, and splits the segments into the groups that will each be merged into one.
     pub fn build<S: RoundStorage>(
         storage: &mut S,
         input: RoundInput,
@@ -267,7 +269,7 @@ impl MappedRound {
             bytes_kept: 0,
         };
         let all = storage.segments();
-        // If nothing was mapped, copy no segments.
+        // If the offset map covers no offsets, copy no segments.
         let end = if mapped.is_some() { outcome.cleaned_to } else { Offset(i64::MIN) };
         let source: Vec<_> = all.iter().copied().filter(|segment| segment.base < end).collect();
         let last_clean = all.iter().rfind(|segment| segment.base < input.first_dirty);
@@ -294,8 +296,8 @@ impl MappedRound {
         &self.outcome
     }
 
-    /// Cleans the next group and replaces it. Returns false if no group is left. `map` must be the one passed to
-    /// [`Self::build`].
+    /// Cleans the next group of segments and replaces it. Returns false if no group is left. `map` must be the one
+    /// passed to [`Self::build`].
     pub fn clean_group<S: RoundStorage>(
         &mut self,
         storage: &mut S,
@@ -303,7 +305,8 @@ impl MappedRound {
     ) -> Result<bool, RoundError<S::Error>> {
         let Some(group) = self.groups.pop_front() else { return Ok(false) };
         let (Some(first), Some(last)) = (group.first(), group.last()) else { return Ok(true) };
-        // Mutant: forgets transactions that span groups, so their markers look discardable.
+        // Mutant: resets the transaction tracker for each group of segments, so a marker whose data is in an earlier
+        // group looks removable.
         if self.input.rules.slips(Mutation::TrackerPerGroup) {
             self.tracker = TransactionTracker::within(self.input.max_decompressed_bytes);
         }
@@ -376,7 +379,8 @@ impl<S: RoundStorage> Recopy<'_, S> {
             let position = chunks.position();
             let chunk = chunks.read(self.storage)?;
             let at = |error| RoundError::Batch { segment: segment.base, position, error };
-            // Mutant: the extra pass moves the tracker ahead of the batches that are filtered next.
+            // Mutant: filters each chunk twice. The extra pass moves the transaction tracker past the batches that the
+            // real pass then filters.
             if rules.slips(Mutation::ChunkFilteredTwice) {
                 self.filter(&chunk, &pass).map_err(at)?;
             }
@@ -416,12 +420,13 @@ impl<S: RoundStorage> Recopy<'_, S> {
         }
     }
 
-    /// Gives the tracker every aborted transaction that starts before the next segment, even if its marker is in a
-    /// later one. The whole segment is copied, so its unmapped part needs them too (KAFKA-13727).
+    /// Gives the transaction tracker every aborted transaction that starts before the next segment, even if its marker
+    /// is in a later one. The whole segment is copied, so this includes transactions beyond the range that the offset
+    /// map covers (KAFKA-13727).
     fn learn_of_aborted(&mut self, segment: &SourceSegment) -> Result<(), RoundError<S::Error>> {
         let next = self.all.iter().find(|other| other.base > segment.base);
         let mut until = next.map_or(self.input.upper_bound, |next| next.base);
-        // Mutant: omits the transactions that start in the unmapped part.
+        // Mutant: omits the aborted transactions that start beyond the range that the offset map covers.
         if self.input.rules.slips(Mutation::AbortedListEndsAtMapped) {
             until = until.min(self.mapped.next());
         }

@@ -40,21 +40,24 @@ impl Removal {
 pub enum Worth {
     /// A high dirty ratio or an overdue dirty record, as in all Kafka releases.
     Dirty,
-    /// An expired delete horizon also makes the log eligible, as in a draft of PR 10914.
+    /// An expired delete horizon also makes the log eligible, as in an early version of Kafka PR 10914, which
+    /// implemented KIP-534.
     PassedHorizon,
 }
 
-/// The rule for when a batch with a tombstone gets its delete horizon (N1 and N3 in docs/compaction.md 5.3).
+/// The rule for when a batch with a tombstone gets its delete horizon. Kafka sets it too early
+/// (docs/findings/early-stamp.md, docs/findings/length-of-the-round.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Stamping {
-    /// The first round that retains the tombstone sets it, even above the last mapped offset. All releases with KIP-534
-    /// do this.
+    /// The first cleaning round that retains the tombstone sets the horizon, even if its offset map does not cover the
+    /// tombstone. All releases with KIP-534 do this.
     WhereverRetained,
-    /// Only a round that has mapped the whole batch sets it. This fixes N1.
+    /// Only a round whose offset map covers the whole batch sets the horizon, because that round removes the key's
+    /// older values (docs/findings/early-stamp.md).
     OnlyIfMapped,
-    /// Only a round that finds the batch already clean sets it. The retention then cannot start while older values of
-    /// the key are still readable. This fixes both N1 and N3.
+    /// Only a round that finds the batch already clean sets the horizon. The retention then cannot start while older
+    /// values of the key are still readable, even if a round is slow (docs/findings/length-of-the-round.md).
     OnlyIfClean,
 }
 
@@ -80,34 +83,38 @@ pub enum LegacyBatches {
     Convert,
 }
 
-/// The aborted transactions that the cleaner loads to build the offset map (N2 in docs/compaction.md 5.3).
+/// The aborted transactions that the cleaner loads to build the offset map. Kafka loads too many, and can mistake
+/// committed data for aborted data (docs/findings/stale-abort-entry.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum IndexFilter {
-    /// Those whose marker is at or above the log start offset, as in all Kafka releases.
+    /// The aborted transactions whose marker is at or above the log start offset, as in all Kafka releases.
     LogStart,
-    /// Those whose marker is at or above the first dirty offset. This fixes N2.
+    /// The aborted transactions whose marker is at or above the first dirty offset. This fixes the stale abort entry
+    /// bug (docs/findings/stale-abort-entry.md).
     FirstDirty,
 }
 
-/// A leader's treatment of a delete horizon that a client has set (N6 in docs/compaction.md 5.3).
+/// A leader's treatment of a delete horizon that a client has set (docs/findings/horizon-of-a-client.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ClientHorizon {
     /// The horizon stays unless the batch is recompressed, as in all releases with KIP-534.
     Kept,
-    /// The leader clears the horizon. This fixes N6.
+    /// The leader clears the delete horizon, so that a client cannot choose when its tombstones expire.
     Cleared,
 }
 
-/// The condition for lowering the cleaner's checkpoint after a truncation (N8 in docs/compaction.md 5.3).
+/// The condition for lowering the cleaner's checkpoint after a truncation
+/// (docs/findings/checkpoint-above-a-truncation.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CheckpointClamp {
     /// Only if the cleanup policy includes `compact` and the truncation goes below the active segment, as in all Kafka
     /// releases.
     WhileCompacting,
-    /// After every truncation, under any cleanup policy. This fixes N8.
+    /// After every truncation, under any cleanup policy. Records appended after a truncation then always count as
+    /// dirty.
     Always,
 }
 
@@ -170,7 +177,8 @@ impl Rules {
         Self { last_of_round: LastOfRound::HighWatermark, legacy: LegacyBatches::Convert, ..Self::kafka_4_0() }
     }
 
-    /// Kafka 4.4 with the fixes for the bugs N1, N2, N3, N6 and N8 (docs/compaction.md 5.3).
+    /// Kafka 4.4 with fixes for the cleaner bugs that this project found (docs/compaction.md 5.3): delete horizons that
+    /// are set too early or by a client, stale abort entries, and a checkpoint above a truncation.
     #[must_use]
     pub const fn repaired() -> Self {
         Self {

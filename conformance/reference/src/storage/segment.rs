@@ -32,7 +32,8 @@ pub struct Segment {
     pub(super) time_index: TimeIndex,
     pub(super) transaction_index: TransactionIndex,
     pub(super) bytes_since_index: u64,
-    /// Read from the time index on first use, as in Kafka. See [`Self::truncate_to`] for why that matters.
+    /// The segment's largest timestamp and its offset. As in Kafka, it is read from the time index on first use. See
+    /// [`Self::truncate_to`] for why that matters.
     pub(super) largest: OnceLock<Option<TimestampOffset>>,
     /// The first batch's max timestamp, from which the segment's age is measured.
     pub(super) first_timestamp: Option<Millis>,
@@ -325,7 +326,8 @@ impl Segment {
         if self.load_largest().is_some() { self.read_largest_timestamp(fs) } else { Ok(()) }
     }
 
-    /// The time index is sparse, so the batches after its last entry count too (`LogSegment#readLargestTimestamp`).
+    /// Recomputes the segment's largest timestamp. The time index is sparse, so the batches after its last entry are
+    /// read too (`LogSegment#readLargestTimestamp`).
     fn read_largest_timestamp(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         self.largest.take();
         let path = self.path(FileKind::Log);

@@ -125,12 +125,13 @@ impl TransactionTracker {
             ControlType::Abort => match self.aborted.remove(&batch.producer_id()) {
                 // Consumers could read the aborted data until this round, so keep both the marker and its index entry.
                 Some((entry, true)) => {
-                    // A second pass over a chunk can pair this marker with a later transaction.
+                    // Mutant: `ChunkFilteredTwice` reads the same batches again, which can pair this ABORT marker with
+                    // the producer's later transaction.
                     let later = rules.slips(Mutation::ChunkFilteredTwice) && entry.last_offset > batch.last_offset();
                     if !later && !rules.slips(Mutation::AbortedEntryDropped) {
                         self.retained.push(entry);
                     }
-                    // Mutant: only `MarkerIgnoresData` makes this marker discardable.
+                    // Mutant: `MarkerIgnoresData` lets the marker expire although its transaction still has data.
                     rules.slips(Mutation::MarkerIgnoresData)
                 }
                 // An earlier round removed all data, or there was none. The index entry is dropped, and the marker can
@@ -142,7 +143,8 @@ impl TransactionTracker {
                 let saw_data = self.committed.remove(&batch.producer_id());
                 !saw_data
             }
-            // Other control records are kept forever, except by the mutant.
+            // Control records that are not transaction markers are kept forever, except by the `OtherControlDiscarded`
+            // mutant.
             ControlType::Other(_) => rules.slips(Mutation::OtherControlDiscarded),
         })
     }

@@ -131,7 +131,8 @@ fn validation_responses_match_their_decision_table() {
     assert_eq!(validated(cannot_tell, none, Ok(EpochEnd::UNDEFINED)), Fetch);
 }
 
-/// The offset, offset epoch and leader must all be unchanged (docs/consumers.md 3).
+/// An `OffsetsForLeaderEpoch` response applies only if the position's offset, offset epoch and leader are all unchanged
+/// (docs/consumers.md 3).
 #[test]
 fn a_response_for_another_position_is_ignored() {
     let sent = position();

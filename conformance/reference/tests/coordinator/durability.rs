@@ -248,7 +248,7 @@ fn kafka_17306_a_simple_group_becomes_a_consumer_group_and_keeps_its_offsets() {
     assert_eq!((group.stored("t-0"), group.has_member("a")), (5, true));
 }
 
-/// Redpanda issue 17260 lost this epoch.
+/// Redpanda lost the leader epoch of a committed offset (Redpanda issue 17260).
 #[test]
 fn a_committed_leader_epoch_survives_a_failover_and_defaults_to_minus_one() {
     let mut group = Group::two(Rules::kafka_4_4());

@@ -483,7 +483,8 @@ fn an_explicit_empty_list_of_assignment_epochs_decodes_as_empty() {
     );
 }
 
-/// Only the loader maps such a value to UNKNOWN (docs/fencing.md 1.2).
+/// The decoder keeps an unknown state's number. Only the coordinator's loader maps it to `UNKNOWN` (docs/fencing.md
+/// 1.2).
 #[test]
 fn an_unknown_member_state_is_preserved() {
     let value = ConsumerGroupCurrentMemberAssignmentValue {

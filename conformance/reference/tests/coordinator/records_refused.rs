@@ -173,7 +173,7 @@ fn a_varint_of_more_than_32_bits_is_refused() {
     assert_value_malformed("0000 00000003 8080808010", "tagged fields", 11, Fault::VarintTooLong);
 }
 
-/// Kafka accepts it too.
+/// Kafka also accepts a varint that is longer than necessary.
 #[test]
 fn a_varint_with_redundant_bytes_is_accepted() {
     assert_hash("0000 00000003 8000", 0);
@@ -187,7 +187,7 @@ fn a_tagged_field_that_is_not_known_is_skipped() {
     assert_hash("0000 00000003 02 00 08 0000000000000001 05 01 99", 1);
 }
 
-/// Kafka uses the last value.
+/// Kafka accepts a repeated tag, and uses its last value.
 #[test]
 fn a_repeated_tag_is_refused() {
     assert_value_malformed(
@@ -242,7 +242,7 @@ fn an_unknown_tagged_field_beyond_the_end_is_refused() {
     );
 }
 
-/// Kafka reads 2 as "present".
+/// Kafka is more lenient: it reads a first byte of 2 as "not null".
 #[test]
 fn a_nullable_structure_must_start_with_0_or_1() {
     assert_malformed(

@@ -6,8 +6,8 @@ use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::request::TxnOutcome;
 use fencepost_reference::coordinator::{Config, ErrorCode, Rules};
 
-/// Member a revokes t-1 and then t-0, and b takes over t-1. Returns the result of a's late commit for t-1 (H1 in
-/// docs/fencing.md 7).
+/// Member a revokes t-1 and then t-0, and b takes over t-1. Returns the result of a's late commit for t-1
+/// (docs/findings/late-commit-after-second-revocation.md).
 fn h1(rules: Rules, transactional: bool) -> (Group, Result<(), ErrorCode>) {
     let mut group = Group::two(rules);
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -77,8 +77,8 @@ fn a_late_commit_after_a_single_revocation_is_rejected() {
     }
 }
 
-/// Member a unsubscribes from t while the next target is delayed, so it releases t-0 without a new epoch. Returns the
-/// result of its late commit for t-0 (H2 in docs/fencing.md 7).
+/// Member a unsubscribes from t while the next target assignment is delayed, so it releases t-0 without a new epoch.
+/// Returns the result of its late commit for t-0 (docs/findings/late-commit-after-smaller-subscription.md).
 fn h2(rules: Rules) -> (Group, Result<(), ErrorCode>) {
     let config = Config { assignment_interval_ms: Some(1000), ..Config::default() };
     let mut group = Group::configured(rules, config);

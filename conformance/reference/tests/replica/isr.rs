@@ -37,7 +37,8 @@ fn isr(cluster: &Cluster) -> Vec<BrokerId> {
     cluster.state(A).leading.expect("it leads").isr
 }
 
-/// The controller has just rejected B, but the high watermark waits for it so that it can still join.
+/// The controller has just refused to add follower B to the ISR. The high watermark still waits for B, so that it can
+/// join later.
 pub(crate) fn the_high_watermark_waits_for_a_caught_up_follower(rules: Rules) -> bool {
     let (mut cluster, proposal) = proposing(rules);
     cluster.deliver_message(answer(&proposal, Err(ErrorCode::IneligibleReplica)));
@@ -94,7 +95,7 @@ pub(crate) fn a_proposal_is_sent_again(rules: Rules) -> bool {
     again == [proposal.content.clone()]
 }
 
-/// KAFKA-12686: the leader ignores the response to a proposal that metadata has already settled.
+/// KAFKA-12686: the leader ignores an `AlterPartition` response if newer metadata has already decided that ISR change.
 pub(crate) fn a_response_overtaken_by_metadata_is_dropped(rules: Rules) -> bool {
     let (mut cluster, proposal) = proposing(rules);
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
@@ -102,7 +103,8 @@ pub(crate) fn a_response_overtaken_by_metadata_is_dropped(rules: Rules) -> bool 
     isr(&cluster) == [A] && cluster.state(A).partition_epoch == PartitionEpoch(5)
 }
 
-/// Metadata settles the proposal in flight, but the leader sends no other until its response arrives.
+/// Metadata has already decided the ISR change in flight, but the leader sends no other `AlterPartition` until the
+/// response arrives.
 pub(crate) fn an_obsolete_proposal_in_flight_blocks_the_next(rules: Rules) -> bool {
     let (mut cluster, first) = proposing(rules);
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);

@@ -14,7 +14,7 @@ use crate::cluster::{A, B, C, Cluster, record};
 use crate::leading::{self, skipped_epoch};
 use crate::truncating as cut;
 
-/// Asserts that the claim fails under each variant in `broken`, and holds under each in `right`.
+/// Asserts that the scenario `claim` returns false under each variant in `broken`, and true under each in `right`.
 fn shows(claim: fn(Rules) -> bool, broken: &[ReplicationRules], right: &[ReplicationRules]) {
     for rules in broken {
         assert!(!claim(rules.rules()), "{} is broken", rules.name());
@@ -166,7 +166,8 @@ fn s17_the_high_watermark_waits_for_the_maximal_isr() {
     shows(leading::s17_a_member_that_leaves_is_waited_for, &[], right);
 }
 
-/// We found no public report of this bug.
+/// Kafka's leader forgets its pending ISR change when metadata repeats a state that it already has. We found no public
+/// report of this bug.
 #[test]
 fn repeated_metadata_makes_kafka_drop_its_pending_proposal() {
     shows(

@@ -1,5 +1,5 @@
-//! Scenarios about truncation (S1 to S8, S10, S12 and S13 in docs/replication-scenarios.md). Each claim returns true if
-//! the given rules avoid the bug.
+//! Scenarios about truncation, numbered as in docs/replication-scenarios.md. Each function that returns `bool` returns
+//! true if the given rules avoid the bug.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::message::{Content, FetchReply, Fetched};
@@ -99,7 +99,7 @@ pub(crate) fn s3(rules: Rules, more: usize) -> bool {
     cluster.log(A) == cluster.log(B)
 }
 
-/// Runs `s3` with B's log ending below, at and above the start of A's next epoch.
+/// Runs the fast failover of KAFKA-6361 with B's log ending below, at and above the start of A's next epoch.
 pub(crate) fn s3_logs_agree_after_a_fast_fail_over(rules: Rules) -> bool {
     [5, 10, 15].into_iter().all(|more| s3(rules, more))
 }
@@ -229,8 +229,8 @@ pub(crate) fn a_leader_of_an_earlier_epoch_does_not_serve(rules: Rules) -> bool 
     cluster.end(B) == 1
 }
 
-/// The first draft of KIP-320 lets C fetch while its metadata is stale. C then truncates an acknowledged record for an
-/// outdated leader.
+/// An early proposal for KIP-320 lets follower C fetch while its metadata is stale. C then truncates an acknowledged
+/// record to match an outdated leader.
 pub(crate) fn s10_an_isr_member_keeps_acknowledged_records_despite_stale_metadata(rules: Rules) -> bool {
     let mut cluster = Cluster::new(3, 1, rules);
     let all = [A, B, C];

@@ -18,7 +18,8 @@ fn upgrade(cluster: &mut Cluster, broker: BrokerId, rules: ReplicationRules) {
     cluster.start(broker);
 }
 
-/// Runs a fast failover (S3) with separate variants for the leader and the follower. Returns true if the logs converge.
+/// Runs the fast failover of KAFKA-6361 with separate variants for the leader and the follower. Returns true if the
+/// logs converge.
 fn fast_fail_over(leader: ReplicationRules, follower: ReplicationRules) -> bool {
     let mut cluster = Cluster::new(2, 1, Kip101.rules());
     upgrade(&mut cluster, A, leader);

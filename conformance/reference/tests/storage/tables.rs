@@ -112,7 +112,7 @@ fn before_kip_534_a_marker_expires_by_the_modification_time_of_its_segment() {
 
 #[test]
 fn table_b_decides_which_records_are_kept() {
-    // Each key's name tells how its mapped offset compares with the record at offset 10.
+    // Each key's name tells how its offset in the offset map compares with the record at offset 10.
     let mut map = ExactOffsetMap::new(8);
     map.put(b"newer", Offset(40));
     map.put(b"same", Offset(10));

@@ -21,11 +21,12 @@ use crate::replay::annotation::MISSING_API;
 use crate::targets::{Fault, FaultKind};
 
 const FRAME_LIMIT: usize = 4 << 20;
-/// Brokers close connections that are idle or whose SASL session has expired.
+/// The age at which a connection is replaced, because brokers close idle connections and expired SASL sessions.
 const MAX_AGE: Duration = Duration::from_secs(30);
 /// A broker that expects SASL responds to `ApiVersions` and closes the connection at the second request.
 const HANDSHAKE_REQUESTS: i32 = 2;
-/// The time left for a response after a signal. A topic whose creation is abandoned at once might not get deleted.
+/// How long to wait for a response after Ctrl-C. If `CreateTopics` were abandoned at once, the topic might never be
+/// deleted.
 const INTERRUPTED_TIMEOUT: Duration = Duration::from_secs(3);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
@@ -93,7 +94,8 @@ impl Connection {
         )
     }
 
-    /// Sends one frame and reads the response. Both functions receive the correlation id.
+    /// Sends one request frame and reads the response. The closures that encode and decode both receive the correlation
+    /// id.
     pub(super) fn exchange<T>(
         &mut self,
         key: i16,
@@ -161,7 +163,7 @@ fn start_tls(address: &str, config: &Arc<ClientConfig>) -> io::Result<ClientConn
     ClientConnection::new(Arc::clone(config), name).map_err(io::Error::other)
 }
 
-/// A socket's own timeout restarts with every byte, so it does not bound the time for a whole response.
+/// A socket with a deadline for a whole response. The socket's own timeout restarts with every byte.
 struct WithDeadline<'a> {
     socket: &'a TcpStream,
     deadline: Instant,

@@ -9,16 +9,18 @@ pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 #[derive(Clone, Debug, thiserror::Error)]
 pub(crate) enum Error {
-    /// The broker's error in a compared step. The replayer compares it with the trace.
+    /// The broker returned this error for a request from the trace. The replayer compares it with the expected
+    /// response.
     #[error("{0}")]
     Response(String),
-    /// A set-up request failed. Unless a retry helps, the trace is inconclusive.
+    /// A request that only prepares the test, such as `CreateTopics`, failed. Unless a retry helps, the trace is
+    /// inconclusive.
     #[error("{api} failed with {}", error_name(*error))]
     Setup { api: &'static str, error: ResponseError },
     /// The broker has not reached this condition yet.
     #[error("still waiting until {0}")]
     Pending(&'static str),
-    /// The trace is inconclusive.
+    /// The trace cannot run on this broker for the given reason, so it is inconclusive.
     #[error("{0}")]
     Unsupported(String),
     #[error(transparent)]
@@ -51,7 +53,7 @@ impl Error {
     }
 }
 
-/// Checks the error code of a set-up request.
+/// Checks the error code of a request that only prepares the test.
 pub(crate) fn check(api: &'static str, code: i16) -> Result<()> {
     ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(Error::Setup { api, error }))
 }
@@ -61,7 +63,7 @@ pub(crate) fn check_except(api: &'static str, code: i16, harmless: ResponseError
     if code == harmless.code() { Ok(()) } else { check(api, code) }
 }
 
-/// Checks the error code of a compared step.
+/// Checks the error code of a request from the trace. An error is compared with the trace's expected response.
 pub(crate) fn compared(code: i16) -> Result<()> {
     ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(Error::Response(error_name(error))))
 }

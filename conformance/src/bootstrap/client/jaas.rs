@@ -10,7 +10,7 @@ enum Token {
     Semicolon,
 }
 
-/// An option of `MODULE FLAG name="value" ...;`. The last value counts.
+/// Returns the option `wanted` from a JAAS entry `MODULE FLAG name="value" ...;`. If it repeats, the last value counts.
 pub(super) fn option(jaas: &str, wanted: &str) -> Option<String> {
     let tokens = tokens(jaas)?;
     let entry = tokens.split(|token| *token == Token::Semicolon).next()?;

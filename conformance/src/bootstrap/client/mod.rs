@@ -36,7 +36,7 @@ pub(super) enum Coordinator {
     Transaction = 1,
 }
 
-/// Clones share their connections.
+/// A client for one Kafka cluster. Clones share their connections.
 #[derive(Clone)]
 pub(crate) struct Client {
     bootstrap: Address,
@@ -144,7 +144,8 @@ impl Client {
         Ok(connection)
     }
 
-    /// Repeats a set-up step while it fails with a retriable error. Never use this for a compared step.
+    /// Repeats `attempt` while it fails with a retriable error. Never use this for a request from the trace, whose
+    /// first response must be compared.
     pub(super) fn retry<T>(&self, mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
         let (start, mut backoff) = (Instant::now(), FIRST_BACKOFF);
         loop {

@@ -47,7 +47,7 @@ fn certificates(text: &str) -> Vec<CertificateDer<'static>> {
     CertificateDer::pem_slice_iter(with_line_breaks(text).as_bytes()).map_while(Result::ok).collect()
 }
 
-/// A property that continues over several lines loses the line breaks that PEM needs.
+/// Restores the line breaks that PEM needs. A value that continues over several lines of a properties file loses them.
 fn with_line_breaks(pem: &str) -> String {
     let part = |part: &str| {
         if part.starts_with("BEGIN ") || part.starts_with("END ") {
@@ -100,7 +100,7 @@ impl ServerCertVerifier for Verifier {
         } else {
             self.chain.verify_server_cert(certificate, intermediates, name, ocsp, now)
         };
-        // rustls checks the name last.
+        // rustls checks the host name last, so a name error means that the rest of the certificate is valid.
         match result {
             Err(Error::InvalidCertificate(
                 CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },

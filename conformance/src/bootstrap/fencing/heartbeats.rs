@@ -1,4 +1,5 @@
-//! Sends a trace's heartbeats with the planned subscriptions, and reads each target assignment back.
+//! Sends a trace's heartbeats with the subscriptions that `plan.rs` chose, and verifies each target assignment on the
+//! broker.
 
 use std::collections::BTreeSet;
 
@@ -52,7 +53,8 @@ impl Group<'_> {
             request.subscribed_topic_names = Some(self.subscription(&member));
             if self.profile.needs_full_heartbeats {
                 request.rebalance_timeout_ms = heartbeat.rebalance_timeout_ms.unwrap_or(REBALANCE_TIMEOUT_MS);
-                // Like an absent list, a list of all partitions acknowledges no revocation.
+                // A full heartbeat must list its owned partitions. Listing all of them acknowledges no revocation, like
+                // omitting the list.
                 request
                     .topic_partitions
                     .get_or_insert_with(|| self.owned(&self.names.topics.keys().cloned().collect()));
@@ -71,7 +73,8 @@ impl Group<'_> {
             let partitions =
                 topics.filter_map(|topic| self.names.assigned(topic.topic_id, &topic.partitions).transpose());
             let previous = member.assignment.replace(partitions.collect::<Result<_>>()?);
-            // A full heartbeat always gets the assignment. The trace's own heartbeat would get only a changed one.
+            // The response to a full heartbeat always has the assignment. If we added the fields that made it full,
+            // hide an unchanged assignment, which the trace does not expect.
             let is_extra = is_full(&request) && !was_full && previous == member.assignment;
             assigned = member.assignment.clone().filter(|_| !is_extra);
         }
@@ -90,7 +93,8 @@ impl Group<'_> {
         Ok(Answer { epoch: Some(Epoch(response.member_epoch)), ..Answer::default() })
     }
 
-    /// Forgets a removed member. The auxiliary member leaves with the last one, so that the group is really empty.
+    /// Forgets a removed member. If it was the last, our extra member (`AUXILIARY`) leaves too, so that the group is
+    /// empty.
     pub(super) fn forget(&mut self, name: &MemberName) -> Result<()> {
         self.members.retain(|_, member| member.name.as_ref() != Some(name));
         if self.members.is_empty() { self.remove_auxiliary() } else { Ok(()) }
@@ -127,7 +131,8 @@ impl Group<'_> {
             .with_topic_partitions(heartbeat.owned.as_ref().map(|owned| self.owned(owned)))
     }
 
-    /// The absent topics make every subscription change in the trace a change on the broker.
+    /// The topics that `member` subscribes to on the broker. They include one nonexistent topic per topic in the
+    /// trace's subscription, so that every change in the trace is also a change on the broker.
     fn subscription(&self, member: &Member) -> Vec<messages::TopicName> {
         let absent = member.topics.iter().map(|topic| self.names.absent_topic(topic.as_str()));
         absent.chain(member.subscription.iter().map(|partition| self.names.locate(partition).topic)).collect()
@@ -140,7 +145,8 @@ impl Group<'_> {
             .collect()
     }
 
-    /// Lets the auxiliary member take the withheld partitions. Its leaving or joining raises the group epoch.
+    /// Subscribes our extra member (`AUXILIARY`) to the partitions that no member of the trace may get. Its leaving or
+    /// joining raises the group epoch.
     fn prepare(&mut self, rebalance: &Rebalance) -> Result<()> {
         if !rebalance.needs_bump && self.withheld.iter().flatten().eq(&rebalance.withheld) {
             return Ok(());
@@ -174,7 +180,8 @@ impl Group<'_> {
             .map_or(Ok(()), |_| self.client.remove_member(&self.names.group, AUXILIARY, Some(AUXILIARY)))
     }
 
-    /// Verifies the broker's target and learns its epoch. `subscribing` is the request, if the trace itself subscribes.
+    /// Checks that the broker computed the planned target assignment, and records its epoch. `subscribing` is the
+    /// heartbeat that was sent, if the trace's heartbeat lists topics.
     fn read_back(&mut self, rebalance: &Rebalance, subscribing: Option<&ConsumerGroupHeartbeatRequest>) -> Result<()> {
         let group = self.client.describe_group(&self.names.group)?;
         let mut found = BTreeSet::new();

@@ -25,7 +25,7 @@ use plan::{Identity, Partitions, STATIC_LEAVE};
 pub(super) use pool::Pool;
 use pool::Profile;
 
-/// Each partition of a trace takes a topic.
+/// The most partitions in a trace. Each one needs its own topic on the broker.
 const PARTITION_LIMIT: usize = 64;
 const SESSION_TIMEOUT_LIMIT: Duration = Duration::from_secs(60);
 /// How long after its session timeout a member may still be in the group.
@@ -44,7 +44,8 @@ pub(super) struct Group<'a> {
     /// The subscription of a join that names no topics.
     all_topics: BTreeSet<TopicName>,
     members: BTreeMap<Identity, heartbeats::Member>,
-    /// The auxiliary member's subscription, while it is in the group.
+    /// The partitions that our extra member (`AUXILIARY`) keeps from the trace's members. `None` if it is not in the
+    /// group.
     withheld: Option<Partitions>,
     /// No member's session started before this time.
     sessions_since: Instant,
@@ -67,7 +68,7 @@ impl<'a> Group<'a> {
         }
         let (group, topics, profile) = lock(pool).take(partitions.len())?;
         let client = namespace.client.clone();
-        // This waits until the coordinator has loaded.
+        // Describing the group waits until its coordinator has loaded.
         client.describe_group(&group)?;
         let mut resources = Resources::new(namespace);
         resources.groups.push(group.clone());
@@ -87,7 +88,8 @@ impl<'a> Group<'a> {
         })
     }
 
-    /// Ends a member's session. A leave request has the same effect, and does not expire the other members too.
+    /// Simulates a member's session timeout, usually with a leave request. Waiting for the timeout would expire the
+    /// other members too.
     fn expire_session(&mut self, name: Option<&MemberName>) -> Result<()> {
         let id = name.map(|name| self.names.member(name));
         let mut members = self.client.describe_group(&self.names.group)?.members;
@@ -125,7 +127,8 @@ impl<'a> Group<'a> {
 
     fn apply(&mut self, operation: &Operation, input: &Input<'_, Fencing>) -> Result<Answered<Fencing>> {
         Ok(Answered::Answer(match operation {
-            // The plan carries a target out at the next heartbeat.
+            // A client cannot set the target assignment. The next heartbeat's subscription makes the broker compute it
+            // (see `plan.rs`).
             Operation::Target(_) => return Ok(Answered::Nothing),
             Operation::Heartbeat(heartbeat) => self.heartbeat(heartbeat, input.at)?,
             Operation::Leave(leave) => self.leave(leave)?,

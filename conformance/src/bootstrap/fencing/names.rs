@@ -12,16 +12,19 @@ use crate::bootstrap::client::error::{Error, Result};
 use crate::bootstrap::client::text;
 use crate::bootstrap::partition::Partition;
 
-/// The member id and instance id of the auxiliary member. It sorts before all others.
+/// The member id and instance id of an extra member that is not in the trace. It takes the partitions that must stay
+/// unassigned, so it sorts before all other members.
 pub(super) const AUXILIARY: &str = "auxiliary";
 
 pub(super) struct Names {
     pub(super) group: String,
     order: Vec<Identity>,
     pub(super) topics: BTreeMap<TopicPartition, Partition>,
-    /// The broker's epoch for each target of the trace. The auxiliary member uses up the epochs in between.
+    /// Maps each target assignment epoch in the trace to the broker's. The broker's are higher if our extra member
+    /// (`AUXILIARY`) joined or left.
     target_epochs: BTreeMap<i32, i32>,
-    /// The epochs that members received. Before Kafka 4.2, these can lie between two targets.
+    /// The broker's value for each epoch that a member received. Before Kafka 4.2, it can lie between two target
+    /// assignment epochs.
     member_epochs: BTreeMap<(MemberName, Epoch), i32>,
 }
 
@@ -47,7 +50,7 @@ impl Names {
 
     fn ranked(&self, identity: &Identity, name: &str) -> StrBytes {
         let rank = self.order.iter().take_while(|other| *other != identity).count();
-        // An empty id has a meaning in the protocol.
+        // An empty id has a special meaning in Kafka's protocol, so it gets no prefix.
         if name.is_empty() { StrBytes::default() } else { text(&format!("m{rank:04}-{name}")) }
     }
 
@@ -56,7 +59,8 @@ impl Names {
         text(&format!("{}-{name}", self.group))
     }
 
-    /// A partition or topic that the trace lacks is also missing on the broker.
+    /// Returns the broker's partition for a trace's partition. One that does not exist in the trace does not exist on
+    /// the broker either.
     pub(super) fn locate(&self, partition: &TopicPartition) -> Location {
         let index = if self.topics.contains_key(partition) { 0 } else { partition.partition.into() };
         match self.topics.get(partition).or_else(|| self.topics.get(&TopicPartition::new(&partition.topic, 0))) {
@@ -74,7 +78,8 @@ impl Names {
         }
     }
 
-    /// Records the broker's epoch for a target. An epoch that did not rise is left out, so that the comparison shows it.
+    /// Records the broker's epoch for a target assignment. An epoch that did not rise is left out, so that it shows as
+    /// a mismatch.
     pub(super) fn add_target(&mut self, in_trace: i32, on_broker: i32) {
         if self.target_epochs.values().all(|&earlier| earlier < on_broker) {
             self.target_epochs.insert(in_trace, on_broker);
@@ -93,7 +98,8 @@ impl Names {
     }
 }
 
-/// Keeps the distance to the nearest known epoch below. Epochs below the first, such as 0 and -1, stay the same.
+/// Maps `epoch` through the `known` pairs, keeping its distance to the nearest known epoch below. Epochs below all of
+/// them, such as 0 and -1, stay the same.
 fn translate<'a>(epoch: i32, mut known: impl DoubleEndedIterator<Item = (&'a i32, &'a i32)>) -> i32 {
     known.rfind(|(from, _)| **from <= epoch).map_or(epoch, |(from, to)| to.saturating_add(epoch.saturating_sub(*from)))
 }

@@ -22,7 +22,7 @@ use super::plan::Partitions;
 use crate::bootstrap::client::error::{Error, Result, compared, single, trace_error};
 use crate::bootstrap::client::text;
 
-/// The versions for steps that name none. A broker without them makes the step inconclusive.
+/// The request versions to use if a step names none. If the broker lacks them, the step is inconclusive.
 const COMMIT_VERSION: i16 = 9;
 const FETCH_VERSION: i16 = 9;
 const TXN_COMMIT_VERSION: i16 = 6;

@@ -30,19 +30,20 @@ pub(crate) struct Plan {
     /// The order in which the assignor must see the members.
     pub(super) order: Vec<Identity>,
     pub(super) rebalances: BTreeMap<Place, Rebalance>,
-    /// The first heartbeat whose target cannot be forced.
+    /// The first heartbeat for which no subscriptions make the broker compute the trace's target assignment.
     pub(super) ends_at: Option<Place>,
 }
 
 /// A heartbeat that computes a target assignment.
 #[derive(Clone, Debug)]
 pub(super) struct Rebalance {
-    /// The group epoch, as the trace counts.
+    /// The group epoch, in the trace's numbering.
     pub(super) epoch: i32,
     pub(super) target: BTreeMap<TopicPartition, MemberName>,
     /// The sender's subscription from this heartbeat on.
     pub(super) subscription: Partitions,
-    /// Partitions that have a subscriber but must be in no member's target. The auxiliary member takes them.
+    /// Partitions that have a subscriber but must be in no member's target assignment. An extra member that is not in
+    /// the trace takes them.
     pub(super) withheld: Partitions,
     /// The group epoch must rise although no subscription changes.
     pub(super) needs_bump: bool,
@@ -70,9 +71,11 @@ impl Plan {
     }
 }
 
-/// Completes the subscriptions and finds an order, if there is one.
+/// Extends the subscriptions, and finds a member order in which the `range` assignor computes every wanted assignment,
+/// if one exists.
 fn solve(mut rebalances: Vec<(Place, Rebalance)>) -> Option<Plan> {
-    // A subscription must cover the member's targets until its next chance to change.
+    // A subscription must include every partition that the member is to be assigned before the subscription can next
+    // change.
     let mut needed: BTreeMap<Identity, Partitions> = BTreeMap::new();
     for (_, rebalance) in rebalances.iter_mut().rev() {
         for (identity, name) in &rebalance.members {
@@ -107,7 +110,8 @@ fn solve(mut rebalances: Vec<(Place, Rebalance)>) -> Option<Plan> {
     static_first.then(|| Plan { order, rebalances: rebalances.into_iter().collect(), ends_at: None })
 }
 
-/// Follows the inputs far enough to know when a target is computed, and which members are revoking partitions.
+/// A minimal model of the group. It tracks only when a target assignment is computed, and which members are revoking
+/// partitions.
 #[derive(Default)]
 struct Group {
     topics: BTreeSet<TopicName>,
@@ -228,7 +232,8 @@ mod tests {
 
     use super::*;
 
-    /// Plans a setup in which `a` and `b` join, and each `(owner, sender)` moves the only partition.
+    /// Plans a trace in which `a` and `b` join. For each `(owner, sender)`, the only partition is assigned to `owner`,
+    /// and `sender` sends a heartbeat.
     fn plan(moves: &[(&str, &str)]) -> Plan {
         let heartbeat = |member| format!("heartbeat: {{member: {member}, epoch: 0, owned: []}}");
         let moves =

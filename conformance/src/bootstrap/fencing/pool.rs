@@ -13,7 +13,8 @@ use crate::bootstrap::resources::{Namespace, Resources};
 
 pub(super) const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 const GROUPS_PER_BATCH: usize = 128;
-/// With these, Kafka 4.3 and later compute a target within the heartbeat that needs it, as earlier releases do.
+/// Group settings that make Kafka 4.3 and later compute a target assignment during the heartbeat that needs it, as
+/// earlier releases do.
 const GROUP_SETTINGS: [(&str, &str); 2] =
     [("consumer.assignment.interval.ms", "0"), ("consumer.assignor.offload.enable", "false")];
 

@@ -20,7 +20,7 @@ use crate::replay::runner::lock;
 /// The ids that traces give to transaction markers.
 pub(super) const COMMIT: &str = "commit";
 pub(super) const ABORT: &str = "abort";
-/// Each epoch takes an election.
+/// The highest leader epoch to which a partition is advanced. Each epoch needs one real leader election.
 const EPOCH_LIMIT: i32 = 32;
 /// Bounds the topics that a long stream of traces keeps on the cluster.
 const CACHE_LIMIT: usize = 128;
@@ -46,7 +46,7 @@ pub(super) struct Built {
 
 type Slot = Arc<OnceLock<Result<Arc<Built>>>>;
 
-/// The compared requests only read, so all traces with the same history share one partition.
+/// A cache of real partitions, by log contents and leader epoch. Traces only read them, so they can share one.
 pub(crate) struct Histories {
     namespace: Arc<Namespace>,
     built: Mutex<BTreeMap<History, Slot>>,

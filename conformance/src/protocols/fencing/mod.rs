@@ -87,7 +87,8 @@ impl Replayable for Fencing {
     fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature> {
         let is_load = matches!(function.call, Call::LoadAssignment { .. });
         let bytes = is_load || matches!(function.call, Call::WriteAssignment { .. });
-        // Such a trace tests the assignment epochs that are read from the bytes, so the target must show them.
+        // A trace that decodes a non-empty assignment tests its assignment epochs, so the target must be able to show
+        // them.
         let epochs = is_load
             && matches!(&function.outcome, Ok(Outcome::Member(member))
                 if !(member.assigned.is_empty() && member.pending_revocation.is_empty()));

@@ -19,7 +19,7 @@ pub(super) enum Item {
 }
 
 impl<'de> Deserialize<'de> for Item {
-    // An untagged enum would not say which field is wrong.
+    // Written by hand, because serde's error for an untagged enum would not say which field is wrong.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         #[derive(Default, Deserialize, PartialEq)]
         #[serde(deny_unknown_fields)]
@@ -87,7 +87,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<Block>, YamlError> {
     let indent = lines.iter().find_map(|line| dash(line));
     let starts: Vec<usize> = (0..lines.len()).filter(|&at| indent.is_some() && dash(lines[at]) == indent).collect();
     if items.is_empty() || starts.len() != items.len() {
-        // A flow sequence has no line per item.
+        // A YAML flow sequence (`[a, b]`) cannot be split into items by line, so keep only its comments.
         return Ok(std::iter::once(Block::between(comments(text))).chain(items.into_iter().map(Block::new)).collect());
     }
     let join = |lines: &[&str]| lines.iter().flat_map(|line| [*line, "\n"]).collect::<String>();

@@ -172,15 +172,15 @@ impl Expectations {
         Entries::new(self.entries().map(|(entry, _)| entry))
     }
 
-    /// The built-in traces that were added after the list was pinned, and have no entry.
+    /// The built-in traces among `ids` that are newer than the list's `pinned` item, and have no entry.
     pub(crate) fn new_among<'a>(&self, ids: impl Iterator<Item = &'a TraceId>) -> BTreeSet<&'a TraceId> {
         let (entries, pins) = (self.index(), self.pins().next());
         ids.filter(|id| pins.is_some_and(|(pins, _)| pins.is_new(id.as_str())) && entries.get(id).is_none()).collect()
     }
 
-    /// True if the list pins `id`.
+    /// True if the list's `pinned` item requires the trace `id` to be compared.
     pub(crate) fn requires(&self, id: &TraceId) -> bool {
-        // The pins are usually the last item.
+        // Search from the end, because the `pinned` item is usually last.
         self.pins().next_back().is_some_and(|(pins, _)| pins.requires(id.as_str()))
     }
 
@@ -287,7 +287,7 @@ impl Expectations {
         list
     }
 
-    /// Pins the traces that were compared in `results`.
+    /// Updates the `pinned` item, so that later runs must compare every trace that was compared in `results`.
     pub(crate) fn with_pins_for(mut self, results: &[&TraceResult]) -> Self {
         let old = self.pins().next().map(|(pins, _)| pins.clone()).unwrap_or_default();
         let new = old.updated(results).map(|pinned| Item::Pins { pinned });

@@ -22,13 +22,15 @@ pub(super) struct Pins {
     /// Exceptions to `compared`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     except: Vec<String>,
-    /// The ids that existed, for the protocols in `compared`. Without it, no trace counts as new.
+    /// Hashes of the trace ids that existed when the list was written, for the protocols in `compared`. Without it, no
+    /// trace counts as new.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     known: Option<Hashes>,
 }
 
 impl Pins {
-    /// A trace whose hash was lost would count as new, and its failure would not fail the run.
+    /// Fails if `known` has lost hashes. A trace without its hash would count as newly added, and could not fail the
+    /// run.
     pub(super) fn check(&self) -> Result<(), String> {
         let problem = match (self.known.as_ref().map(|known| known.0.len()), self.count) {
             (Some(0), _) => "`known` is empty".to_owned(),
@@ -46,7 +48,7 @@ impl Pins {
         any(&self.compared) && !any(&self.except) && self.knows(id)
     }
 
-    /// True if a release added the trace after the pins were written.
+    /// True if a fencepost release added the trace after the expectation list was last updated.
     pub(super) fn is_new(&self, id: &str) -> bool {
         !self.knows(id)
             && self.compared.iter().any(|pattern| protocol(pattern) == protocol(id))
@@ -98,7 +100,7 @@ fn patterns(ids: &BTreeSet<&str>, others: &BTreeSet<&str>) -> BTreeSet<String> {
     ids.iter().map(widest).collect()
 }
 
-/// CRC-32C. Stored lists depend on this choice.
+/// The CRC-32C of a trace id. Users' expectation lists store these hashes, so the algorithm must not change.
 fn hash(id: &str) -> u32 {
     crc32c::crc32c(id.as_bytes())
 }
@@ -120,7 +122,7 @@ impl TryFrom<String> for Hashes {
 }
 
 impl From<Hashes> for String {
-    /// The top six bits choose the line, so that a new trace changes only one line.
+    /// Groups the hashes into lines by their top six bits, so that adding a trace changes only one line of the file.
     fn from(hashes: Hashes) -> Self {
         let mut lines: BTreeMap<u32, Vec<Self>> = BTreeMap::new();
         for hash in hashes.0 {

@@ -13,7 +13,7 @@ use crate::replay::runner::TraceResult;
 const PREFIX: &str = "same cause as ";
 
 impl Entry {
-    /// The trace whose entry has this entry's reason.
+    /// If this entry's reason is `same cause as TRACE`, returns that trace's id.
     fn refers_to(&self) -> Option<TraceId> {
         self.reason.strip_prefix(PREFIX)?.parse().ok()
     }

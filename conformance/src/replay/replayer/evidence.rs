@@ -31,7 +31,8 @@ impl Observation {
         previous: Option<&V::State>,
         unseen: &BTreeSet<Unseen>,
     ) -> Self {
-        // A protocol that has no empty state forces the target to report something.
+        // If `{}` is not a valid state in this protocol, a target that does nothing cannot match, so any match counts
+        // as output.
         let Ok(empty) = serde_json::from_str::<V::State>("{}") else { return Self::Output };
         let differs = |other, unseen: &BTreeSet<Unseen>| !V::differences(expected, other, unseen).is_empty();
         if differs(&empty, unseen) || previous.is_some_and(|previous| differs(previous, unseen)) {
@@ -68,18 +69,19 @@ impl Evidence {
     pub(super) fn is_sufficient<V: Replayable>(&self, trace: &Trace<V>, hello: &Hello) -> bool {
         match self.at_decisive_step {
             Observation::NotCompared => false,
-            // The steps after the decisive one exist to show its effect.
+            // The target cannot show the state at the step under test, but a later step's output shows that step's
+            // effect.
             Observation::HiddenState if self.last_output > Some(self.decisive_step) => true,
             Observation::HiddenState => self.last_output.is_some() && bug_has_output(trace, self.decisive_step, hello),
-            // Silence means something only from a target that is not always silent.
+            // The step expects no output. That proves something only if the target produced output at another step.
             Observation::Absence => self.last_output.is_some(),
             Observation::Output => true,
         }
     }
 }
 
-/// True if `trace` is the twin of a built-in counterexample in which the same step has output. Silence at that step then
-/// shows that the target does not have the bug.
+/// True if a built-in counterexample has the same inputs as `trace`, and has output at step `number`. A target with no
+/// output at that step then does not have the bug.
 fn bug_has_output<V: Replayable>(trace: &Trace<V>, number: usize, hello: &Hello) -> bool {
     let Origin::Twin { of, .. } = &trace.header.origin else { return false };
     let file = corpus::ids().zip(corpus::FILES).find(|(id, _)| *id == of.as_str());

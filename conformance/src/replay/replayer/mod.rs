@@ -52,8 +52,8 @@ pub fn replay<V: Replayable>(
     replay_without(None, trace, hello, target, settings).0
 }
 
-/// As [`replay`], but takes the steps of the place `undriven` from the trace.
-/// Also returns the amount that was added to the trace's epochs.
+/// As [`replay`], but does not send the steps of the node `undriven` to the target, and takes its messages from the
+/// trace. Also returns the amount that was added to the trace's epochs.
 pub(crate) fn replay_without<V: Replayable>(
     undriven: Option<&str>,
     trace: &Trace<V>,
@@ -261,8 +261,8 @@ impl<V: Replayable> Run<'_, V> {
         }
     }
 
-    /// Returns the number of the step that must be compared. If only one broker is driven, it is that broker's last
-    /// step.
+    /// Returns the number of the step that must be compared for a pass. If only one broker is replayed (`--at`), it is
+    /// that broker's last step.
     fn decisive(&self, behaviour: &Behaviour<V>, decisive: usize) -> Result<usize, End> {
         let Some(only) = self.settings.only else {
             return Ok(decisive);
@@ -381,7 +381,8 @@ impl<V: Replayable> Run<'_, V> {
         }
         if wire && !step.refuse.is_empty() {
             let asked = self.refusals(behaviour, step, number, reply.state.as_ref())?;
-            // The step exists to test its refusals, so it counts as not compared if all of them were skipped.
+            // This step only tests requests that must be rejected, so it counts as not compared if the target skipped
+            // them all.
             observation = if asked { Observation::Output } else { Observation::NotCompared };
         }
         if let Some(read) = reply.state {

@@ -33,7 +33,7 @@ pub fn mermaid<V: Replayable>(trace: &Trace<V>) -> String {
 
 #[derive(PartialEq)]
 enum Lane {
-    /// The place of steps without `at`. A client may have the same name.
+    /// The node that receives the steps without an `at` field, such as `coordinator`. A client may have the same name.
     Implicit(String),
     Named(String),
 }

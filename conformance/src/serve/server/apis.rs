@@ -26,7 +26,7 @@ const TOPIC_ID: Uuid = Uuid::from_bytes(*b"fencepost-topic1");
 
 /// These versions have all fields of KIP-320, and still name topics and groups one by one.
 pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 13] = [
-    // Never served. librdkafka infers the message format from it.
+    // `Produce` is advertised but never served. librdkafka infers the message format from its versions.
     (ApiKey::Produce, 3..=9),
     (ApiKey::Fetch, 4..=12),
     (ApiKey::ListOffsets, 1..=6),

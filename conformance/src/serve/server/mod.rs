@@ -20,7 +20,7 @@ use crate::codec::{self, CodecError};
 
 /// The only topic. It has one partition.
 pub(super) const TOPIC: &str = "fencepost";
-/// A consumer's requests for one partition are far smaller.
+/// The largest request frame in bytes. A consumer's requests for one partition are far smaller.
 const FRAME_LIMIT: usize = 1 << 20;
 const CONNECTIONS_LIMIT: usize = 200;
 
@@ -32,7 +32,7 @@ pub(super) struct Server {
 
 struct Shared {
     cluster: Mutex<Cluster>,
-    /// By node id.
+    /// The brokers' addresses, indexed by node id.
     addresses: Vec<SocketAddr>,
     traffic: Mutex<Traffic>,
     sessions: Mutex<sessions::Sessions>,

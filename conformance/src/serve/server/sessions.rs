@@ -26,7 +26,7 @@ pub(super) struct Sessions {
 struct Session {
     next_epoch: i32,
     topics: Vec<FetchTopic>,
-    /// The one in the previous response.
+    /// The high watermark in this session's previous response.
     high_watermark: Option<i64>,
 }
 

@@ -148,7 +148,7 @@ impl Stream for Watched {
     }
 
     fn set_nonblocking(&self, nonblocking: bool) -> io::Result<()> {
-        // Clear the handshake's timeouts, because a data connection can be idle for a whole level of the search.
+        // Clear the handshake's timeouts, because a data connection can be idle while the search expands a whole depth.
         self.stream.set_read_timeout(None)?;
         self.stream.set_write_timeout(None)?;
         self.stream.set_nonblocking(nonblocking)

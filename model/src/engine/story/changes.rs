@@ -1,4 +1,4 @@
-//! The differences between two consecutive scenes.
+//! Compares the tables (`Scene`) of two consecutive states, to show what a step changed.
 
 use crate::engine::scene::{Cell, Row, Scene};
 
@@ -42,7 +42,7 @@ pub(super) fn changes(old: &Scene, new: &Scene) -> Vec<String> {
     lines.collect()
 }
 
-/// A cell with the notes that are new.
+/// Formats a cell's text, with those of its notes that it did not have `before` the step.
 fn describe(cell: &Cell, before: Option<&Cell>) -> String {
     let is_new = |note: &&String| before.is_none_or(|before| before.removed || !before.notes.contains(note));
     let notes: Vec<_> = cell.notes.iter().filter(is_new).map(String::as_str).collect();

@@ -37,9 +37,9 @@ pub(crate) struct Message {
     pub(crate) src: u8,
     pub(crate) dst: u8,
     pub(crate) text: String,
-    /// The step that sent it.
+    /// The number of the step that sent the message.
     pub(crate) sent: usize,
-    /// The step at which it arrived or was lost.
+    /// The number of the step at which the message arrived or was lost. `None` if it is still in flight.
     pub(crate) ended: Option<usize>,
     pub(crate) lost: bool,
 }
@@ -51,15 +51,15 @@ pub(crate) struct Violation {
     pub(crate) statement: &'static str,
     /// The step that violated the property.
     pub(crate) since: usize,
-    /// The harm as of that step. Its `delivery` is an index into [`Story::messages`].
+    /// The violation in concrete values, as of step `since`. Its `delivery` is an index into [`Story::messages`].
     pub(crate) harm: Option<Harm>,
 }
 
-/// The same choices under the fixed variant.
+/// A counterexample's actions, repeated in the variant that has all known bug fixes.
 #[derive(Debug)]
 pub struct FixedStory {
     pub(crate) variant: &'static str,
-    /// Its steps have the same numbers as the original's.
+    /// The repeated path. Its steps have the same numbers as the counterexample's.
     pub(crate) story: Story,
 }
 
@@ -158,7 +158,8 @@ impl Story {
         self.frames[step].violations.iter().rev().max_by_key(|violation| (Some(violation.id) == focus, violation.since))
     }
 
-    /// A violation in concrete values, for a reader of `step`. Without a description, it quotes the violating step.
+    /// Describes a violation in concrete values, to be shown at `step`. If the protocol gives no description, it quotes
+    /// the violating step.
     pub(crate) fn explain(&self, step: usize, violation: &Violation) -> String {
         let since = violation.since;
         match &violation.harm {

@@ -1,5 +1,5 @@
-//! Compares everything that a representation says about a state with what the uncached model says.
-//! A step that it skips must lead to a state that was already found.
+//! Checks an optimised state representation (`Space`) by comparing its results with those of the uncached model. If it
+//! skips a step, that step must lead to a state that was already found.
 
 use foldhash::HashMap;
 use stateright::Model;
@@ -8,7 +8,8 @@ use super::rest::Graph;
 use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint, narrow};
 use crate::engine::protocol::Protocol;
 
-/// With `rest`, it also requires that every compared state can reach a quiescent one.
+/// Audits the first `states` states of `space`. If `rest` is true, each must also be able to reach a quiescent (idle)
+/// state.
 pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usize, String> {
     const ALL: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
     let (world, mut expander) = (space.world(), space.expander());

@@ -125,13 +125,13 @@ impl StateSpace {
     }
 }
 
-/// What a pass looks for.
+/// The settings of one breadth-first search.
 pub(crate) struct Request<'a> {
     /// The properties to check, one bit each.
     pub(crate) properties: u64,
     /// Labels are collected at least until this many states are known.
     pub(crate) label_states: usize,
-    /// Ends the pass early.
+    /// Returns true if the results so far are sufficient, which ends the search early.
     pub(crate) enough: &'a dyn Fn(&Survey) -> bool,
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub(crate) spare_threads: Option<&'a AtomicUsize>,
@@ -155,10 +155,10 @@ impl<'a> Request<'a> {
     }
 }
 
-/// What a pass has found.
+/// The results of one breadth-first search.
 #[derive(Default)]
 pub(crate) struct Survey {
-    /// Its depth is the number of levels whose states were all checked.
+    /// The state counts. Its `depth` counts only the depths at which all states were checked.
     pub(crate) progress: Progress,
     pub(crate) cut: Option<Cut>,
     tree: tree::Tree,
@@ -171,7 +171,7 @@ pub(crate) struct Survey {
     cost: Cost,
     /// True if the explicit search has visited every state.
     complete: bool,
-    /// Present if the symbolic search took over.
+    /// The results of the symbolic (decision diagram) search, if it took over from the state-by-state search.
     pub(crate) symbolic: Option<Findings>,
 }
 

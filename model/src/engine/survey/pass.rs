@@ -6,7 +6,7 @@
 //! 1. Each task checks its states and generates their successors.
 //! 2. Each thread inserts the keys of its own shards, task by task. The first occurrence of a key wins, as it would in a
 //!    sequential search.
-//! 3. Each task keeps its winners, which then join the next level in the order of the tasks.
+//! 3. Each task keeps the successors that were new. They join the next level in the order of the tasks.
 
 use std::collections::VecDeque;
 use std::sync::Mutex;
@@ -34,10 +34,10 @@ type Level<N> = VecDeque<Vec<N>>;
 #[repr(align(128))]
 struct Worker<'a, N> {
     expander: Box<dyn Expand<N> + 'a>,
-    /// What this thread has not found yet.
+    /// The property violations and preconditions that this thread has not yet found in any state.
     open: Facts,
     labels: LabelSets,
-    /// How many sets of labels it has found the first step of.
+    /// The number of distinct sets of coverage labels whose first step this thread has recorded.
     labels_placed: u32,
     new_facts: Vec<(u32, Facts)>,
     new_labels: Vec<(u32, StepAt)>,
@@ -50,7 +50,8 @@ struct Task<N> {
     blocks: Vec<Vec<N>>,
     next: Successors<N>,
     branches: Option<Branches>,
-    /// For each thread, the keys in its shards with their positions among the successors.
+    /// For each thread, the successors' keys that belong to its shards of the visited set, each with the successor's
+    /// index.
     lanes: Vec<Vec<(Mixed, u32)>>,
 }
 
@@ -132,7 +133,8 @@ fn take_batch<'t, N>(
     &mut tasks[..count]
 }
 
-/// Runs the three phases, and returns the number of steps.
+/// Expands a batch of states, inserts the successors into the visited set, and keeps the new ones. Returns the number
+/// of steps.
 fn process<N: Clone + Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>], shards: &mut [Shard]) -> u64 {
     let per_lane = SHARDS.div_ceil(workers.len());
     let lane_of: [usize; SHARDS] = std::array::from_fn(|shard| shard / per_lane);
@@ -214,7 +216,7 @@ impl<'a, N> Worker<'a, N> {
             }
         }
         if self.labels.sets.len() > self.labels_placed as usize {
-            // Sets are numbered in the order of their first steps.
+            // Sets of coverage labels are numbered in the order in which they first occur on a step.
             let steps = (task.first..)
                 .zip(&task.next.counts)
                 .flat_map(|(state, count)| (0..*count).map(move |action| StepAt { state, action }));
@@ -254,7 +256,7 @@ impl<N: Clone> Task<N> {
         let mut won = vec![false; self.next.nodes.len()];
         self.lanes.iter_mut().flat_map(|lane| lane.drain(..)).for_each(|(_, at)| won[at as usize] = true);
         expander.accept(&mut self.next, &won);
-        // Which successors won cannot be predicted, so this does not branch on it.
+        // Collect the indices of the new successors without branching, because the CPU cannot predict which are new.
         let (mut winners, mut count) = (vec![0; won.len()], 0);
         for (at, won) in won.iter().enumerate() {
             winners[count] = at;

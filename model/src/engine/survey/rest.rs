@@ -1,4 +1,4 @@
-//! Checks that every run can come to rest.
+//! Checks that every run can reach a quiescent state, in which no message is in flight and nothing changes any more.
 //!
 //! Convergence is checked only in quiescent states. A cycle without an exit and without such a state would escape that
 //! check, which is what a too strict [`Protocol::is_quiescent`] causes.
@@ -21,11 +21,12 @@ impl Graph {
     pub(super) fn add<P: Protocol>(&mut self, world: &World<P>, state: &WorldState<P>, violates: bool, next: &[u32]) {
         let source = narrow(self.ends.len());
         self.steps.extend(next.iter().map(|target| (*target, source)));
-        // A cycle with a violation has not escaped the properties.
+        // A state that violates a property also counts as an end, because the check already reports it.
         self.ends.push(violates || P::is_quiescent(world, state) || P::may_never_rest(world, state));
     }
 
-    /// The last state from which no run can end. A state that was found but not expanded may lead anywhere.
+    /// Returns the last state that cannot reach any state in `ends`. A state that was found but not expanded is assumed
+    /// to reach one.
     pub(super) fn restless(mut self, found: usize) -> Option<usize> {
         self.ends.resize(found, true);
         self.steps.sort_unstable();

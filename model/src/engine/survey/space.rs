@@ -33,18 +33,19 @@ pub(super) trait Space: Sync {
 
 /// One thread's access to a [`Space`].
 pub(super) trait Expand<N>: Send {
-    /// Appends the successors of `nodes` in the order of their actions. It may leave out facts that are not `open`,
-    /// and successors that a breadth-first search has already found.
-    /// From one call to the next, `open` never grows and `labels` never resumes.
+    /// Appends the successors of `nodes` to `next`, in the order of their actions. It may omit successors that the
+    /// search has already found, and property results that are not in `open` (those still wanted). Between calls,
+    /// `open` never grows, and label collection never restarts once it has stopped.
     fn expand(&mut self, nodes: &[N], open: Facts, labels: &mut LabelSets, next: &mut Successors<N>);
 
     /// Learns which successors are new. This must happen before any of them is expanded.
     fn accept(&self, _next: &mut Successors<N>, _new: &[bool]) {}
 }
 
-/// A step that was not left out.
+/// A step whose successor was generated, and not skipped as a known duplicate.
 pub(super) struct Taken {
-    /// The positions of its state among the expanded states, and of the step among all their steps.
+    /// `parent` is the index of the step's source among the expanded states. `position` is the step's index among all
+    /// their steps.
     pub(super) parent: u32,
     pub(super) position: u32,
     pub(super) event_bit: u32,
@@ -52,10 +53,10 @@ pub(super) struct Taken {
 
 /// The result of expanding some states.
 pub(super) struct Successors<N> {
-    /// For each expanded state, its facts and the number of its actions.
+    /// For each expanded state, `facts` has its property results and `counts` has its number of actions.
     pub(super) facts: Vec<Facts>,
     pub(super) counts: Vec<usize>,
-    /// Empty if every step has a successor here. Otherwise the step to each successor.
+    /// The step that leads to each successor. Empty if no step was skipped, because the indices then match.
     pub(super) steps: Vec<Taken>,
     pub(super) keys: Vec<Key>,
     pub(super) nodes: Vec<N>,
@@ -106,7 +107,8 @@ pub(crate) struct Facts {
 }
 
 impl Facts {
-    /// Those of these facts that are true of a state.
+    /// Evaluates in `state` the violations and preconditions whose bits are set in `self`, and returns those that are
+    /// true.
     pub(crate) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
         let claims = world.protocol.properties();
         let unviolated = ones(self.failed).map_while(|index| Some((index, claims.get(index)?)));
@@ -127,7 +129,8 @@ pub(super) struct LabelSets {
 }
 
 impl LabelSets {
-    /// Returns 0, without calling `labels`, once labels are no longer wanted.
+    /// Returns the number of the set of coverage labels that `labels` computes. Once labels are no longer wanted,
+    /// returns 0 without calling it.
     #[inline]
     pub(super) fn number(&mut self, labels: impl FnOnce() -> Vec<u16>) -> u32 {
         if self.wanted { self.insert(labels()) } else { 0 }

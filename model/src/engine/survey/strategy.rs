@@ -1,4 +1,4 @@
-//! Chooses between the explicit and the symbolic search.
+//! Chooses between the explicit search, which visits states one by one, and the symbolic search on decision diagrams.
 //!
 //! The explicit search is the faster one for small state spaces and shallow bugs, so it always starts. If the space turns
 //! out to be large, the symbolic search takes over. If that one exceeds its limits, the explicit search gets the rest of
@@ -19,13 +19,14 @@ pub(crate) enum Strategy {
     Explicit,
     /// Falls back to the explicit search only where the symbolic one does not apply.
     Symbolic,
-    /// Moves to the symbolic search beyond this many states, where that pays.
+    /// Switches to the symbolic search after this many states, if that search is expected to be faster for the model.
     Beyond(u64),
 }
 
 impl StateSpace {
     pub(super) fn run(&self, request: &Request<'_>, survey: &mut Survey) {
-        // A limit on states is a request for the explicit search's first states.
+        // A user who sets a state limit wants the first states in breadth-first order, so do not switch to the symbolic
+        // search.
         let pays = |symbolic: &Symbolic| symbolic.pays && request.limits.states.is_none();
         let (symbolic, first_states) = match (&self.symbolic, request.strategy) {
             (Ok(symbolic), Strategy::Symbolic) => (symbolic, 0),
@@ -33,7 +34,7 @@ impl StateSpace {
             _ => return self.explicit.search(request, survey),
         };
         let forced = request.strategy == Strategy::Symbolic;
-        // Labels come from the first states, with either search.
+        // Only the explicit search collects coverage labels, so it must visit at least `label_states` states first.
         let first_states = first_states.max(request.label_states as u64);
         let enough = |survey: &Survey| survey.progress.unique > first_states || (request.enough)(survey);
         self.explicit.search(&Request { enough: &enough, ..*request }, survey);

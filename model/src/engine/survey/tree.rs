@@ -39,10 +39,10 @@ pub(crate) fn ones(mut bits: u64) -> impl Iterator<Item = usize> {
     })
 }
 
-/// State 0 is the root.
+/// The breadth-first search tree, from which the shortest path to a state is rebuilt. State 0 is the initial state.
 #[derive(Default)]
 pub(super) struct Tree {
-    /// Each with the number of the first state that it found.
+    /// The blocks of steps in search order, each with the number of the first new state that it found.
     branches: Vec<(usize, Branches)>,
     found: usize,
 }
@@ -58,7 +58,7 @@ impl Tree {
         self.branches.push((first, branches));
     }
 
-    /// `None` for the root, and for a state that was not found.
+    /// Returns the step that first reached `state`. `None` for the initial state, and for a state that was not found.
     pub(super) fn step_to(&self, state: usize) -> Option<StepAt> {
         let at = self.branches.partition_point(|(first, _)| *first <= state).checked_sub(1)?;
         let (first, branches) = &self.branches[at];

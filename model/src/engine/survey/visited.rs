@@ -9,7 +9,7 @@ use super::space::Key;
 
 pub(super) const SHARDS: usize = 64;
 
-/// A key after a one-to-one mix, so that its lower half also serves as its hash.
+/// A state's key after a reversible bit mix, so that its lower half also serves as its hash.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Mixed {
     low: u64,
@@ -65,10 +65,11 @@ fn segments(count: usize) -> Vec<Segment> {
 }
 
 pub(super) struct Shard {
-    /// A full bucket overflows into its neighbour.
+    /// The hash table's buckets, in equally sized allocations. A full bucket overflows into its neighbour.
     segments: Vec<Segment>,
     used: usize,
-    /// The keys that do not fit a bucket: those that look like its count, and those of more than 64 bits.
+    /// The state keys that a bucket cannot store: those of more than 64 bits, and those that could be mistaken for a
+    /// bucket's key count.
     others: HashSet<Mixed>,
 }
 

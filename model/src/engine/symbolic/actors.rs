@@ -1,9 +1,9 @@
 //! Numbers a protocol's local states and events, and calls its functions. The rest of the search sees only the numbers, so
 //! it is compiled once for all protocols.
 //!
-//! Timers that read another actor would make every step of the reader depend on a second level. Instead, the reader keeps
-//! a copy of that actor. If the protocol prunes, the copy has only the entries that the reader still needs, and the last
-//! actor itself has none.
+//! Each actor is one level of the decision diagram. If an actor's timers read another actor, each of its steps would
+//! depend on two levels, so it keeps a copy of that actor's state instead. With `Reads::PRUNES`, the copy has only the
+//! entries that the reader still needs, and the last actor itself has none.
 
 use std::borrow::Cow;
 
@@ -22,19 +22,19 @@ pub(super) struct Local {
     pub(super) copy: u32,
 }
 
-/// A whole state.
+/// A state of the whole system, with its actor states and messages replaced by their numbers.
 #[derive(Default)]
 pub(super) struct Parts {
-    /// By level.
+    /// Each actor's state, indexed by the actor's level in the decision diagram.
     pub(super) locals: SmallVec<[Local; 6]>,
-    /// Each as the event that delivers it.
+    /// The messages in flight, each as the number of the event that delivers it.
     pub(super) messages: SmallVec<[u32; 16]>,
     pub(super) violated: u32,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Event {
-    /// The level of the actor that handles it.
+    /// The decision diagram level of the actor that handles the event.
     pub(super) level: usize,
     /// For a message, the level that stores it: the lower one of its sender's and its receiver's.
     pub(super) home: Option<usize>,
@@ -45,32 +45,36 @@ pub(super) struct Event {
 pub(super) struct Step {
     pub(super) local: Local,
     pub(super) sent: Vec<u32>,
-    /// The state that the actors which read this one must learn, or [`UNKNOWN`].
+    /// The acting actor's new state, for the actors that keep a copy of it. [`UNKNOWN`] if there is nothing to update.
     pub(super) published: u32,
-    /// Always 0 for a step that reads another level.
+    /// The properties that the step violates, one bit each. Always 0 if that depends on another actor: `judge` checks
+    /// such steps later.
     pub(super) violated: u32,
 }
 
 pub(super) trait Actors {
     /// The number of actors.
     fn levels(&self) -> usize;
-    /// The level that `level` keeps a copy of.
+    /// Returns the level of the actor whose state the actor at `level` keeps a copy of, if any.
     fn source(&self, level: usize) -> Option<usize>;
     fn event(&self, event: u32) -> Event;
     /// The timers that are set, and true if one of them rules out quiescence.
     fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool);
     fn step(&mut self, local: Local, event: u32) -> Step;
-    /// Updates the copy.
+    /// Returns `local` with its copy of another actor's state updated from `published`.
     fn learn(&mut self, level: usize, local: Local, published: u32) -> Local;
     fn progress(&self, local: Local) -> u32;
-    /// `None` stands for the whole state.
+    /// Returns a number for what the properties read of this actor. `None` means that they may read its whole state.
     fn actor_view(&mut self, local: Local) -> Option<u32>;
-    /// `None` stands for the messages themselves.
+    /// Returns a number for what the properties read of these messages. `None` means that they may read the messages in
+    /// full.
     fn mail_view(&mut self, messages: &[u32]) -> Option<u32>;
-    /// True if the properties may read more than the views while these messages are in flight and no timer is busy.
+    /// True if the properties may read the whole state while these messages are in flight, unless a set timer rules out
+    /// quiescence (`Hints::is_busy`).
     fn reads_everything(&self, messages: &[u32]) -> bool;
     fn facts(&self, state: &Parts, open: Facts) -> Facts;
-    /// The properties that a step marks as violated, and those of them that then fail.
+    /// Takes `event` in `state`. Returns the bits that it sets in `WorldState::violated`, and those of these properties
+    /// that then fail.
     fn violations(&self, state: &Parts, event: u32) -> (u32, u64);
     /// The state after the actions with these indices.
     fn parts_after(&mut self, path: &[usize]) -> Parts;
@@ -85,7 +89,8 @@ pub(super) fn read_by<P: Reads>(protocol: &P, id: u8) -> Option<u8> {
     if P::PRUNES && id != last { Some(last) } else { protocol.timers_read(id).filter(|other| *other != id) }
 }
 
-/// The actor of each level. A step changes only its own level and those below, so an actor that is read comes first.
+/// Orders the actors into the levels of the decision diagram. A step changes only its own level and those below, so an
+/// actor comes before those that read it.
 pub(super) fn order<P: Reads>(protocol: &P) -> Result<Vec<u8>, &'static str> {
     let ids = (0..).take(protocol.actors().len());
     if protocol.actors().len() < 2 {
@@ -166,7 +171,8 @@ impl<P: Reads> Typed<P> {
         state
     }
 
-    /// The copy that an actor in `state` keeps of `source`.
+    /// Returns the number of the copy of `source`, another actor's state, that the actor at `level` keeps while it is
+    /// in `state`.
     fn copy(&mut self, level: usize, state: u32, mut source: P::ActorState) -> u32 {
         if P::PRUNES {
             let unneeded = P::unneeded(self.order[level], self.state(state), &source);

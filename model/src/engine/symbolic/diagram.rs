@@ -25,11 +25,11 @@ pub(super) struct Entry {
     start: u32,
     end: u32,
     hash: u32,
-    /// The node's closure under the steps of its level and those below.
+    /// The node of all states reachable from this node's states by steps of the actors at its level and below.
     pub(super) saturated: Node,
-    /// The list of the messages in its states that go to an actor above its level.
+    /// The number of a list: the messages in this node's states that are addressed to an actor at a higher level.
     pub(super) upward: u32,
-    /// 0 until it is known.
+    /// The cached number of tuples in the node, or 0 until it is computed.
     count: u64,
 }
 
@@ -41,7 +41,7 @@ pub(super) struct Diagram {
     pub(super) stack: Vec<Edge>,
     unions: Cache,
     differences: Cache,
-    /// The result of an operation on a node.
+    /// Caches the result of applying a step's changes to a node.
     pub(super) applied: Cache,
 }
 
@@ -164,7 +164,7 @@ impl Diagram {
         }
         self.stack.extend_from_slice(&self.edges[rest]);
         let result = self.finish(base);
-        // No step leaves the union of two sets if none leaves either.
+        // If both sets are saturated (closed under steps), their union is too.
         if self.entry(one).saturated == one && self.entry(other).saturated == other {
             self.entry(result).saturated = result;
         }
@@ -303,12 +303,13 @@ impl Diagram {
     }
 }
 
-/// The table takes its tags from the top bits, and its positions from the bottom ones.
+/// Widens a 32-bit hash to 64 bits, because the hash table takes its tags from the top bits and its positions from the
+/// bottom ones.
 fn spread(hash: u32) -> u64 {
     u64::from(hash).wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ u64::from(hash)
 }
 
-/// Remembers results by two numbers. A new entry replaces the one in its slot, which bounds the memory.
+/// A cache whose key is a pair of numbers. A new entry replaces the one in its slot, which bounds the memory.
 pub(super) struct Cache {
     slots: Vec<[u32; 3]>,
     /// Entries stored since the cache last grew.
@@ -335,7 +336,7 @@ impl Cache {
         (first == one && second == other).then_some(result)
     }
 
-    /// Returns `result`.
+    /// Stores `result` in the cache, and returns it.
     #[inline]
     pub(super) fn put(&mut self, one: u32, other: u32, result: u32) -> u32 {
         self.stored += 1;

@@ -9,7 +9,7 @@ type Merge<S> = fn(&mut S, &S);
 /// A wrong declaration can hide a violation. Test it by comparing `check --engine symbolic` with `--engine fencepost`.
 #[non_exhaustive]
 pub struct Hints<P: Protocol> {
-    /// True if the view of two sets of messages together depends only on the view of each set.
+    /// True if `Reads::network_view` of the union of two sets of messages depends only on its result for each set.
     pub network_views_combine: bool,
     /// True for a timer that rules out quiescence. While one is set, the properties must read only the actors' views and
     /// the messages, even if there is no view of the network.

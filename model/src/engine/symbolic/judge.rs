@@ -15,11 +15,12 @@ use super::{Search, narrow, tick};
 use crate::engine::limits::Cut;
 use crate::engine::survey::{Facts, ones};
 
-/// What is known from the sets that were evaluated so far.
+/// Remembers which combinations of actor states the properties have already been evaluated on.
 #[derive(Default)]
 pub(super) struct Judged {
     views: Views,
-    /// The tuples of representatives that were seen, and those of them whose states need to be visited one by one.
+    /// `seen` has the evaluated tuples of representative values. `exact` has those for which the properties may read
+    /// the whole state, so that their states are visited one by one.
     seen: Node,
     exact: Node,
 }
@@ -29,7 +30,7 @@ type ViewKey = (usize, [Result<u32, u32>; 2], bool);
 
 #[derive(Default)]
 struct Views {
-    /// By value; [`UNKNOWN`] until it is needed.
+    /// For each value, the first value that the properties cannot tell apart from it. [`UNKNOWN`] until it is computed.
     representatives: Vec<u32>,
     by_view: HashMap<ViewKey, u32>,
     actors: HashMap<u32, Option<u32>>,
@@ -55,10 +56,11 @@ impl Views {
     }
 }
 
-/// Steps that read other levels: the acting level, the level that holds the timer or message, and the levels that are read.
+/// Classifies the steps that read a second actor. It holds the decision diagram levels of the acting actor, of the
+/// timer or message, and of the actors that are read (one bit each).
 type Group = (usize, usize, u8);
 
-/// The events of a value that belong to a group.
+/// Returns the timers and messages in `value` (one actor's state and messages) whose steps belong to `group`.
 fn events(values: &Values, value: u32, group: Group) -> SmallVec<[u32; 2]> {
     let all = values.timers(value).iter().chain(values.list(values.mail(value))).copied();
     all.filter(|event| group_of(values, *event) == group).collect()
@@ -70,7 +72,8 @@ fn group_of(values: &Values, event: u32) -> Group {
 }
 
 impl Search<'_> {
-    /// Those of the `open` facts that are true of some state, apart from tuples that `judged` has seen.
+    /// Returns the violations and preconditions in `open` that are true in at least one of `states`. It skips the
+    /// combinations that `judged` has already seen.
     pub(super) fn facts(&mut self, states: Node, mut open: Facts, judged: &mut Judged) -> Result<Facts, Cut> {
         let mut found = Facts::default();
         let mut note = |values: &Values, tuple: &[u32]| {
@@ -111,7 +114,8 @@ impl Search<'_> {
         Ok(self.diagram.union(by_views, exact))
     }
 
-    /// For each of `properties` that a step which reads other levels violates, the states in which such a step starts.
+    /// Finds violations by steps that read a second actor. Maps each violated one of `properties` to the states in
+    /// which such a step starts.
     pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Cut> {
         let values = &self.values;
         let events_of = |value| values.timers(value).iter().chain(values.list(values.mail(value)));
@@ -119,7 +123,8 @@ impl Search<'_> {
         let groups: BTreeSet<_> = groups.filter(|(_, _, reads)| *reads != 0).collect();
         let mut violations = BTreeMap::new();
         for group in groups {
-            // The first pass ignores the other levels. Those matter only to the condition of a property that was marked.
+            // First find candidates from only the actors that the step reads. The other actors can only switch a
+            // property off, so the second pass adds them.
             let mut marked = 0;
             let candidates = self.wide_steps(states, group, false, &mut |marks, _| {
                 marked |= u64::from(marks) & properties;
@@ -136,7 +141,8 @@ impl Search<'_> {
         Ok(violations)
     }
 
-    /// The states with a step of this group whose marks and failed properties are `wanted`.
+    /// Returns the subset of `states` that enables a step in `group` which `wanted` accepts. `wanted` receives the
+    /// violation bits that the step sets, and the properties that then fail.
     fn wide_steps(
         &mut self,
         states: Node,
@@ -168,7 +174,7 @@ impl Search<'_> {
         self.diagram.project(states, &mut |value| Some(views.representative(&mut self.values, value)))
     }
 
-    /// The states that project onto one of these tuples.
+    /// Returns the subset of `states` that gives one of `tuples` when each value is replaced by its representative.
     fn with_views(&mut self, states: Node, tuples: Node, views: &mut Views) -> Node {
         self.diagram.restrict(states, tuples, &mut |value| Some(views.representative(&mut self.values, value)))
     }

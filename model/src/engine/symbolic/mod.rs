@@ -3,7 +3,7 @@
 //! Given the leader and the controller, followers are almost independent. The explicit search pays for the product of
 //! their states, and a diagram pays for little more than the sum. The handlers are the model's own, and no state is left
 //! out, so the counts equal those of the explicit search. There is one exception: a violation by a step that reads a
-//! second actor is found afterwards, so it does not mark the states that follow it.
+//! second actor is found afterwards, so the states that follow it do not record it in `WorldState::violated`.
 //!
 //! | module | subject |
 //! |---|---|
@@ -40,7 +40,8 @@ const WATCH_TICKS: u32 = 2048;
 /// A configuration that the symbolic search can explore.
 pub(crate) struct Symbolic {
     start: Box<dyn Fn() -> Box<dyn Actors>>,
-    /// False if the levels share too little for the diagram to beat the explicit search.
+    /// True if this search is expected to be faster than the state-by-state search, because the actors are mostly
+    /// independent.
     pub(crate) pays: bool,
 }
 
@@ -65,8 +66,9 @@ impl Symbolic {
         Ok(Self { start: Box::new(move || Box::new(Typed::new(World::new(protocol.clone()), order.clone()))), pays })
     }
 
-    /// Checks `properties`, and finds a counterexample for each violated one that is not among `known`.
-    /// After a cut, `findings` has only a lower bound of the states, and the paths that were complete.
+    /// Checks `properties`, and finds a counterexample for each violated one that is not among `known`. If a limit
+    /// stops the search, `findings` has only a lower bound of the state count, and the counterexamples that were
+    /// complete.
     pub(crate) fn run(
         &self,
         (properties, known): (u64, u64),

@@ -23,9 +23,11 @@ pub(super) type Moves = SmallVec<[Move; 16]>;
 /// The node that is being saturated.
 #[derive(Default)]
 struct Growing {
-    /// Each value's suffixes, and true while it is in the queue.
+    /// Maps each value of this level to the set of lower-level states that occur with it, and to true while it is in
+    /// `queue`.
     edges: HashMap<u32, (Node, bool)>,
-    /// A value that is taken early may have to be taken again, so those with the least progress come first.
+    /// The values still to expand, lowest `Hints::progress` first. That order avoids expanding a value again after its
+    /// set grows.
     queue: BinaryHeap<Reverse<(u32, u32)>>,
 }
 
@@ -63,14 +65,16 @@ impl Search<'_> {
         self.diagram.stack.extend(growing.edges.into_iter().map(|(value, (child, _))| (value, child)));
         let result = self.diagram.finish_unsorted(base);
         self.diagram.entry(result).saturated = result;
-        // On the top level, a collection may have freed the node.
+        // Cache the result in the input node, except at the top level, where garbage collection may have freed that
+        // node.
         if level > 0 {
             self.diagram.entry(node).saturated = result;
         }
         Ok(result)
     }
 
-    /// Closes a value's suffixes under the steps below and under those that keep the value. Also returns all its moves.
+    /// Extends `child`, the lower-level states that occur with `value`, by all steps that leave `value` unchanged. Also
+    /// returns the steps that this level's actor can take.
     fn close(&mut self, level: usize, value: u32, mut child: Node) -> Result<(Node, Moves), Cut> {
         loop {
             let saturated = self.saturate(level + 1, child)?;
@@ -130,7 +134,8 @@ impl Search<'_> {
         self.diagram.entry(node).upward
     }
 
-    /// Applies an operation to those tuples that have the message that it needs.
+    /// Applies a step's changes to the lower levels (`operation`) to the tuples in `node`. Tuples that lack the
+    /// delivered message are dropped.
     pub(super) fn apply(&mut self, operation: u32, node: Node) -> Node {
         if operation == NOTHING {
             return node;

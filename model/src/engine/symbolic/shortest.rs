@@ -19,7 +19,8 @@ use crate::engine::survey::{Facts, ones};
 const ANY_STEP: u32 = u32::MAX;
 
 impl Search<'_> {
-    /// Each of `properties` must be violated somewhere. `by_wide_steps` are those that a step violates without a mark.
+    /// Finds a shortest counterexample for each of `properties`, which must all be violated. `by_wide_steps` are those
+    /// violated by a step that reads a second actor, which the states do not record.
     pub(super) fn shortest(
         &mut self,
         mut properties: u64,
@@ -116,7 +117,8 @@ impl Search<'_> {
         Ok(result)
     }
 
-    /// The first of the shortest paths to `ends`, which are states of the last layer.
+    /// Returns the action indices of the first shortest path to a state in `ends`. `layers` has the states at each
+    /// depth, and `ends` is part of the last.
     fn path_to(&mut self, layers: &[Node], ends: Node) -> Result<Vec<usize>, Cut> {
         let (mut on_path, mut done) = (vec![ends], HashMap::default());
         for layer in layers.iter().rev().skip(1) {
@@ -126,7 +128,8 @@ impl Search<'_> {
         for allowed in on_path.into_iter().rev().skip(1) {
             self.extend(&mut path, |search, path| {
                 let mut state = search.values.actors.parts_after(path);
-                // The diagram lacks the marks of steps that read other levels, so try the subsets of the real marks.
+                // The decision diagram omits violation bits that were set by steps that read a second actor. So look
+                // the state up with each subset of its bits.
                 let marks = state.violated;
                 let subsets = std::iter::successors(Some(marks), |subset| Some(subset.checked_sub(1)? & marks));
                 subsets.into_iter().any(|subset| {

@@ -1,7 +1,8 @@
-//! The value of one level, and what a step does to each level.
+//! The values in the decision diagram, which has one level per actor, and what a step does to each level.
 //!
 //! A value is an actor's state with the messages between that actor and the actors above it. So a step changes its own
-//! level, and applies an operation to the levels below. The last level holds the marks of violated step properties.
+//! level, and applies an *operation* (one change per level) to the levels below. The last level holds the bits of
+//! `WorldState::violated`.
 
 use std::ops::Range;
 
@@ -12,10 +13,11 @@ use super::actors::{Actors, Local, Parts};
 use super::diagram::{Cache, UNKNOWN};
 use super::{Numbered, narrow, number};
 
-/// The empty list of messages, the change that changes nothing, and the operation that consists of such changes.
+/// The number 0, which stands for the empty message list, for a change with no effect, and for an operation with no
+/// effect.
 pub(super) const NOTHING: u32 = 0;
 
-/// A level with its actor's state, which many values share.
+/// An actor's state at its decision diagram level, without the messages in flight. Many values share one.
 struct Place {
     level: usize,
     local: Local,
@@ -28,14 +30,15 @@ struct Place {
 struct Value {
     place: u32,
     mail: u32,
-    /// The range of its moves that need no message from below. The start is [`UNKNOWN`] until they are computed.
+    /// The range in `Values::moves` of the steps that need no message from a lower level. The start is [`UNKNOWN`]
+    /// until they are computed.
     moves: (u32, u32),
 }
 
-/// What a step does to one level below its own.
+/// The effect of a step on one level of the decision diagram, such as an actor below the acting one.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Change {
-    /// The message that it needs and removes, or [`UNKNOWN`].
+    /// The message that the step delivers, and so removes from this level. [`UNKNOWN`] if there is none.
     taken: u32,
     added: u32,
     published: u32,
@@ -44,7 +47,8 @@ struct Change {
 
 const NO_CHANGE: Change = Change { taken: UNKNOWN, added: NOTHING, published: UNKNOWN, violated: 0 };
 
-/// The new value of the acting level, and the operation on the levels below.
+/// A step's result: the acting actor's new value, and the number of its changes to the lower levels of the decision
+/// diagram.
 pub(super) type Move = (u32, u32);
 
 pub(super) struct Values {
@@ -56,10 +60,12 @@ pub(super) struct Values {
     /// Sorted lists of messages.
     lists: Numbered<SmallVec<[u32; 4]>>,
     changes: Numbered<Change>,
-    /// A change, and the operation on the levels below that one.
+    /// Linked lists of changes, one per level. Each entry is the change to one level, and the list for the levels below
+    /// it.
     operations: Numbered<(u32, u32)>,
     moves: Vec<Move>,
-    /// By place and event: the new place, the change to the level's own messages, and the operation.
+    /// Caches steps by `Place` and event. The result is the new `Place`, the change to that level's messages, and the
+    /// changes to the lower levels.
     steps: HashMap<(u32, u32), [u32; 3]>,
     learned: HashMap<(u32, u32), u32>,
     edited: Cache,
@@ -97,7 +103,8 @@ impl Values {
         self.place_of(value).level
     }
 
-    /// On the last level, `state` holds the marks.
+    /// Returns the actor state in `value`. The last level has no actor, and its `state` holds the bits of the violated
+    /// properties.
     pub(super) fn local(&self, value: u32) -> Local {
         self.place_of(value).local
     }
@@ -114,7 +121,7 @@ impl Values {
         self.place_of(value).progress
     }
 
-    /// The number of its list of messages.
+    /// Returns the number that identifies the list of in-flight messages in `value`.
     pub(super) fn mail(&self, value: u32) -> u32 {
         self.all[value as usize].mail
     }
@@ -165,17 +172,18 @@ impl Values {
         }
     }
 
-    /// The change to the first level, and the operation on the others.
+    /// Splits a step's list of changes into the change to the first level, and the list for the levels below it.
     pub(super) fn split(&self, operation: u32) -> (u32, u32) {
         self.operations[operation as usize]
     }
 
-    /// The message that a change needs, or [`UNKNOWN`].
+    /// Returns the message that must be in flight for `change` to apply, or [`UNKNOWN`] if there is none.
     pub(super) fn needs(&self, change: u32) -> u32 {
         self.changes[change as usize].taken
     }
 
-    /// The value must have the message that the change needs.
+    /// Applies `change` to `value`, and returns the new value. If the change delivers a message, `value` must contain
+    /// it.
     pub(super) fn change(&mut self, change: u32, value: u32) -> u32 {
         if change == NOTHING {
             return value;
@@ -218,7 +226,8 @@ impl Values {
         self.edited.put(change, mail, result)
     }
 
-    /// The event must be enabled in a reachable state with this value, because its handler may rely on that.
+    /// Handles `event` at the actor in `value`. The event must be enabled in a reachable state with this value, because
+    /// its handler may rely on that.
     pub(super) fn take(&mut self, value: u32, event: u32) -> Move {
         let Value { place, mail, .. } = self.all[value as usize];
         let [place, change, operation] = self.steps.get(&(place, event)).copied().unwrap_or_else(|| {
@@ -248,7 +257,8 @@ impl Values {
         [self.place(level, step.local), change, operation]
     }
 
-    /// The positions of the moves for a value's timers and for its own incoming messages.
+    /// Returns the range in `moves` of the steps that fire a timer of `value`, or deliver one of its messages to its
+    /// own actor.
     pub(super) fn own_moves(&mut self, value: u32) -> Range<usize> {
         if self.all[value as usize].moves.0 == UNKNOWN {
             let (level, start) = (self.level(value), narrow(self.moves.len()));
@@ -269,7 +279,7 @@ impl Values {
         &self.moves[positions]
     }
 
-    /// The number of actions that a value adds to a state. Equal messages are one action.
+    /// Counts the actions that `value` enables: one per timer, and one per distinct message in flight.
     pub(super) fn actions(&self, value: u32) -> u64 {
         (self.timers(value).len() + self.list(self.mail(value)).chunk_by(u32::eq).count()) as u64
     }

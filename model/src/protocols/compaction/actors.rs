@@ -99,7 +99,7 @@ impl StaterightActor for Actor {
         if let (ActorState::Broker(broker), Msg::Fetch { from }, Some(isolation)) =
             (&**state, msg, self.setting.bounds.reader)
         {
-            // A fetch changes nothing, so the log need not be copied.
+            // Serving a consumer's fetch does not change the replica, so this avoids copying its state.
             return out.send(src, broker.read(isolation, from, &mut super::labels::Trail::default()));
         }
         match state.to_mut() {

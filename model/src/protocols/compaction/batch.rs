@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 /// The value that stands for "no offset".
 pub const NONE: u8 = 0xff;
-/// Kafka's producer epoch -1: the log has an entry for the producer, but not its epoch (finding N5).
+/// Kafka's producer epoch -1: the log has an entry for the producer, but not its epoch. Replaying an empty marker
+/// causes this (docs/findings/epoch-of-an-emptied-marker.md).
 pub const UNKNOWN: u8 = 0xfe;
 /// A value of [`Batch::horizon`]: a client set the delete horizon flag, but the variant ignores that flag.
 pub const CLIENT_BIT: u8 = 0xff;
@@ -50,17 +51,18 @@ pub struct Batch {
     head: u8,
     /// The producer epoch with which the batch was written.
     pub epoch: u8,
-    /// The delete horizon, or 0 if there is none. The `record-header` variant stores the stamping round's start time
-    /// instead.
+    /// The delete horizon, or 0 if there is none. In the `record-header` variant, it is the start time of the cleaning
+    /// round that set it.
     pub horizon: u8,
     /// Four bits per record: one for its presence, one for a tombstone, and two for its key.
     records: u8,
     /// Ghost state: the earliest time at which `delete-retention-honoured` (S7) allows removing the batch's tombstones
     /// or marker. It is 0 until the retention starts.
     pub due: u8,
-    /// Ghost state: the deadline for removing the batch's tombstones (L2) or marker (L4), plus 1.
+    /// Ghost state for `tombstone-removed` and `marker-removed`: the time by which the cleaner must remove the batch's
+    /// tombstones or marker, plus 1.
     ///
-    /// It is 0 until a round covers the batch, and 1 until a second round sets the deadline.
+    /// It is 0 until a cleaning round could remove them, and 1 until a second round sets the deadline.
     pub late: u8,
 }
 
@@ -118,8 +120,8 @@ impl Batch {
         self.head & 3 == Kind::Transactional as u8
     }
 
-    /// The marker that ended this batch's transaction before a truncation removed it. This is the coordinator's knowledge,
-    /// and no part of the batch's bytes.
+    /// Returns the type of the marker that ended this batch's transaction, if a truncation removed that marker. It
+    /// models the transaction coordinator's state, and is not part of a real batch.
     pub(super) fn lost_marker(&self) -> Option<Kind> {
         match self.head & (LOST_COMMIT | LOST_ABORT) {
             0 => None,

@@ -45,9 +45,10 @@ pub struct World {
     pub retention: u8,
     /// True once the leadership has moved. It moves at most once.
     pub elected: bool,
-    /// The number of dirty batches in the second log, which competes for the cleaner thread.
+    /// The number of dirty batches in another partition's log, which competes with this one for the cleaner thread.
     pub other: u8,
-    /// The number of writes to the second log. It stays 0 if the bounds do not limit them.
+    /// The number of writes to the other partition's log (see `other`). It stays 0 if the configuration does not limit
+    /// them.
     pub other_writes: u8,
 }
 
@@ -65,8 +66,8 @@ pub struct Broker {
     pub role: Role,
     /// On a leader, the follower's last fetch offset. It is [`NONE`] if the configuration has no follower.
     pub replicated: u8,
-    /// The checkpoint file of the rejected `checkpoint-pair` and `checkpoint-list` designs: the first dirty offset
-    /// after past rounds, and the time at which each ended.
+    /// The checkpoint file of two designs that KIP-534 rejected (`checkpoint-pair`, `checkpoint-list`). Each pair holds
+    /// the first dirty offset after a past cleaning round, and that round's end time.
     pub pairs: SmallVec<[(u8, u8); 2]>,
     /// The topic settings, client state and event counters.
     pub world: World,
@@ -91,7 +92,8 @@ pub struct Effect {
     pub sends: Option<Msg>,
     /// The coverage labels that the step reached.
     pub trail: Trail,
-    /// The round that this step started, mapped or ran completely. Traces and descriptions show its offsets and map.
+    /// The cleaning round that this step started, built the offset map for, or ran completely. Traces and step
+    /// descriptions show its offsets and offset map.
     pub round: Option<Round>,
 }
 
@@ -276,7 +278,8 @@ impl Broker {
     fn write_stamped(&mut self, setting: &Setting, key: u8, trail: &mut Trail) {
         let mut batch = Batch::data(self.log.end, Kind::Plain, 0, 0, &[Record { key, tombstone: true }]);
         match setting.rules.client_horizon {
-            // The `record-header` design ignores the batch's horizon flag, and clears it when it adds its own header.
+            // In the `record-header` variant, the cleaner ignores a client's delete horizon flag, and clears it when it
+            // adds its own record header.
             ClientHorizon::Kept if setting.rules.tombstones == HorizonRule::RecordHeader => batch.horizon = CLIENT_BIT,
             ClientHorizon::Kept => {
                 trail.mark(Label::HorizonFromClient);
@@ -294,7 +297,7 @@ impl Broker {
         }
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if let Some(data) = self.log.reopened(producer).filter(|_| first != NONE) {
-            // The coordinator sends the lost marker again.
+            // A truncation removed this transaction's marker, and the transaction coordinator now sends it again.
             data.epoch + bump
         } else {
             let epoch = &mut self.world.epochs[usize::from(producer - 1)];
@@ -330,13 +333,13 @@ impl Broker {
         self.load(setting, self.log.end, replays, trail);
     }
 
-    /// The broker starts after a crash, and finds the log up to `lost`.
+    /// Restarts the broker after a crash that lost the log from offset `lost` on.
     fn load(&mut self, setting: &Setting, lost: u8, replays: bool, trail: &mut Trail) {
         self.round = None;
         let log = &mut self.log;
         let end = log.end;
         log.recover_end(lost, self.clock);
-        // Loading deletes the snapshots at or below the log start.
+        // When Kafka loads a log, it deletes the producer snapshots at or below the log start offset.
         if replays || log.active() <= log.start {
             log.rebuild_from_batches(&setting.rules, trail);
         } else {
@@ -348,20 +351,22 @@ impl Broker {
         log.expire_producers(setting.bounds.expiry, self.clock);
         self.drop_unused_times(setting);
         if self.log.end < end {
-            // A start cannot tell that records were lost, unless the checkpoint is beyond them.
+            // A restarting broker can tell that records were lost only if the cleaner's checkpoint is beyond the log
+            // end offset.
             let clamps = setting.rules.clamp == ClampRule::Always && self.log.checkpoint > self.log.end;
             self.after_cut(clamps, trail);
         }
     }
 
-    /// `LogManager#truncateTo`.
+    /// Truncates the log to offset `to` (`LogManager#truncateTo`).
     fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
         let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
         self.round = None;
         self.log.truncate(&setting.rules, to, self.clock);
-        // The new time would only multiply the states where nothing reads it.
+        // Update the active segment's modification time only if a rule reads it. Otherwise it would only add states to
+        // the search.
         if let Some(active) =
             self.log.segments.last_mut().filter(|_| shrinks && (by_file || setting.bounds.min_lag > 0))
         {
@@ -371,7 +376,8 @@ impl Broker {
         self.after_cut(clamps, trail);
     }
 
-    /// The end of the log was cut off. `clamps` lowers the checkpoint to the active segment.
+    /// Updates the cleaner's state after the log lost its end. If `clamps` is true, the cleaner's checkpoint is lowered
+    /// to the active segment's base offset.
     fn after_cut(&mut self, clamps: bool, trail: &mut Trail) {
         self.truth.forget_from(self.log.end);
         let active = self.log.active();
@@ -384,13 +390,14 @@ impl Broker {
             }
             _ => trail.mark(Label::TruncatedUnclamped),
         }
-        // The designs with their own checkpoint file must also discard its entries above the truncation.
+        // The variants that checkpoint past cleaning rounds in `pairs` must also discard the entries above the
+        // truncation.
         if clamps {
             self.pairs.retain(|(first_dirty, _)| *first_dirty <= active);
         }
     }
 
-    /// Without an expiry, nothing reads when a producer last wrote.
+    /// Clears each producer's last write time if producers never expire, because nothing reads it then.
     fn drop_unused_times(&mut self, setting: &Setting) {
         if setting.bounds.expiry.is_none() {
             self.log.producers.iter_mut().for_each(|producer| producer.seen = 0);
@@ -438,7 +445,8 @@ impl Broker {
             if batch.horizon != 0 {
                 trail.mark(Label::FetchedStamped);
             }
-            // The ghost deadlines restart on this replica's clock, unless the batch carries a horizon that fixes them.
+            // The liveness properties keep removal deadlines in each batch (ghost state). They restart on this
+            // follower's clock, unless the batch already has a delete horizon.
             let mut batch = batch;
             if batch.horizon == 0 {
                 batch.due = 0;

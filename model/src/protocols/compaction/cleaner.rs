@@ -37,7 +37,8 @@ impl Broker {
         }
     }
 
-    /// Returns the round's next group in cleaned form, and the round's state afterwards. Does not change the log.
+    /// Returns the cleaned copy of the next group of segments, and the cleaning round's state afterwards. Does not
+    /// change the log.
     pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = Pass {

@@ -41,7 +41,8 @@ fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
         return;
     }
     let first = u8::from(!bounds.plain);
-    // A producer waits until the coordinator has written its lost marker again.
+    // If a truncation removed a producer's transaction marker, the producer waits until the transaction coordinator has
+    // written it again.
     let lost_marker =
         |producer| (broker.world.cuts > 0).then(|| log.reopened(producer)).flatten().and_then(Batch::lost_marker);
     for producer in (first..=bounds.producers).filter(|producer| lost_marker(*producer).is_none()) {
@@ -107,7 +108,7 @@ fn rounds(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     }
 }
 
-/// Calls `each` for the enabled events of the second log, which shares the single cleaner thread.
+/// Calls `each` for the enabled events of another partition's log, which competes for the single cleaner thread.
 fn other_log(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if log_selection::other_is_written(setting, broker) {
         each(Timer::WriteOther);
@@ -123,7 +124,7 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if bounds.crashes {
         let within = broker.round.as_ref().is_some_and(Round::has_group);
         let moments = std::iter::once(Moment::Between).chain(Moment::WITHIN).filter(|moment| {
-            // A crash inside a swap needs a group that is still to be swapped.
+            // The broker can crash during a segment swap only if the cleaning round still has segments to swap.
             *moment == Moment::Between || within
         });
         for moment in moments {
@@ -151,12 +152,13 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if broker.round.is_none() && world.forgets < bounds.forgets && log.checkpoint != NONE {
         each(Timer::Forget);
     }
-    // One check removes all expired producers.
+    // Kafka's periodic check removes all expired producers at once, so one event is enough.
     if let Some(producer) = (1..=bounds.producers).find(|id| log.producer(*id).is_expired(bounds.expiry, broker.clock))
     {
         each(Timer::Expire { producer });
     }
-    // The model does not pass the log start to the follower, so the leader deletes only finished records that both have.
+    // The model does not send the log start offset to the follower. The leader therefore deletes only records that are
+    // stable and replicated.
     let deletable = if bounds.replicas > 1 { log.stable().min(broker.replicated) } else { log.high };
     if bounds.deletes && broker.round.is_none() && log.segments.len() > 1 && log.segments[1].base <= deletable {
         each(Timer::DeleteOldest);

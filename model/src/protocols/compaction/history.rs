@@ -13,12 +13,13 @@ use super::log::Log;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Truth {
-    /// For each key, the removed tombstone that was its latest committed record. S2 and S3 use it to check deletions.
+    /// For each key, the removed tombstone that was its latest committed record. `deleted-key-stays-deleted` and
+    /// `consumer-sees-deletion` read it.
     pub dead: [u8; MAX_KEYS],
     /// For each producer, the last marker that was removed or emptied. `marker-outlives-data` (S8) uses it.
     pub ended: [u8; MAX_PRODUCERS],
-    /// The base offsets of aborted data batches, as a bit mask. S1, S2, S8 to S10 and S13 use it to identify committed
-    /// data.
+    /// The base offsets of aborted data batches, as a bit mask. The properties use it to tell committed data from
+    /// aborted data.
     pub aborted: u16,
     /// For each deleted key, the time from a round's start to the swap that removed the key's last older record.
     ///
@@ -84,7 +85,8 @@ impl Truth {
         }
     }
 
-    /// Records the tombstones that `before` has and `after` lacks. Returns true if a key lost its latest value (S1).
+    /// Records the tombstones that `before` has and `after` lacks. Returns true if a key lost its latest value, which
+    /// violates `latest-value-kept`.
     pub fn note_losses(&mut self, keys: u8, before: &Log, after: &Log) -> bool {
         let mut lost = false;
         for key in 0..keys {

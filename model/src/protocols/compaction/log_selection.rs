@@ -15,7 +15,7 @@ use super::round;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Share {
-    /// The size of the segments that a round would map.
+    /// The size of the segments from which a cleaning round would build its offset map.
     pub dirty: u16,
     /// `dirty` plus the size of the segments that start below the first dirty offset. A segment can count in both.
     pub total: u16,
@@ -42,7 +42,7 @@ impl Share {
         Self { dirty, total: clean + dirty }
     }
 
-    /// Returns the dirty ratio of the second log when it has `dirty` dirty batches.
+    /// Returns the dirty ratio of the competing partition's log, which has one clean batch and `dirty` dirty batches.
     #[must_use]
     pub fn of_other(dirty: u8) -> Self {
         Self { dirty: dirty.into(), total: u16::from(dirty) + 1 }
@@ -86,7 +86,7 @@ pub fn worth(setting: &Setting, log: &Log, (from, bound): (u8, u8), clock: u8) -
 pub struct Turn {
     /// True if the cleaner may take the modelled log.
     pub this: bool,
-    /// True if the cleaner may take the second log.
+    /// True if the cleaner may take the other partition's log, which competes for the cleaner thread.
     pub other: bool,
 }
 
@@ -110,16 +110,18 @@ pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
     }
 }
 
-/// Returns true if the bounds allow another write to the second log.
+/// Returns true if the configuration allows another write to the partition that competes for the cleaner thread.
 #[must_use]
 pub fn other_is_written(setting: &Setting, broker: &Broker) -> bool {
     broker.world.other < setting.bounds.other
         && setting.bounds.other_writes.is_none_or(|most| broker.world.other_writes < most)
 }
 
-/// Returns true if the log can stay uncleaned forever: no write or tick is left, and the cleaner cannot take it now.
+/// Returns true if the log can stay uncleaned forever: no write or clock tick is left, and the cleaner cannot take it
+/// now.
 ///
-/// With unlimited writes, the second log can be this dirty again at every choice. With limited writes, it must be idle.
+/// If the competing partition's log gets unlimited writes, it can be this dirty again whenever the cleaner chooses.
+/// With limited writes, it must be idle.
 #[must_use]
 pub fn is_left_alone(setting: &Setting, broker: &Broker) -> bool {
     let bounds = &setting.bounds;

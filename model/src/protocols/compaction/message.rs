@@ -147,8 +147,9 @@ pub enum Timer {
         /// The new log start offset.
         to: u8,
     },
-    /// A client appends a batch to the second log, which then rolls its segment.
+    /// A client appends a batch to another partition's log, which competes for the cleaner thread. That log then rolls
+    /// its segment.
     WriteOther,
-    /// The cleaner cleans the whole second log.
+    /// The cleaner cleans the whole log of the other partition, instead of the modelled one.
     CleanOther,
 }

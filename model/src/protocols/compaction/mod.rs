@@ -54,14 +54,17 @@
 //!
 //! # Two results that are easy to misread
 //!
-//! **N2 without a full map** (the bounds `*-protocol-1` and `*-protocol-2`). An abort or a crash between a swap and the
-//! checkpoint is harmless if each group is one segment. If segments are merged, the first dirty offset ends up inside a segment.
-//! Under transaction protocol 1, the producer's emptied data batch then keeps its abort entry for one more round, which causes N2.
-//! Under protocol 2 the marker is kept instead, and the entry is gone. The fix for N2 covers this case too.
+//! **The stale abort entry bug without a full offset map** (docs/findings/stale-abort-entry.md; the bounds
+//! `*-protocol-1` and `*-protocol-2`). An aborted round or a crash between a swap and the checkpoint is harmless if
+//! each group is one segment. If segments are merged, the first dirty offset ends up inside a segment. Under
+//! transaction protocol 1, the producer's emptied data batch then keeps its abort entry for one more round, which
+//! triggers the bug. Under protocol 2 the marker is kept instead, and the entry is gone. The bug's fix covers this case
+//! too.
 //!
-//! **The cost of the fixes.** Stamping only clean batches (N3) takes one more round, and starts again if the checkpoint is lost.
-//! Waiting for all replicas (6.2) waits forever for one that is gone. L6 holds only for the draft in which a passed horizon makes
-//! a log dirty, and the fixed variant does not include that draft.
+//! **The cost of the fixes.** Setting the delete horizon only on clean batches (docs/findings/length-of-the-round.md)
+//! takes one more round, and starts again if the checkpoint is lost. Waiting for all replicas (`docs/compaction.md`
+//! 6.2) waits forever for one that is gone. `idle-log-drops-tombstones` holds only in the variant
+//! `horizon-makes-dirty`, where a passed horizon triggers a round. The fixed variant does not include that rule.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,

@@ -15,7 +15,8 @@ use super::log::Log;
 use super::recopy::{Output, Pass};
 use super::round::Round;
 
-/// The properties about steps, by their place in `properties::CLAIMS`.
+/// The bits of `Broker::wrong`, one per property that is checked during a step. A bit's index is the property's
+/// position in `properties::CLAIMS`.
 pub mod bit {
     /// `latest-value-kept`: a key's latest committed value was removed.
     pub const S1: u32 = 1;
@@ -27,7 +28,7 @@ pub mod bit {
     pub const S4: u32 = 1 << 4;
     /// `horizon-never-changes`: a batch with records got a different delete horizon.
     pub const S5: u32 = 1 << 5;
-    /// `no-early-horizon`: a tombstone got its delete horizon before it was mapped.
+    /// `no-early-horizon`: a tombstone got its delete horizon before it was in the offset map.
     pub const S6: u32 = 1 << 6;
     /// `delete-retention-honoured`: a tombstone or a marker was removed too early.
     pub const S7: u32 = 1 << 7;
@@ -50,7 +51,7 @@ pub mod bit {
 }
 
 impl Broker {
-    /// S12: a round must not reach unstable records.
+    /// Checks `cleaner-below-lso`: a cleaning round's range must not pass the last stable offset.
     pub(super) fn note_round_start(&mut self) {
         if let Some(round) = &self.round
             && (round.bound > self.log.stable() || round.bound > self.log.high)
@@ -60,12 +61,12 @@ impl Broker {
         }
     }
 
-    /// L5: the cleaner gave up on the log.
+    /// Records that the cleaner failed on this log, which violates `cleaner-advances`.
     pub(super) fn note_cleaner_failure(&mut self) {
         self.wrong |= bit::L5;
     }
 
-    /// A rewritten group replaced its sources.
+    /// Checks the properties and updates the history after a cleaned segment has replaced its source segments.
     pub(super) fn note_swap(&mut self, setting: &Setting, before: &Log, output: &Output, round: &Round) {
         self.wrong |= output.wrong;
         for (known, ended) in self.truth.ended.iter_mut().zip(&output.ended) {
@@ -88,7 +89,8 @@ impl Broker {
         }
     }
 
-    /// S1 and S2: records of `before` may be gone from the log.
+    /// Records the tombstones that have left the log since `before`, and checks that no key lost its latest value
+    /// (`latest-value-kept`).
     pub(super) fn note_removals(&mut self, setting: &Setting, before: &Log) {
         if self.truth.note_losses(setting.bounds.keys, before, &self.log) {
             self.wrong |= bit::S1;
@@ -98,12 +100,13 @@ impl Broker {
     pub(super) fn note_round_end(&mut self, setting: &Setting, round: &Round) {
         self.wrong |= finished(&self.log, round);
         if round.from >= round.bound && setting.rules.worth != Worth::PassedHorizon {
-            // The round had nothing to map, so the log will be chosen again and again.
+            // The round had no dirty range, so the cleaner will choose this log again and again without progress.
             self.wrong |= bit::L5;
         }
     }
 
-    /// S15: the old segments that survive a crash must be a suffix of their group.
+    /// Checks `swap-survives-crash`: the old segments that survive a crash must be a suffix of the segments being
+    /// replaced.
     pub(super) fn note_recovery(&mut self, in_order: bool) {
         if !in_order {
             self.wrong |= bit::S15;
@@ -112,7 +115,8 @@ impl Broker {
 }
 
 impl Pass<'_> {
-    /// S6: a tombstone that deletes its key must not get a horizon before it is mapped.
+    /// Checks `no-early-horizon`: a tombstone that deletes its key must not get a delete horizon before it is in the
+    /// offset map.
     pub(super) fn note_stamp(&self, left: &Batch, output: &mut Output, trail: &mut Trail) {
         let above = left.keyed().any(|(offset, record)| {
             record.tombstone
@@ -125,8 +129,8 @@ impl Pass<'_> {
         }
     }
 
-    /// S7: a tombstone or a marker was removed. Its retention counts from the round that stamped it or, in designs without
-    /// stamps, from the first round that retained it.
+    /// Checks `delete-retention-honoured` when the cleaner removes a tombstone or a marker. The retention counts from
+    /// the round that set its delete horizon or, in variants without one, from the first round that retained it.
     pub(super) fn note_removal(&self, batch: &Batch, output: &mut Output) {
         if batch.due == 0 || self.round.now < batch.due {
             output.wrong |= bit::S7;
@@ -137,7 +141,8 @@ impl Pass<'_> {
         }
     }
 
-    /// L2 and L4: a tombstone or a marker stays. Updates its ghost deadlines. `covered` means that the round could remove it.
+    /// Checks `tombstone-removed` and `marker-removed` when the cleaner keeps a tombstone or a marker, and updates its
+    /// removal deadlines (ghost state). `covered` means that this round could remove it.
     pub(super) fn note_retained(&self, rule: HorizonRule, left: &mut Batch, covered: bool, output: &mut Output) {
         let Self { setting, round, retention, .. } = *self;
         let stamps = matches!(rule, HorizonRule::BatchHeader | HorizonRule::RecordHeader);
@@ -155,7 +160,8 @@ impl Pass<'_> {
         }
     }
 
-    /// L3 and S5: `left` is the copy of `batch`.
+    /// Checks that `left`, the cleaned copy of `batch`, has no aborted records (`aborted-records-removed`) and the same
+    /// delete horizon (`horizon-never-changes`).
     pub(super) fn note_copy(&self, batch: &Batch, left: &Batch, output: &mut Output) {
         if left.is_empty() {
             return;
@@ -235,7 +241,8 @@ pub fn finished(log: &Log, round: &Round) -> u32 {
     wrong
 }
 
-/// No mutant alters a record or swaps groups out of order, so these tests show that S4 and S14 can fail.
+/// No planted bug alters a record or swaps segments out of order, so these tests show that `records-unaltered` and
+/// `superseded-before-horizon` can fail.
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -130,7 +130,8 @@ impl Pass<'_> {
     /// The aborted transactions that overlap a segment.
     fn aborted_in(&self, base: u8, end: u8) -> Waiting {
         let mutant = self.setting.mutant;
-        // The whole segment is rewritten, so its unmapped part needs its aborted transactions too.
+        // The whole segment is rewritten, so the cleaner also needs the aborted transactions beyond the range of the
+        // offset map.
         // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
         let upper = if mutant == Mutant::IndexOfMapped { end.min(self.round.cleaned_to) } else { end };
         let index = self.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
@@ -239,7 +240,7 @@ impl Pass<'_> {
             return false;
         }
         if !tombstone {
-            // This is the key's latest value in the mapped range.
+            // The offset map has no newer record for this key, so the value stays.
             trail.mark(Label::B4);
             return true;
         }
@@ -276,21 +277,21 @@ impl Pass<'_> {
         let Self { setting, round, .. } = *self;
         let rules = &setting.rules;
         let all = left.image()[4] == batch.image()[4];
-        // A batch is stamped only once. Otherwise frequent rounds would postpone its horizon forever.
-        // Mutant: `HorizonRenewed` stamps it in every round.
+        // A batch gets its delete horizon only once. Otherwise frequent cleaning rounds would postpone it forever.
+        // Mutant: `HorizonRenewed` sets a new horizon in every round.
         let renewed = setting.mutant == Mutant::HorizonRenewed;
         if left.has_tombstone() && (batch.horizon == 0 || batch.horizon == CLIENT_BIT || renewed) {
             let stamps = match (rules.tombstones, rules.stamp) {
-                // Kafka stamps every retained tombstone. If it is not mapped yet, its retention starts while consumers
-                // can still read the old value (finding N1).
+                // Kafka gives every retained tombstone a delete horizon. If the tombstone is not in the offset map yet,
+                // its retention starts while consumers can still read the old value (docs/findings/early-stamp.md).
                 (HorizonRule::BatchHeader, StampRule::Retained) => true,
-                // A mapped tombstone is stamped by the same round that removes the old value.
+                // Only a tombstone in the offset map gets a delete horizon, so the same round removes the old value.
                 (HorizonRule::BatchHeader, StampRule::Mapped) => batch.last() < round.cleaned_to,
-                // The old value was gone before this round started, so a slow round cannot shorten the retention
-                // (finding N3).
+                // Only a tombstone below the first dirty offset gets a delete horizon. The old value is already gone,
+                // so a slow round cannot shorten the retention (docs/findings/length-of-the-round.md).
                 (HorizonRule::BatchHeader, StampRule::Clean) => batch.last() < round.from,
-                // This rejected design stamps tombstones up to the first dirty offset, and adds the retention when it
-                // checks them.
+                // This design, which KIP-534 rejected, stores the round's time in tombstones up to the first dirty
+                // offset. It adds the retention when it checks them.
                 (HorizonRule::RecordHeader, _) => batch.last() <= round.from,
                 // The other designs store no time in the batch.
                 _ => false,
@@ -339,7 +340,8 @@ impl Pass<'_> {
         let by_key = match setting.mutant {
             // Mutant: markers are looked up in the offset map, and key 0 has the bytes of a COMMIT's key (KAFKA-14055).
             Mutant::MarkersByKey if commit => round.map[0],
-            // Mutant: markers are mapped by type, so a later marker supersedes an earlier one.
+            // Mutant: markers enter the offset map with their type as the key, so a later marker supersedes an earlier
+            // one.
             Mutant::MarkersMapped => round.map[slot],
             _ => NONE,
         };
@@ -432,8 +434,8 @@ impl Pass<'_> {
                 }
             }
         };
-        // A follower that never fetches the record would keep the deleted key or the open transaction. The fix waits
-        // for it.
+        // A follower that never fetches the tombstone or marker would keep the deleted key or the open transaction.
+        // `RemovalRule::Replicated` therefore delays the removal until the follower has it.
         let waits = setting.rules.removal == RemovalRule::Replicated && self.replicated <= offset;
         if age == Age::Over && waits { Age::Before } else { age }
     }

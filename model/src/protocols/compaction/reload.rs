@@ -1,4 +1,4 @@
-//! What a log keeps and rebuilds when it is truncated or loaded after a crash (2.8, 3.4).
+//! What a log keeps and rebuilds when it is truncated or loaded after a crash (`docs/compaction.md` 2.8 and 3.4).
 //!
 //! `UnifiedLog#truncateTo`, `#rebuildProducerState` and `LogLoader` in Kafka. The model stores no producer snapshots. A crash
 //! that keeps them finds the one at the active segment's base, whose content follows from the live state. An older snapshot
@@ -32,7 +32,8 @@ impl Log {
         self.high = self.high.min(to);
     }
 
-    /// The coordinator's decision is durable, so a transaction that loses its marker cannot end differently.
+    /// Saves the outcome of each transaction whose marker a truncation to `to` removes. The transaction coordinator's
+    /// decision is durable, so it will write the same marker again.
     fn remember_decisions(&mut self, to: u8) {
         for at in 0..self.batches.len() {
             let data = self.batches[at];
@@ -88,7 +89,8 @@ impl Log {
         }
     }
 
-    /// A replay skips what is below the log start, but recovery reads the whole active segment.
+    /// Returns the batches from which producer state is rebuilt: those from the log start offset on, and the whole
+    /// active segment, which recovery reads.
     pub(super) fn replayed_batches(&self) -> impl Iterator<Item = &Batch> {
         let from = self.start.min(self.active());
         self.batches.iter().filter(move |batch| batch.last() >= from)
@@ -121,7 +123,8 @@ impl Log {
     /// Removes every producer that has been idle for `expiry` ticks (`ProducerStateManager#removeExpiredProducers`).
     pub(super) fn expire_producers(&mut self, expiry: Option<u8>, clock: u8) {
         for producer in self.producers.iter_mut().filter(|producer| producer.is_expired(expiry, clock)) {
-            // The transaction still holds the last stable offset back.
+            // Keep `undecided`: the expired producer's transaction still holds back the last stable offset until its
+            // marker is replicated.
             *producer = Producer { undecided: producer.undecided, ..Producer::default() };
         }
     }

@@ -24,12 +24,12 @@ pub const MAP_SLOTS: usize = MAX_KEYS + 2;
 pub struct Round {
     /// The time at which the round started. The round uses it to set and to check all delete horizons.
     pub now: u8,
-    /// The first dirty offset, at which mapping starts.
+    /// The first dirty offset, from which the cleaner builds the offset map.
     pub from: u8,
     /// The upper bound: the segment boundary at which the round must stop.
     pub bound: u8,
-    /// The offset after the last mapped one, or [`NONE`] until the map is built. It becomes the next first dirty
-    /// offset.
+    /// The end (exclusive) of the range that the offset map covers, or [`NONE`] until the map is built. It becomes the
+    /// next first dirty offset.
     pub cleaned_to: u8,
     /// The offset map: each key's latest offset in the mapped range, or [`NONE`].
     pub map: [u8; MAP_SLOTS],
@@ -174,7 +174,8 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
     }
     let first = log.segment_of(round.from);
     let segment = log.segments[first].base;
-    // The offset index leads to the last batch that ends at or below F, which is an earlier batch if F is in a gap.
+    // Kafka's offset index lookup finds the last batch that ends at or below the first dirty offset. That is an earlier
+    // batch if the offset is in a gap.
     let floor = log.batches_of(first).map(Batch::last).take_while(|last| *last <= round.from).last();
     let reads_from = floor.filter(|_| setting.bounds.indexed).unwrap_or(segment);
     if setting.bounds.indexed && round.from > segment && round.from < round.bound {
@@ -189,13 +190,14 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
     let mut queue = waiting(index.filter(|entry| entry.last >= least && entry.first < round.bound));
     if queue.iter().any(|entry| entry.last < reads_from) {
         // The cleaner starts reading after this transaction's ABORT marker, so the transaction never appears to end.
-        // The producer's later data then counts as aborted and is not mapped (finding N2).
+        // The producer's later data then counts as aborted and is left out of the offset map
+        // (docs/findings/stale-abort-entry.md).
         trail.mark(Label::MapStaleEntry);
     }
     let mut tracker = Tracker::default();
     let mut unused = SmallVec::new();
     let mut mapped = 0;
-    // `cleaned_to` always holds the offset after the last mapped one.
+    // `cleaned_to` always holds the end (exclusive) of the range that the offset map covers so far.
     round.cleaned_to = round.from;
     for at in first..log.segments.len() {
         if log.segments[at].base >= round.bound {
@@ -240,7 +242,7 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         let end = log.segment_end(at).min(round.bound);
         if end > round.cleaned_to {
             if mutant == Mutant::GapNotSkipped {
-                // Mutant: the mapped range stops before a gap at the segment's end, so the checkpoint stalls
+                // Mutant: the offset map's range stops before a gap at the segment's end, so the checkpoint stalls
                 // (KAFKA-8764).
                 continue;
             }

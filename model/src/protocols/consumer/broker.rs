@@ -137,7 +137,8 @@ impl Broker {
                 return Fetched::Error(Refusal::LogTruncation);
             }
         }
-        // A leader names only a replica that has the offset, so it reports an offset beyond its own log itself.
+        // A leader redirects a consumer only to a replica that has the fetch offset, so it rejects an offset beyond its
+        // own log first.
         if fetch.offset > self.log.end() {
             trail.mark(Label::OutOfRange);
             return Fetched::Error(Refusal::OffsetOutOfRange);

@@ -20,7 +20,7 @@ pub(super) enum Budget {
 
 impl Client {
     pub(super) fn spend(&mut self, budget: Budget) {
-        // A seek after a look-up is counted but not limited.
+        // The counter can pass its limit, because a seek to the result of `findOffsets` is always allowed.
         self.spent[budget as usize] = self.spent[budget as usize].saturating_add(1);
     }
 

@@ -96,8 +96,8 @@ pub struct Fetch {
     pub offset: Offset,
     /// The current leader epoch according to the client.
     pub leader_epoch: Epoch,
-    /// The epoch of the record before `offset`. Only the drafts of KIP-320 in which the leader detects truncation send
-    /// it.
+    /// The leader epoch of the record before `offset`. It is sent only under the early KIP-320 proposals in which the
+    /// leader detects truncation.
     pub last_epoch: Epoch,
     /// The topic id: 0 for the original topic, 1 for the recreated one, or [`NOBODY`] if the request has no topic id.
     pub topic: u8,

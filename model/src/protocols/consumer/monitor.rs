@@ -33,7 +33,7 @@ pub mod fault {
     pub const STUCK: u16 = 1 << 8;
 }
 
-/// The bits of `Client::faults` that record an event outside a property's condition.
+/// The bits of `Client::faults` that record an event after which some properties no longer apply.
 pub(super) mod left {
     /// The consumer went to the log end by `auto.offset.reset=latest` or `seekToEnd`.
     pub(crate) const LOG_END: u16 = 1 << 14;
@@ -42,7 +42,7 @@ pub(super) mod left {
 }
 
 impl Client {
-    /// The behaviour starts with this position committed or stored.
+    /// Updates the ghost state for a run that starts with this position already committed, or stored outside Kafka.
     pub(super) fn note_initial_position(&mut self, setting: &Setting, offset: Offset, epoch: Epoch) {
         let start = setting.bounds.start;
         let readable = if start.alone { start.ends[0] } else { start.high };
@@ -54,7 +54,7 @@ impl Client {
 
     pub(super) fn note_seek(&mut self, setting: &Setting, target: Target) {
         let has_read = |offset: Offset, epoch: Epoch| {
-            // Each topic has four epochs if there are two.
+            // If the topic can be recreated, the model has room for only four leader epochs per topic.
             let exists = !setting.bounds.old_format && (setting.bounds.recreations == 0 || epoch < 4);
             exists && self.seen.has(offset - 1, Record::new(epoch, Kind::Plain, self.known.topic))
         };
@@ -66,7 +66,8 @@ impl Client {
         };
     }
 
-    /// A rule that guesses the log end (7j) is still blamed for what it skips. The application's own policy is not.
+    /// Records an offset reset. Records skipped by the application's own reset policy are no violation, but those
+    /// skipped because the client guesses the log end are (`docs/consumers.md` 7j).
     pub(super) fn note_reset(&mut self, setting: &Setting, strategy: Spec) {
         if strategy == Spec::Latest && setting.bounds.reset == Some(Spec::Latest) {
             self.faults |= left::LOG_END;
@@ -117,7 +118,7 @@ impl Client {
         self.seen.note(offset, record);
     }
 
-    /// Checks a position that passed validation against the leader's `log` (P5-java).
+    /// Checks a position that passed validation against the leader's `log` (`validated-position-exists`).
     pub(super) fn note_validated(&mut self, log: Option<Log>) {
         let Some(log) = log else { return };
         let known = log.iter().filter(|(_, record)| record.epoch() <= self.position.epoch).count();
@@ -132,8 +133,8 @@ impl Client {
         if let Some(log) = log {
             let before = self.position.offset - 1;
             let own = Record::new(self.position.epoch, Kind::Plain, self.topic);
-            // After a seek to an old position, its last record may be missing from the view. Losing that record counts
-            // too.
+            // After a seek to an old position, the record before it may be missing from `view`, the log as the
+            // application believes it to be. Losing that record counts too.
             let gone = self.seen.has(before, own) && log.get(before).is_none_or(|record| record.epoch() != own.epoch());
             let lost = (0..8).any(|at| self.differs(log, at)) || gone;
             if !lost && !self.warned {
@@ -157,33 +158,35 @@ impl Client {
         }
     }
 
-    /// Checks that an exception from `poll` is not a leader epoch error (P5-errors).
+    /// Checks that an exception from `poll` is not a leader epoch error (`epoch-errors-hidden`).
     pub(super) fn note_exception(&mut self, thrown: Thrown) {
         if matches!(thrown, Thrown::EpochError(_)) {
             self.faults |= fault::ERROR;
         }
     }
 
-    /// Checks that the client moves its position without an exception only if it has a reset policy (P5-exception).
+    /// Checks that the client moves its position without an exception only if it has a reset policy
+    /// (`truncation-throws`).
     pub(super) fn note_silent_move(&mut self, setting: &Setting) {
         if setting.bounds.reset.is_none() {
             self.faults |= fault::UNTOLD;
         }
     }
 
-    /// Checks that the `offset` in a `LogTruncationException` is the real position (P5-exception).
+    /// Checks that the `offset` in a `LogTruncationException` is the real position (`truncation-throws`).
     pub(super) fn note_reported_position(&mut self, offset: Offset) {
         if offset != self.position.offset {
             self.faults |= fault::UNTOLD;
         }
     }
 
-    /// Records a validation that cannot complete, because the broker lacks the request's version (P7d).
+    /// Records a validation that cannot complete, because the broker lacks the request's version (`validation-ends`).
     pub(super) fn note_unanswerable_validation(&mut self) {
         self.faults |= fault::STUCK;
     }
 
-    /// Records the epoch of received metadata, even if the client then rejects it (for P5-zombie).
+    /// Records the leader epoch of received metadata for `no-zombie-read`, even if the client then rejects the
+    /// metadata.
     pub(super) fn note_metadata(&mut self, heard: Heard) {
         self.heard = self.heard.max((heard.topic, heard.epoch));
     }

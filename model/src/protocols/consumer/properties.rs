@@ -25,12 +25,14 @@ const UNCLEAN: Condition<Consumer> =
     Condition::new("after an unclean election or a recreated topic", &["P5-CL"], |_, state| {
         state.actors.cluster.unclean
     });
-/// Such a consumer has chosen to skip records, and the end can be truncated before it has read anything.
+/// Suspends some properties once the consumer has jumped to the log end. It has chosen to skip records, and that end
+/// can be truncated before it reads anything.
 const LOG_END: Condition<Consumer> =
     Condition::new("after a reset or a seek to the log end", &["P5-range", "P5-ALO"], |_, state| {
         !without(state, left::LOG_END)
     });
-/// The client cannot know what lies before such a position, or whether it ever existed.
+/// Suspends some properties once the application supplies a position that it did not reach by reading. The client
+/// cannot know what precedes that position, or if it ever existed.
 const UNREAD: Condition<Consumer> = Condition::new(
     "after the application supplies a position that it has not reached by reading",
     &["P5-told", "P5-calm", "P5-range", "P5-ALO"],
@@ -197,7 +199,8 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         assumption: "",
         holds: |world, state| without(state, fault::RANGE) || has_jumped(world, state),
         applies: |world, state| {
-            // The monitor accepts the error once the application has read a record or been told of a loss.
+            // An out-of-range error is no false alarm once the application has read a record or a truncation was
+            // reported, so only earlier states test this property.
             let client = &state.actors.client;
             let is_blameless = client.position.offset > 0 && client.view.word() == 0 && !client.warned;
             (is_blameless || !without(state, fault::RANGE)) && !has_jumped(world, state)

@@ -107,7 +107,8 @@ impl Consumer {
         {
             each(Timer::Heartbeat);
         }
-        // Under the listener rule, the rebalance listener finishes open commits and transactions before it revokes.
+        // In some client variants, the rebalance listener finishes open commits and transactions before it revokes
+        // partitions.
         // Mutant: `RetryAnywhere` revokes without waiting, and later retries the commit for partitions that it has
         // lost.
         let anywhere = setting.mutant == Mutant::RetryAnywhere;

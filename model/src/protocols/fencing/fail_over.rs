@@ -48,12 +48,14 @@ impl Held {
     /// replicated state, as a marker without offsets or an abort does.
     pub(super) fn note_write(&mut self, coordinator: &Coordinator) {
         if !self.lags(coordinator) {
-            // The field is 0 in every persisted state and is never loaded, so this only makes the states differ.
+            // Make `lags` return true by changing `fail_overs` in the replicated copy. That field is otherwise 0 there
+            // and is never loaded, so nothing else is affected.
             self.replicated.fail_overs = 1;
         }
     }
 
-    /// The interval ends by the clock, so it also ends for the replicated target.
+    /// Ends the assignment interval (KIP-1263) in the replicated state too, because it ends by the clock and not by a
+    /// record.
     pub(super) fn expire_interval(&mut self) {
         self.replicated.interval_runs = false;
     }

@@ -23,7 +23,7 @@ pub enum SetupStep {
     Interval,
 }
 
-/// Returns the setup steps and the coordinator state that they produce.
+/// Returns the joins and heartbeats that build the initial stable group, and the coordinator state that they produce.
 #[must_use]
 pub fn setup(setting: &Setting) -> (Vec<SetupStep>, Coordinator) {
     let mut coordinator = Coordinator::empty();
@@ -70,7 +70,7 @@ fn apply(setting: &Setting, coordinator: &mut Coordinator, step: SetupStep) {
             instance: instance_of(setting, slot),
         },
     };
-    // Every variant accepts the setup requests. A test replays them under each one.
+    // Ignore the result: every variant accepts the heartbeats that build the initial group, and a test checks that.
     let _ = coordinator.heartbeat(setting, &setting.rules, &request, &mut trail);
 }
 

@@ -11,7 +11,7 @@ use super::message::{Commit, Fetch};
 use super::partitions::Partitions;
 
 impl Coordinator {
-    /// Records that a partition's owner has fetched its committed offset (for S9).
+    /// Records that a partition's owner has fetched its committed offset (for `new-owner-sees-commits`).
     pub(super) fn note_fetch(&mut self, fetch: &Fetch) {
         if self.member(fetch.slot).owned().contains(fetch.partition) {
             self.fetched = self.fetched | Partitions::one(fetch.partition);
@@ -19,7 +19,7 @@ impl Coordinator {
     }
 
     /// Forgets the offset fetches for partitions that the member just released or received, because the next owner must
-    /// fetch again (for S9).
+    /// fetch again (for `new-owner-sees-commits`).
     pub(super) fn note_ownership(&mut self, before: &Member, slot: u8) {
         let after = &self.members[usize::from(slot)];
         let mut kept = before.owned() & after.owned();
@@ -33,8 +33,9 @@ impl Coordinator {
         self.fetched = self.fetched.minus(changed);
     }
 
-    /// Keeps an offset fetch across a fail-over if the partition has the same owner and assignment epoch (for S9).
-    /// If the fail-over loses the marker that preceded the read, the response was never sent.
+    /// Keeps an offset fetch on record across a fail-over if the partition has the same owner and assignment epoch (for
+    /// `new-owner-sees-commits`). If the fail-over loses a transaction marker that preceded the fetch, its response was
+    /// never sent.
     pub(super) fn note_fail_over(&mut self, before: &Self) {
         for partition in before.fetched.iter() {
             let index = usize::from(partition);
@@ -49,21 +50,22 @@ impl Coordinator {
         }
     }
 
-    /// Records a commit that was acknowledged before it was replicated (for S10).
+    /// Records a commit that was acknowledged before it was replicated (for `commits-survive-fail-over`).
     pub(super) fn note_acknowledged(&mut self, commit: &Commit) {
         for partition in commit.partitions.iter() {
             self.acknowledged[usize::from(partition)] = commit.id;
         }
     }
 
-    /// Records all stored commits as acknowledged, because the high watermark reached the log end offset (for S10).
+    /// Records all stored commits as acknowledged, because the high watermark reached the log end offset (for
+    /// `commits-survive-fail-over`).
     pub(super) fn note_replicated(&mut self) {
         self.acknowledged = self.committed;
     }
 }
 
 impl Consumer {
-    /// Counts a release for each owned partition that is not in `partitions` (for S4').
+    /// Counts a release for each owned partition that is not in `partitions` (for `held-partition-commit-accepted`).
     pub(super) fn note_held(&mut self, setting: &Setting, partitions: Partitions) {
         if setting.bounds.grip {
             for partition in self.owned.minus(partitions).iter() {

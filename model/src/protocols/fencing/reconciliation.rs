@@ -219,8 +219,8 @@ fn next(
         after.grant(renewed, inputs.epoch);
     }
     after.forget_released();
-    // The revocation-epoch design (`docs/fencing.md` 5) records the epoch at which the member last finished a
-    // revocation, and rejects commits up to that epoch.
+    // In the `revocation-epoch-*` variants (`docs/fencing.md` 5), the coordinator records the epoch at which the member
+    // last finished a revocation, and rejects commits up to that epoch.
     let revoked = member.phase == Phase::Unrevoked && after.epoch != member.epoch;
     if rules.commit_check == CommitCheck::RevocationEpoch && revoked {
         after.mark = member.epoch;

@@ -93,9 +93,10 @@ pub struct Broker {
     pub lags: u8,
 
     // Ghost state, which only the properties read.
-    /// The record that this broker committed at each offset while it was the leader (P1).
+    /// The record that this broker committed at each offset while it was the leader. Properties such as
+    /// `leader-has-committed` read it.
     pub committed: [Record; MAX_OFFSETS],
-    /// The offsets in `committed` that the broker also acknowledged to a producer (P1d).
+    /// The offsets in `committed` that the broker also acknowledged to a producer, for `no-acked-record-lost`.
     pub acked: u8,
     /// The properties that this broker's steps have violated, one bit each.
     pub wrong: u8,

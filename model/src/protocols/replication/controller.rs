@@ -74,8 +74,8 @@ pub struct Controller {
     pub spent: [u8; 6],
     /// Ghost state: true if there has been an unclean election.
     pub unclean: bool,
-    /// Ghost state: true if replicas have lost more data than the assumption LOSSY allows (see
-    /// [`properties`](super::properties)).
+    /// Ghost state: true once more electable replicas have lost records than the protocol tolerates. Some
+    /// [`properties`](super::properties) then no longer apply.
     pub beyond: bool,
     /// Ghost state: the number of times that an ISR or ELR member registered after losing records.
     pub last_lost: u8,

@@ -44,7 +44,8 @@ pub struct Future {
     pub high: Offset,
     /// True if the replica must truncate before it copies more records.
     pub truncating: bool,
-    /// Where to fall back to then: its high watermark, or the mark. [`UNDEFINED`] after a failed append.
+    /// The offset to truncate to if no epochs can be compared: the future replica's high watermark, or the offset to
+    /// which the current replica truncated. It is [`UNDEFINED`] after a failed append.
     pub fallback: Offset,
     /// The number of moves that the broker has started.
     pub moves: u8,
@@ -139,7 +140,8 @@ impl Turn<'_> {
             return;
         }
         if self.broker.log.base_of(self.broker.future.log.end) < self.broker.future.log.end {
-            // The next batch starts below the future log's end (1.7).
+            // The next batch starts below the future replica's log end offset, so the append fails
+            // (`docs/replication.md` 1.7).
             self.broker.future.fallback = UNDEFINED;
             return;
         }
@@ -169,7 +171,8 @@ impl Turn<'_> {
         let future = &mut self.broker.future;
         let cut = to < future.log.end;
         if cut {
-            // As in the current log, a batch is removed whole and leaves a hole (2.8).
+            // As in the current replica, truncating inside a batch removes the whole batch and leaves a gap
+            // (`docs/replication.md` 2.8).
             future.log.cut(future.log.base_of(to));
             future.log.end_at(to);
         }

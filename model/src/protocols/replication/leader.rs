@@ -99,7 +99,8 @@ impl Turn<'_> {
         }
     }
 
-    /// Before KIP-101 a broker has no epoch cache. The model keeps one all the same, and must not consult it.
+    /// Returns `epochs`, or an empty cache if the broker predates KIP-101. Such a broker has no epoch cache, although
+    /// the model maintains one for it.
     pub(super) fn usable(&self, epochs: Epochs) -> Epochs {
         if self.setting.rules(self.me).truncation == Truncation::HighWatermark { Epochs::default() } else { epochs }
     }
@@ -147,7 +148,8 @@ impl Turn<'_> {
                     self.mark(Label::FetchParked);
                     return;
                 }
-                // Abandoned fetches fill every place. This one expires at once, and reads again as on any expiry.
+                // All slots for delayed fetches hold requests that timed out at their followers. So this fetch expires
+                // at once, and reads the log again like any expired fetch.
                 self.mark(Label::FetchAnswered);
                 answer = self.read(from, sent);
             }

@@ -12,33 +12,33 @@ use super::message::Sent;
 
 /// The violations in `Broker::wrong`.
 pub mod wrong {
-    /// P1a: a different record was already committed at the offset.
+    /// `one-commit-per-offset`: a different record was already committed at the offset.
     pub const P1A: u8 = 1;
-    /// P3: a fetch in the leader's epoch returned records although the logs diverge.
+    /// `follower-log-is-prefix`: a fetch in the leader's epoch returned records although the logs diverge.
     pub const P3: u8 = 2;
-    /// P4e: a replica truncated below its own high watermark.
+    /// `committed-not-truncated`: a replica truncated below its own high watermark.
     pub const P4E: u8 = 4;
-    /// P7b: a follower received more diverging responses in a row than it has epochs.
+    /// `truncation-ends`: a follower received more diverging responses in a row than it has epochs.
     pub const P7B: u8 = 8;
 }
 
 /// A further bit of `Broker::wrong`: the broker has lost records, and may not have registered since.
 const UNREPORTED_LOSS: u8 = 16;
 
-/// P7b: how many diverging responses a follower may receive in a row.
+/// Returns the number of diverging responses in a row that `truncation-ends` allows a follower with this epoch cache.
 pub(super) fn rounds(epochs: &Epochs) -> u8 {
     u8::try_from(epochs.len()).unwrap_or(u8::MAX) + 1
 }
 
 impl Broker {
-    /// The ghost value that a registration carries.
+    /// True if the broker has lost records since it last registered. Its next registration carries this as ghost state.
     pub(super) fn has_unreported_loss(&self) -> bool {
         self.wrong & UNREPORTED_LOSS != 0
     }
 }
 
 impl Turn<'_> {
-    /// P1: the records below a leader's high watermark are committed.
+    /// Records the records below a leader's high watermark as committed, and checks `one-commit-per-offset`.
     pub(super) fn note_committed(&mut self) {
         let broker = &mut *self.broker;
         for (offset, record) in broker.log.iter().take_while(|(offset, _)| *offset < broker.high) {
@@ -51,7 +51,8 @@ impl Turn<'_> {
         }
     }
 
-    /// The assumption LOSSY: the broker starts. If it crashes again before it registers, the next registration reports the loss.
+    /// Remembers if the restarting broker has lost records. If it crashes again before it registers, the next
+    /// registration still reports the loss.
     pub(super) fn note_start(&mut self, lost: bool) {
         self.broker.lost |= lost;
         if lost {
@@ -59,19 +60,21 @@ impl Turn<'_> {
         }
     }
 
-    /// The assumption LOSSY: a broker receives metadata only after it has registered.
+    /// Marks any loss of records as reported, because a broker receives metadata only after it has registered.
     pub(super) fn note_metadata(&mut self) {
         self.broker.wrong &= !UNREPORTED_LOSS;
     }
 
-    /// P1d: `offsets` has one bit per acknowledged batch, at the batch's last offset.
+    /// Records acknowledged batches for `no-acked-record-lost`. `offsets` has one bit per batch, at the batch's last
+    /// offset.
     pub(super) fn note_acknowledged(&mut self, offsets: u8) {
         let pairs = self.broker.log.iter().filter(|(at, record)| record.continues() && offsets >> at & 1 == 1);
         let first_records = pairs.fold(0, |bits, (at, _)| bits | 1 << (at - 1));
         self.broker.acked |= offsets | first_records;
     }
 
-    /// P3: the leader found no divergence. `follower` is the follower's log when it sent the fetch.
+    /// Checks `follower-log-is-prefix` after the leader found no divergence. `follower` is the follower's log when it
+    /// sent the fetch.
     pub(super) fn note_served_fetch(&mut self, sent: Sent, follower: &Log) {
         let leader = &self.broker.log;
         let is_prefix = follower.end <= leader.end && leader.common_end(follower) == follower.end.max(leader.start);
@@ -80,14 +83,14 @@ impl Turn<'_> {
         }
     }
 
-    /// P4e: the replica is about to truncate.
+    /// Checks `committed-not-truncated` just before the replica truncates to `to`.
     pub(super) fn note_truncation(&mut self, to: Offset) {
         if to < self.broker.high {
             self.broker.wrong |= wrong::P4E;
         }
     }
 
-    /// P7b: the follower received a diverging or out-of-range response.
+    /// Counts a diverging or out-of-range fetch response at the follower, for `truncation-ends`.
     pub(super) fn note_round(&mut self) {
         match self.broker.entry.rounds.checked_sub(1) {
             Some(rounds) => self.broker.entry.rounds = rounds,
@@ -97,7 +100,8 @@ impl Turn<'_> {
 }
 
 impl Controller {
-    /// The assumption LOSSY: an electable replica returns without some records. KIP-966 tolerates fewer than min ISR of these.
+    /// Counts an ISR or ELR member that registers after losing records. KIP-966 tolerates fewer than
+    /// `min.insync.replicas` of these, and some properties apply only within that limit.
     pub(super) fn note_registration(&mut self, setting: &Setting, broker: u8, lost: bool) {
         if lost && (self.now.isr | self.now.elr) & bit(broker) != 0 {
             self.last_lost += 1;
@@ -105,7 +109,7 @@ impl Controller {
         }
     }
 
-    /// The assumptions CL and LOSSY: the next record may be an unclean election.
+    /// Remembers if the metadata record `next` is an unclean election, after which some properties no longer apply.
     pub(super) fn note_record(&mut self, next: &Image) {
         self.unclean |= next.recovering && next.epoch != self.now.epoch;
     }

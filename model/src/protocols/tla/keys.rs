@@ -12,7 +12,7 @@ use super::variants::{self, Mutation, Replication};
 use crate::protocols::keys::Key;
 use crate::protocols::tunable::{Tunable, Variant};
 
-/// A module has no rules apart from its variant.
+/// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct NoRules {}
 

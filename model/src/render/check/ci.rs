@@ -102,7 +102,7 @@ fn caveats(run: &Run) -> impl Iterator<Item = (&'static str, String)> {
     })
 }
 
-/// No text can end an indented block, as it could end a fenced one.
+/// Appends `text` as an indented Markdown code block. A fenced block could be closed early by backticks in the text.
 fn code_block(out: &mut String, text: &str) {
     for line in text.lines() {
         let _ = writeln!(out, "    {}", printable(line));

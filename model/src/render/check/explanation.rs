@@ -31,7 +31,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
             }
             out.push_str(&commands(run, verdict, program));
         }
-        // A run that never started needs no advice.
+        // Give advice on a search that hit a limit only if it got beyond the initial state.
         (Answer::Cut(cut), _) if verdict.is_summary() && verdict.unique > 1 => {
             let _ = writeln!(out, "  {}", headline(run, verdict));
             if cut != Cut::Panicked && verdict.simulated.is_none() {
@@ -145,7 +145,8 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     out
 }
 
-/// One entry per condition that the run left, with the properties that it switches off.
+/// Lists each event in the run, such as an unclean election, that stopped some properties from being checked, with
+/// those properties.
 pub(super) fn unchecked(run: &Run) -> String {
     let mut out = String::new();
     for left in run.unviolated.iter().flat_map(|rest| &rest.unchecked) {

@@ -44,13 +44,14 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
     }
 }
 
-/// The findings are ordered by harm, and so are the properties of each. Properties that no finding violates come last.
+/// Ranks a violated property by harm, using the order of the known Kafka bugs in `FINDINGS` and of their properties.
+/// Other properties come last.
 fn harm_rank(run: &Run, property: &str) -> usize {
     let findings = FINDINGS.iter().filter(|finding| Name::of(finding.configuration).protocol == run.protocol);
     findings.flat_map(|finding| finding.properties).position(|id| *id == property).unwrap_or(usize::MAX)
 }
 
-/// One line per step, then the harm.
+/// Formats a counterexample as one line per step, followed by a description of the violation.
 fn counterexample(run: &Run, verdict: &Verdict, lines: usize) -> String {
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok()).expect("a violation has a path");
     let (steps, harm) = match run.subject.story(&path) {

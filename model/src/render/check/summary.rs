@@ -67,7 +67,7 @@ fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let shipped = Shipped::named(runs[0].protocol);
     let variants = shipped.map(|shipped| (shipped.variants)()).unwrap_or_default();
     let kafka = variants.iter().find(|variant| variant.kafka.contains(&KAFKA)).map(|variant| variant.name);
-    // The TLA+ ports model no release, so they have no fixed release either.
+    // Look up the variant with all known fixes only for protocols that model a Kafka release. The TLA+ ports do not.
     let fixed = kafka.and(shipped).map(|shipped| shipped.fixed);
     let [mut released, mut repaired, mut designs, mut mutants] = <[Vec<&Run>; 4]>::default();
     for run in runs {
@@ -123,7 +123,8 @@ fn violations<'a>(outcome: &'a Outcome, run: &Run) -> impl Iterator<Item = (&'a 
     })
 }
 
-/// One entry per finding, then the remaining violated properties with the bounds that show them.
+/// Lists the violations in released Kafka: one entry per known bug, then the other violated properties with the bounds
+/// that show them.
 fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
     let found: Vec<_> = runs.iter().flat_map(|run| violations(outcome, run)).collect();
     let mut listed = BTreeSet::new();
@@ -133,7 +134,7 @@ fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
         let shown = finding.properties.iter().filter_map(|id| {
             found.iter().find(|(verdict, _)| verdict.property == *id && finding.shows_in(&verdict.configuration))
         });
-        // A property appears once, unless it is a finding's main one.
+        // Skip a property that is already listed, unless it is the main property that this bug violates.
         let shown = shown.enumerate().filter(|(index, (verdict, _))| listed.insert(&verdict.property) || *index == 0);
         let items: Vec<_> = shown.map(|(_, violation)| item(violation)).collect();
         if !items.is_empty() {

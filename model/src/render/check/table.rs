@@ -56,7 +56,8 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
     details.join("\n") + &footer(&outcome.report, program)
 }
 
-/// What concerns the matrix as a whole.
+/// Formats the problems that concern no single configuration, such as stale matrix entries and unreached coverage
+/// labels.
 pub(super) fn notices(report: &Report, program: &str) -> String {
     let mut text = String::new();
     for stale in &report.stale {
@@ -111,7 +112,8 @@ fn parts(name: &str) -> [&str; 3] {
     std::array::from_fn(|_| parts.next().unwrap_or(""))
 }
 
-/// `symbolic` has the positions of the summaries that the symbolic search decided.
+/// Formats the verdicts as a table. `symbolic` has the indices of the summary lines whose result came from the symbolic
+/// search.
 fn table(verdicts: &[Verdict], symbolic: &[usize]) -> String {
     const HEADER: [&str; 10] =
         ["PROTOCOL", "VARIANT", "BOUNDS", "PROPERTY", "EXPECTED", "FOUND", "STATES", "DEPTH", "SECONDS", "MEMORY"];

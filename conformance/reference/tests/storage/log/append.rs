@@ -84,7 +84,7 @@ fn corrupt_unkeyed_and_control_batches_from_a_client_are_rejected() {
     assert_eq!(all_batches(&log), []);
 }
 
-/// Bug N6 in docs/compaction.md 5.3: a client can choose its tombstone's delete horizon.
+/// A Kafka bug: a client can choose its tombstone's delete horizon (docs/findings/horizon-of-a-client.md).
 #[test]
 fn a_delete_horizon_from_a_client_survives_the_append_unless_fixed() {
     for (rules, kept) in [(LogRules::kafka_4_4(), Some(Millis(5))), (LogRules::repaired(), None)] {

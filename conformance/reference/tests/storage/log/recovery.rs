@@ -196,7 +196,8 @@ fn a_truncation_keeps_the_producer_snapshot_of_an_earlier_clean_stop() {
     assert!(fs.exists(&file("00000000000000000001.snapshot")).expect("readable"));
 }
 
-/// `UnifiedLog#rebuildProducerState` treats this as an upgrade from a release without producer state.
+/// Kafka's `UnifiedLog#rebuildProducerState` treats a clean shutdown without snapshots as an upgrade from a release
+/// without producer state.
 #[test]
 fn kafka_forgets_its_producers_after_a_clean_stop_without_snapshots() {
     for (rules, producers) in [(LogRules::kafka_4_4(), 0), (LogRules::repaired(), 1)] {

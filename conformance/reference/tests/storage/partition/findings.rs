@@ -1,5 +1,5 @@
-//! Reproduces the bugs N1, N2, N3, N5, N6 and N8 of docs/compaction.md 5.3 as observed on Kafka 4.4.0, and checks their
-//! fixes.
+//! Reproduces compaction bugs that this project found in Kafka 4.4.0, and checks their fixes. The tests are named after
+//! the bugs' ids in docs/compaction.md 5.3.
 
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::log::Log;
@@ -73,7 +73,8 @@ fn n2_needs_an_index_entry_between_the_marker_and_the_first_dirty_offset() {
     assert!(!left.contains(&"0:k=v".to_owned()), "{left:?}");
 }
 
-/// How the second round ends early. In both cases its first group is swapped in and the checkpoint is unchanged.
+/// How the second cleaning round ends early. In both cases its first cleaned segment is swapped in, but the cleaner
+/// checkpoint is unchanged.
 #[derive(Debug, Clone, Copy)]
 enum Ending {
     CrashBeforeTheCheckpoint,
@@ -124,7 +125,8 @@ fn n2_without_a_full_map(rules: LogRules, protocol: TransactionProtocol, ending:
     driven.committed().into_iter().filter(|line| line.contains(":k=")).collect()
 }
 
-/// N2 also occurs with an offset map that never fills up, if a round swaps segments but does not write its checkpoint.
+/// The stale abort entry bug (docs/findings/stale-abort-entry.md) needs no full offset map. It also occurs if a
+/// cleaning round swaps segments but does not write its checkpoint.
 #[test]
 fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
     for ending in [Ending::CrashBeforeTheCheckpoint, Ending::AbortInTheSecondGroup] {
@@ -137,7 +139,8 @@ fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
     }
 }
 
-/// The delete horizon counts from the start of the round, but the old value stays readable until its group is swapped.
+/// The delete horizon counts from the start of the cleaning round, but the deleted value stays readable until its
+/// segment is replaced.
 #[test]
 fn n3_a_slow_round_shortens_the_time_that_a_consumer_has_to_see_a_tombstone() {
     let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
@@ -216,7 +219,8 @@ fn n6_a_client_sends_a_tombstone_that_has_expired_already() {
 
 #[test]
 fn n8_records_appended_below_the_checkpoint_after_a_truncation_are_never_mapped() {
-    // Enable only the fix for N8. The fix for N3 would stamp the tombstone one round later.
+    // Enable only the fix that lowers the cleaner checkpoint on truncation. The fix for slow rounds would set the
+    // tombstone's delete horizon one round later.
     let kafka = LogRules::kafka_4_4();
     let clamped = Rules { checkpoint_clamp: CheckpointClamp::Always, ..kafka.cleaner };
     for (rules, back) in [(kafka, true), (LogRules { cleaner: clamped, ..kafka }, false)] {

@@ -4,11 +4,11 @@
 //!
 //! | Properties | Checked by |
 //! | --- | --- |
-//! | the log's contents are valid (S1, S2, S4, S5, S7 to S11, S14, S17) | [`Oracle::check`], after every step |
-//! | a round cleans its range (S6, S13, L3) | [`Oracle::check_round`], after every complete round |
-//! | rounds and lagging consumers behave correctly (S3, S12, S15, S18, L5) | [`promises`](super::promises) |
-//! | a replay restores producers' sequences (S16) | `Op::ReplayProducers` |
-//! | obsolete records are eventually removed (L1, L2, L4) | [`Life::end`] |
+//! | the log's contents agree with the history | [`Oracle::check`], after every step |
+//! | a cleaning round cleans its whole range | [`Oracle::check_round`], after every complete round |
+//! | rounds and lagging consumers behave correctly | [`promises`](super::promises) |
+//! | a replay restores producers' sequences | `Op::ReplayProducers` |
+//! | obsolete records are eventually removed | [`Life::end`] |
 
 use fencepost_reference::storage::batch_builder::BatchHeader;
 use fencepost_reference::storage::cleaner::{CleaningHook, NoHook};
@@ -28,7 +28,8 @@ use super::oracle::{Event, Oracle};
 use super::promises::{self, Consumer};
 use super::support::{NOW, record, setup};
 
-/// How a life fails on Kafka's bug with outdated producer snapshots (docs/compaction.md 3.4).
+/// The failure message for Kafka's bug in which recovery from an outdated producer snapshot reopens a transaction
+/// (docs/compaction.md 3.4).
 pub(crate) const REOPENED: &str = "the recovery reopened a transaction whose marker was cleaned";
 
 #[derive(Debug, Clone)]
@@ -69,7 +70,7 @@ pub(crate) enum Op {
         keys: Vec<(u8, bool)>,
         map: usize,
     },
-    /// Rolls and cleans, deletes the checkpoint, and cleans again. The second round must change nothing (S18).
+    /// Rolls and cleans, deletes the cleaner checkpoint, and cleans again. The second cleaning must change nothing.
     CleanTwice {
         map: usize,
     },
@@ -77,7 +78,7 @@ pub(crate) enum Op {
     ConsumerReads {
         bytes: usize,
     },
-    /// Restarts without producer snapshots. The replay must restore each producer's last sequence (S16).
+    /// Restarts without producer snapshots. Replaying the log must restore each producer's last sequence number.
     ReplayProducers,
     Expire,
     Checkpoint,
@@ -103,13 +104,13 @@ impl Op {
         )
     }
 
-    /// True if this operation can make a round swap a group without writing its checkpoint.
+    /// True if this operation can make the cleaner replace segments without then writing its checkpoint.
     pub(crate) fn may_end_a_round_early(&self) -> bool {
         matches!(self, Self::CleanWithoutCheckpoint { .. } | Self::CleanAborted { .. } | Self::PowerOff { .. })
     }
 }
 
-/// The rules, transaction protocol and offset map size for a life.
+/// The rules, transaction protocol and offset map size for one sequence of operations.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Mode {
     pub(crate) rules: LogRules,
@@ -131,13 +132,13 @@ pub(crate) struct Life {
     /// The offset up to which the latest operation's round cleaned, if it completed one.
     cleaned_to: Option<Offset>,
     consumer: Option<Consumer>,
-    /// The operations so far, for repeating them without the crash (S15).
+    /// The operations so far. After a crash they are repeated without it, to compare the two logs.
     past: Vec<Op>,
     /// The indices in `past` of the `PowerOff` operations since the last restart. `carried_out` has those of the run
     /// before it.
     orders: Vec<usize>,
     carried_out: Vec<usize>,
-    /// True if this life repeats another one without its crash.
+    /// True if this run repeats another run's operations without its crash.
     repeats: bool,
 }
 
@@ -172,7 +173,7 @@ impl Life {
         }
     }
 
-    /// The in-memory file system. Panics if the life uses real files.
+    /// The in-memory file system. Panics if the test uses real files.
     pub(crate) fn memory(&self) -> &MemoryFs {
         match &self.files {
             Files::Memory(fs) => fs,
@@ -281,7 +282,7 @@ impl Life {
         Ok(segments.into_iter().flat_map(|segment| segment.batches).map(|batch| batch.bytes).collect())
     }
 
-    /// Checks that a restart without snapshots restores each producer's last sequence from the log (S16).
+    /// Checks that a restart without producer snapshots restores each producer's last sequence number from the log.
     fn replay_producers(&mut self) -> Result<(), String> {
         let sequences = |life: &Self| {
             let producers = life.partition.iter().flat_map(|partition| partition.log().producers().producers());
@@ -310,7 +311,7 @@ impl Life {
     }
 
     /// Aborts all open transactions, and cleans until every retention period has passed and all producers have expired.
-    /// Only each undeleted key's newest value and that value's marker may remain (L1, L2, L4).
+    /// Only each undeleted key's newest value and that value's transaction marker may remain.
     pub(crate) fn end(mut self) -> Result<(), String> {
         self.reopen(Loss::Nothing)?;
         for producer in 0..2 {
@@ -477,8 +478,8 @@ impl Life {
     }
 }
 
-/// Runs a round, and checks that it respects its upper bound (S12) and makes progress (L5). Returns the next first
-/// dirty offset if the round completed.
+/// Runs a cleaning round, and checks that it stays below the last stable offset and makes progress. Returns the next
+/// first dirty offset if the round completed.
 fn round(
     oracle: &Oracle,
     partition: &mut Partition,
@@ -508,12 +509,12 @@ fn finished(round: &Round) -> Result<Option<Offset>, LogError> {
     }
 }
 
-/// Runs a whole life in memory, including its final checks.
+/// Runs `ops` on a new in-memory partition, with the checks after each operation and at the end.
 pub(crate) fn live(mode: Mode, ops: &[Op]) -> Result<(), String> {
     live_on(mode, Files::in_memory(), ops)
 }
 
-/// Runs a whole life on `files`, including its final checks.
+/// Runs `ops` on a new partition in `files`, with the checks after each operation and at the end.
 pub(crate) fn live_on(mode: Mode, files: Files, ops: &[Op]) -> Result<(), String> {
     let mut life = Life::on(mode, files);
     for (step, op) in ops.iter().enumerate() {

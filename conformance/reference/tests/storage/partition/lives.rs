@@ -51,8 +51,8 @@ fn the_topic_retention_overrides_the_broker_retention() {
     }
 }
 
-/// One round removes the data, the next stamps the marker, and a round at the horizon removes it (docs/compaction.md
-/// 3.2).
+/// One cleaning round removes a transaction's data, the next sets its marker's delete horizon, and a round at that time
+/// removes the marker (docs/compaction.md 3.2).
 #[test]
 fn a_marker_outlives_the_data_of_its_transaction() {
     for commit in [true, false] {

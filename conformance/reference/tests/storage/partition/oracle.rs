@@ -1,8 +1,8 @@
 //! A test oracle that keeps every appended record, and derives from them what the cleaned log must contain.
 //!
-//! Its checks must pass after any sequence of rounds and crashes. They cover the properties S1, S2, S4 to S11, S13,
-//! S14, S17 and L1 to L4 of docs/compaction.md 7.1 and 7.2. The key-value state that a consumer computes is used to
-//! check that no value is lost (S1) and no deleted key returns (S2).
+//! Its checks must pass after any sequence of cleaning rounds and crashes. They cover most properties in
+//! docs/compaction.md 7.1 and 7.2. The key-value state that a consumer computes is used to check that no value is lost
+//! and no deleted key returns.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -139,15 +139,15 @@ impl Oracle {
             });
             ensure(!aborted || known, || format!("S9: aborted data at {} without an index entry", batch.first))?;
         }
-        // A replica that copies the batches must reach the log end offset (S17).
+        // A follower that copies the batches must reach the log end offset (`follower-reaches-end`).
         ensure(next == partition.log().end_offset(), || format!("S17: the batches end at {next}, the log at {end}"))?;
         self.check_prefix(&batches)?;
         self.check_tombstones(&batches, partition.now())?;
         self.check_reader(partition)
     }
 
-    /// Checks a completed round. Below `cleaned_to`, each key has at most one committed record (S13) and no aborted
-    /// record remains (L3). No batch at or above it was stamped (S6). `before` has the horizons from before the round.
+    /// Checks a completed cleaning round. Below `cleaned_to`, each key has at most one committed record and no aborted
+    /// record remains. No batch at or above it got a delete horizon. `before` has the horizons from before the round.
     pub(crate) fn check_round(
         &self,
         partition: &Partition,
@@ -184,8 +184,8 @@ impl Oracle {
         self.horizons.clone()
     }
 
-    /// Checks that the log below a newly stamped batch is already clean, with at most one committed record per key
-    /// (S14).
+    /// Checks that the log below a batch with a new delete horizon has at most one committed record per key
+    /// (`superseded-before-horizon`).
     fn check_prefix(&self, batches: &[&DumpedBatch]) -> Result<(), String> {
         let is_new = |batch: &&&DumpedBatch| {
             !batch.control && batch.delete_horizon.is_some() && !self.horizons.contains_key(&batch.first)
@@ -202,7 +202,7 @@ impl Oracle {
         Ok(())
     }
 
-    /// Checks that only the newest values and their markers remain once all retention periods have passed (L1, L2, L4).
+    /// Checks that only the newest values and their transaction markers remain once all retention periods have passed.
     pub(crate) fn check_rest(&self, partition: &Partition) -> Result<(), String> {
         let newest = self.newest();
         let values: BTreeSet<_> =

@@ -17,7 +17,8 @@ fn batches(log: &[DumpedSegment]) -> impl Iterator<Item = &DumpedBatch> {
     log.iter().flat_map(|segment| &segment.batches)
 }
 
-/// Checks that the round's bound is at most the last stable offset, and that nothing at or above it changed (S12).
+/// Checks `cleaner-below-lso`: a cleaning round's upper bound is at most the last stable offset, and nothing at or
+/// above it changed.
 pub(crate) fn s12(
     before: &[DumpedSegment],
     after: &[DumpedSegment],
@@ -32,7 +33,7 @@ pub(crate) fn s12(
     if above(before) == above(after) { Ok(()) } else { Err(format!("S12: the log at {bound} or above has changed")) }
 }
 
-/// Checks that the round advanced the first dirty offset or reached its bound (L5).
+/// Checks `cleaner-advances`: a cleaning round advanced the first dirty offset or reached its upper bound.
 pub(crate) fn l5(round: &Round, cleaned_to: Offset) -> Result<(), String> {
     let chosen = &round.chosen;
     if cleaned_to > chosen.first_dirty || cleaned_to == chosen.upper_bound {
@@ -41,9 +42,9 @@ pub(crate) fn l5(round: &Round, cleaned_to: Offset) -> Result<(), String> {
     Err(format!("L5: a round from {} to {} ends at {cleaned_to}", chosen.first_dirty, chosen.upper_bound))
 }
 
-/// Checks the log after a crash during a round (S15). It must equal the complete round's result (`whole`) below some
-/// offset, and the log from `before` at and above it. Each group is then the old segments, the new one, or the new one
-/// plus a suffix of the old ones.
+/// Checks `swap-survives-crash`. After a crash during cleaning, the log must equal the result without the crash
+/// (`whole`) below some offset, and the log `before` cleaning from there on. Each group of segments is then the old
+/// segments, the new one, or the new one plus a suffix of the old ones.
 pub(crate) fn s15(before: &[Vec<u8>], crashed: &[Vec<u8>], whole: &[Vec<u8>]) -> Result<(), String> {
     let offset = |batch: &[u8]| batch.first_chunk().map_or(0, |bytes| i64::from_be_bytes(*bytes));
     let ends = before.iter().chain(whole).map(|batch| offset(batch)).chain([i64::MAX]);
@@ -59,7 +60,8 @@ pub(crate) fn s15(before: &[Vec<u8>], crashed: &[Vec<u8>], whole: &[Vec<u8>]) ->
     Err(format!("S15: {:?}, then {:?}; whole: {:?}", offsets(before), offsets(crashed), offsets(whole)))
 }
 
-/// The log without the emptied markers whose epoch the partition has forgotten in a recovery (N5). Any round may remove those.
+/// The log without the empty marker batches whose producer epoch was lost in recovery
+/// (docs/findings/epoch-of-an-emptied-marker.md). The cleaner may remove those at any time.
 pub(crate) fn without_forgotten_markers(partition: &Partition) -> Result<Vec<DumpedSegment>, LogError> {
     let producers = partition.log().producers().producers();
     let forgotten =
@@ -71,8 +73,8 @@ pub(crate) fn without_forgotten_markers(partition: &Partition) -> Result<Vec<Dum
     Ok(segments)
 }
 
-/// Checks that a round changes nothing if there is nothing new to map and no horizon has expired (S18). It may still
-/// stamp a tombstone that has just become clean, or a marker that has just lost its data.
+/// Checks that a cleaning round changes nothing if no record is dirty and no delete horizon has expired. It may still
+/// set the horizon of a tombstone that has just become clean, or of a marker that has just lost its data.
 pub(crate) fn s18(before: &[DumpedSegment], after: &[DumpedSegment], now: Millis) -> Result<(), String> {
     if batches(before).any(|batch| batch.delete_horizon.is_some_and(|horizon| horizon <= now)) {
         return Ok(());
@@ -106,9 +108,9 @@ impl Consumer {
         Offset(self.position)
     }
 
-    /// Fetches once, and checks the consumer's guarantee (S3). If it reaches a tombstone's offset within
-    /// `delete.retention.ms` of reading the old value, it must see the tombstone or a newer record. Rounds take no time
-    /// in these tests.
+    /// Fetches once, and checks `consumer-sees-deletion`. If the consumer reaches a tombstone's offset within
+    /// `delete.retention.ms` of reading the old value, it must see the tombstone or a newer record. Cleaning takes no
+    /// time in these tests.
     pub(crate) fn read(
         &mut self,
         partition: &Partition,

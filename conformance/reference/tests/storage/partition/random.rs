@@ -1,9 +1,10 @@
 //! Random operations on a partition: appends, transactions, rounds that complete, abort or lose their checkpoint, and
 //! crashes at any point. After each step, the log is checked against the full history of appended records.
 //!
-//! Under Kafka's rules, the tests avoid known bugs. The offset map is large, because a small one causes N1 and N2.
-//! Under transaction protocol 1, every round writes its checkpoint, because a lost one also causes N2. The fixed
-//! variant has no such restrictions.
+//! Under Kafka's rules, the tests avoid two known bugs: docs/findings/early-stamp.md and
+//! docs/findings/stale-abort-entry.md. The offset map is large, because a small one causes both. Under transaction
+//! protocol 1, every round writes its checkpoint, because a lost one also causes the second. The fixed variant has no
+//! such restrictions.
 
 use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::Loss;
@@ -52,7 +53,8 @@ fn protocol() -> impl Strategy<Value = TransactionProtocol> {
     prop_oneof![Just(TransactionProtocol::One), Just(TransactionProtocol::Two)]
 }
 
-/// Checks a life under Kafka's rules. One that ends in the known bug [`REOPENED`] is replaced by another.
+/// Checks the result of a random case under Kafka's rules. A case that hits the known bug [`REOPENED`] is replaced by
+/// another.
 fn holds_for_kafka(result: &Result<(), String>) -> Result<(), TestCaseError> {
     prop_assume!(!result.as_ref().is_err_and(|error| error.ends_with(REOPENED)));
     prop_assert_eq!(result, &Ok(()));
@@ -68,8 +70,8 @@ proptest! {
         holds_for_kafka(&live(mode, &ops))?;
     }
 
-    /// Rounds must complete here. Under protocol 1, a round that swaps segments but loses its checkpoint causes N2 (see
-    /// `findings`).
+    /// Cleaning rounds must complete here. Under transaction protocol 1, a round that swaps segments but loses its
+    /// checkpoint causes the stale abort entry bug (docs/findings/stale-abort-entry.md).
     #[test]
     fn kafkas_rules_hold_with_an_ample_map_if_every_round_completes(
         ops in prop::collection::vec(op().prop_filter("ends early", |op| !op.may_end_a_round_early()), 1..60),
@@ -102,7 +104,7 @@ proptest! {
     }
 }
 
-/// Runs up to `cases` random lives, and returns the first property violation.
+/// Runs up to `cases` random sequences of operations, and returns the first property violation.
 fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> {
     let config = ProptestConfig { cases, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
@@ -128,7 +130,8 @@ fn random_operations_with_a_small_map_find_n1_and_n2() {
     assert!(n2.contains("S13") || n2.contains("S1, S2"), "{n2}");
 }
 
-/// True if any of 400 random lives violates `property`. A life continues after violating another property.
+/// True if any of 400 random sequences of operations violates `property`. A sequence continues after violating another
+/// property.
 fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
@@ -149,8 +152,8 @@ fn some_mutant_or_known_bug_violates_each_of_these_properties() {
         (slip(Mutation::CleansAboveHighWatermark), false, "S12:"),
         (LogRules::kafka_4_4(), false, "S14:"),
         (slip(Mutation::LastDataOfProducerDropped), false, "S16:"),
-        // Use Kafka's rules. After a lost checkpoint nothing counts as clean, so the fix for N3 would prevent
-        // restamping.
+        // Plant this mutant in Kafka's rules. The fixed variant sets delete horizons only in the clean part of the log,
+        // which is empty after a lost checkpoint, so it would hide the mutant.
         (
             LogRules { cleaner: Rules::kafka_4_4().with(Mutation::HorizonRenewed), ..LogRules::kafka_4_4() },
             true,
@@ -164,7 +167,8 @@ fn some_mutant_or_known_bug_violates_each_of_these_properties() {
     }
 }
 
-/// N1 as a consumer sees it: it reads a value, and one round then removes both the value and its tombstone.
+/// A consumer reads a value, and one cleaning round then removes both the value and its tombstone
+/// (docs/findings/early-stamp.md).
 #[test]
 fn a_lagging_consumer_misses_a_deletion_only_under_kafkas_rules() {
     let put = |key, tombstone| Op::Put { key, tombstone };
@@ -187,7 +191,8 @@ fn a_lagging_consumer_misses_a_deletion_only_under_kafkas_rules() {
     }
 }
 
-/// The recovery starts at the snapshot at offset 4, where the transaction is open. Its marker at offset 6 is empty by then.
+/// Recovery starts from the producer snapshot at offset 4, in which a transaction is open. The cleaner has already
+/// emptied that transaction's marker at offset 6.
 #[test]
 fn recovery_from_an_old_recovery_point_reopens_a_cleaned_transaction_only_in_kafka() {
     let abort = |producer| Op::End { producer, commit: false };

@@ -112,8 +112,8 @@ fn a_crash_that_loses_any_renames_never_exposes_aborted_records() {
     }
 }
 
-/// The later segments of this group are cleaned away completely. If they were deleted last to first, a crash could
-/// restore a middle segment without the one after it, which violates S15.
+/// The cleaner merges several segments, and removes all records of the later ones. If they were deleted last to first,
+/// a crash could restore a middle segment without the one after it, which violates `swap-survives-crash`.
 #[test]
 fn the_old_segments_that_survive_a_crash_are_a_suffix_of_their_group() {
     let in_transaction = |key| Op::PutInTransaction { producer: 0, key, tombstone: false };

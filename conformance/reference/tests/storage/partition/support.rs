@@ -119,7 +119,8 @@ impl Driven {
         self.round().expect("there is something to clean").outcome.expect("a whole round")
     }
 
-    /// Calls `settle` and runs a round. Returns the old and new first dirty offsets, and the number of mapped keys.
+    /// Calls `settle` and runs a cleaning round. Returns the old and new first dirty offsets, and the number of keys in
+    /// the offset map.
     pub(crate) fn clean_all(&mut self) -> (i64, i64, usize) {
         self.settle();
         let round = self.round().expect("there is something to clean");

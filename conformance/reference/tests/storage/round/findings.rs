@@ -6,7 +6,8 @@ use fencepost_reference::storage::rules::{IndexFilter, Removal, Rules, Stamping}
 
 use super::log::Log;
 
-/// Sets up N1. The offset map holds one key, so the first round maps a value but not the tombstone after it.
+/// Sets up the early delete horizon bug (docs/findings/early-stamp.md). The offset map holds one key, so the first
+/// cleaning round adds a value to it but not the tombstone that follows.
 fn early_stamp(rules: Rules) -> Log {
     let mut log = Log::new(rules);
     log.map = 1;
@@ -53,7 +54,8 @@ fn n1_also_occurs_within_one_batch_and_the_round_reports_its_progress() {
     assert_eq!(log.checks, all);
 }
 
-/// Sets up N2. The offset map holds one key, so the first round ends just after an ABORT marker.
+/// Sets up the stale abort entry bug (docs/findings/stale-abort-entry.md). The offset map holds one key, so the first
+/// cleaning round ends just after an ABORT marker.
 fn stale_abort_entry(rules: Rules, second_epoch: i16, indexed: bool) -> Log {
     let mut log = Log::new(rules);
     log.map = 1;

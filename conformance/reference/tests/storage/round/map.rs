@@ -116,8 +116,8 @@ fn the_next_round_completes_a_round_that_was_aborted_at_any_point() {
         }
         log.abort_at = None;
         log.clean_at(5000);
-        // Compare only the records. A group replaced before the abort was cleaned twice, so its markers may already be
-        // stamped.
+        // Compare only the records. Segments replaced before the cleaning was aborted were cleaned twice, so their
+        // transaction markers may already have a delete horizon.
         assert_eq!(log.records(), done.records());
     }
 }

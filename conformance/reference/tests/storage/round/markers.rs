@@ -76,8 +76,8 @@ fn an_empty_batch_kept_for_its_producer_also_keeps_the_marker() {
         assert_eq!((log.has(1), log.horizon(1)), (true, None));
         more(&mut log);
     }
-    // After the producer expires, one round removes the empty batch but still counts it as data. The next round stamps
-    // the marker.
+    // After the producer expires, one cleaning round removes the empty batch but still counts it as data. The next
+    // round sets the marker's delete horizon.
     log.expire(P.0);
     log.clean_at(8000);
     assert_eq!((log.batches_at().contains(&0), log.horizon(1)), (false, None));

@@ -117,7 +117,8 @@ fn aborted_records_are_removed_even_if_their_marker_is_in_a_later_segment() {
     assert_eq!(keys(&log), [2, 3, 6, 7, 8, 9, 11, 12]);
 }
 
-// The data is in one group and its marker is in a later one (KAFKA-8351).
+// A transaction's data and its marker are in different groups of segments, which the cleaner copies separately
+// (KAFKA-8351).
 #[test]
 fn a_transaction_is_tracked_across_the_groups_of_a_round() {
     for commit in [true, false] {

@@ -1,8 +1,9 @@
 //! Random walks over an in-memory log. After each round, the log is checked against the full history of appended
 //! records (docs/compaction.md 7.1).
 //!
-//! With the fixes for N1 and N2, all properties hold. Under the rules of Kafka 4.4.0, they hold if the offset map fits
-//! all keys. With a small map and no transactions, only S6 fails, because a tombstone is stamped before it is mapped.
+//! With the fixes for docs/findings/early-stamp.md and docs/findings/stale-abort-entry.md, all properties hold. Under
+//! the rules of Kafka 4.4.0, they hold if the offset map fits all keys. With a small map and no transactions, only
+//! `no-early-horizon` fails, because a tombstone gets its delete horizon before it is in the offset map.
 
 use std::collections::BTreeSet;
 
@@ -43,8 +44,8 @@ proptest! {
     }
 }
 
-/// Returns the properties violated in `walks` random walks with a one-key map, under Kafka's rules with and without the
-/// stamping fix.
+/// Returns the properties violated in `walks` random walks with a one-key offset map. It runs Kafka's rules with and
+/// without the fix for early delete horizons (docs/findings/early-stamp.md).
 fn broken(walks: u32, transactions: bool) -> BTreeSet<String> {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
@@ -102,8 +103,8 @@ fn some_mutant_violates_each_of_these_properties() {
         });
         assert!(seen, "{mutation} does not break {property}");
     }
-    // Without an empty batch at its end, the log loses its end offset (KAFKA-17076). Use the fix for N1 here, because
-    // the fix for N3 would need one more round to stamp the tombstone.
+    // Without an empty batch at its end, the log loses its end offset (KAFKA-17076). Set the delete horizon as soon as
+    // the tombstone is in the offset map, because the fixed variant would need one more cleaning round.
     let stamping = Stamping::OnlyIfMapped;
     let forgets = Rules { last_of_round: LastOfRound::Off, stamping, ..Rules::repaired() };
     let setting = Setting { rules: forgets, map: 100, raises_epoch: false, transactions: false };

@@ -60,8 +60,8 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
     })
 }
 
-/// The inputs for cleaning one batch. By default the time is 5000, `delete.retention.ms` is 100, everything is mapped
-/// and no producer is active.
+/// The inputs for cleaning one batch. By default the time is 5000, `delete.retention.ms` is 100, the offset map covers
+/// the whole batch and no producer is active.
 struct Setting {
     rules: Rules,
     now: i64,
@@ -152,8 +152,8 @@ fn decoding_and_encoding_reproduces_kafkas_bytes() {
         let bytes = unhex(text);
         let batch = RecordBatch::new(&bytes).expect("a batch");
         let records = batch.records().expect("records");
-        // Under `LogAppendTime`, decoding replaces the stored timestamps. A0 has the same records with their original
-        // ones.
+        // The batch `B0` uses `LogAppendTime`, so decoding replaces its stored timestamps. Take the records from `A0`,
+        // which has the original ones.
         let records = if text == B0 { RecordBatch::new(&unhex(A0)).unwrap().records().unwrap() } else { records };
         let written = BatchBuilder::new(batch.header().expect("a codec"))
             .delete_horizon(batch.delete_horizon())

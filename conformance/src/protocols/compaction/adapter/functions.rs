@@ -176,7 +176,8 @@ fn rebuilt(
     }
     let last_data_offset = if batch.is_control() { None } else { Some(batch.last_offset()) };
     let last = LastRecord { last_data_offset, producer_epoch: batch.producer_epoch() };
-    // The trace does not say why the header is kept, so make the batch both its producer's last and the log's last.
+    // The trace does not say why an empty batch's header is kept, so make the batch both its producer's last and the
+    // log's last.
     let producers =
         if keep_header { ActiveProducers::from([(batch.producer_id(), last)]) } else { ActiveProducers::new() };
     let mut pass = pass(rules, given, i64::MAX - 1, &producers);

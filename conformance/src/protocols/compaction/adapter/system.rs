@@ -63,7 +63,7 @@ impl System {
             Operation::ClockMs(now) => {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.clock(*now)).map(|()| None)
             }
-            // So is the topic's configuration.
+            // All replicas share the topic's configuration.
             Operation::Alter(alter) => {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.alter(alter)).map(|()| None)
             }

@@ -233,7 +233,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the response to deliver: the one that our broker sent, or the trace's if the broker is not driven.
+    /// Returns the response to deliver: the one that the reference's broker sent, or the trace's if that broker's steps
+    /// are not being run.
     fn answer(&self, delivery: Option<&Delivery<'_, Consumer>>) -> Result<Replied, Fault> {
         let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
         if let Some(Sent::Answer(answer)) = delivery.label.and_then(|label| self.sent.get(label)) {

@@ -79,7 +79,8 @@ impl Adapter<Fencing> for System {
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         system.set_topics(&configure.topics);
-        // Script the assignor from the start. It assigns nothing until the first `target`.
+        // The trace dictates the assignor's result. Start with an empty assignment, until the trace's first `target`
+        // operation.
         system.coordinator.set_target(&GROUP.into(), requests::target(&BTreeMap::new()));
         Ok((system, Prepared { first_epoch, unseen }))
     }
@@ -144,8 +145,8 @@ impl System {
                     Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),
                 };
                 let now = self.coordinator.rules();
-                // A trace's epochs are shifted once, so keep the first group epoch even if the new coordinator creates
-                // the group.
+                // The replayer adjusts a trace to the first group epoch only once. So keep that epoch after a
+                // fail-over, even if the new coordinator creates the group.
                 let rules = fail_over_to
                     .map_or_else(|| now.clone(), |rules| Rules { first_group_epoch: now.first_group_epoch, ..rules });
                 match self.coordinator.fail_over(rules, Survives::HighWatermark) {

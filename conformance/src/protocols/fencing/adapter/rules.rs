@@ -41,7 +41,8 @@ fn rules_of(fencing: FencingRules) -> Rules {
         UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
     };
     let replay_checks = match fencing.commit_check {
-        // Only the fixed variant has this commit check. It also loads every compacted log, where Kafka may fail (H9).
+        // Only the fixed variant has this commit check. It also loads every compacted `__consumer_offsets` log, which
+        // Kafka may fail to do.
         CommitCheck::AssignmentEpochOwned => Rules::assignment_epoch_owned().replay_checks,
         _ => release.replay_checks,
     };

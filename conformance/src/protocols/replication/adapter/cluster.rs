@@ -33,7 +33,7 @@ const SCRIPTED: u64 = 1 << 40;
 
 /// The most fetch rounds in a setup's `replicate`. No setup has this many records.
 const ROUNDS: usize = 10_000;
-/// Messages per follower of a setup, besides those that carry records.
+/// The extra messages allowed per follower while a trace's `setup` replicates, besides those that carry records.
 const SPARE_MESSAGES: usize = 1000;
 
 /// The brokers, the controller and the messages between them.
@@ -346,8 +346,8 @@ impl Cluster {
         Ok(records)
     }
 
-    /// Returns the message that `deliver` or `fail` names: the one that was sent, or the trace's if the sender is not
-    /// driven.
+    /// Returns the message that `deliver` or `fail` names: the one that was sent, or the trace's if the sender's steps
+    /// are not being run.
     fn message(&mut self, at: Node, delivery: Option<&Delivery<'_, Replication>>) -> Result<Message, Fault> {
         let delivery = delivery.ok_or_else(|| Fault::broken("a message has no content"))?;
         if let Some(message) = delivery.label.and_then(|label| self.sent.get(label)) {
@@ -444,7 +444,8 @@ impl Cluster {
             let Content::FetchReply(answer) = &message.content else {
                 return Err(Fault::broken("the response to a parked fetch is not a fetch response"));
             };
-            // A fetch from the setup has no name, so its response is dropped.
+            // A fetch sent during the trace's `setup` has no name by which a step could deliver its response, so that
+            // is dropped.
             if let Some(name) = self.arrived.get(&(message.to, message.correlation)) {
                 let to = self.names.place(message.to)?;
                 let fetched = Completion::Fetched { to, reply: convert::fetch_reply(answer)? };

@@ -84,8 +84,8 @@ impl Brokers {
         })
     }
 
-    /// Converts a message that comes from the trace because its sender is not driven. `version` is the sender's
-    /// `OffsetsForLeaderEpoch` version.
+    /// Converts a message that is taken from the trace, because its sender's steps are not being run. `version` is the
+    /// sender's `OffsetsForLeaderEpoch` version.
     pub(super) fn content(&self, content: &trace::Content, version: EpochRequestVersion) -> Result<Content, Fault> {
         Ok(match content {
             trace::Content::Fetch(fetch) => Content::Fetch(FetchRequest {

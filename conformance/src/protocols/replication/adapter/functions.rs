@@ -154,7 +154,8 @@ fn broker_decision(given: &Given, call: &Call) -> Result<Decision<Replication>, 
             let lags = |broker: &BrokerName| {
                 remote.get(broker).is_some_and(|known| Offset(known.end) != log_end(given) && !known.caught_up)
             };
-            // A leader has one proposal in flight at a time, so it looks for no lagging replica until that is answered.
+            // A leader has one `AlterPartition` request in flight at a time, so it does not shrink the ISR while one is
+            // pending.
             let waits = remote.values().any(|known| known.pending);
             Outcome::Brokers(isr.into_iter().filter(|broker| !waits && lags(broker)).collect())
         }

@@ -10,7 +10,8 @@ use crate::engine::survey::space::narrow;
 /// A list of up to this many events is copied at a fixed length, which needs no branch.
 const SHORT_LIST: usize = 4;
 
-/// The events that one part of a state enables, as a range of [`Lists`], and the part's view.
+/// The events that one actor's state or the network enables, as a range of [`Lists`]. `view` identifies what the
+/// properties read of that actor or network.
 #[derive(Clone, Copy)]
 pub(super) struct Enabled {
     pub(super) start: u32,
@@ -29,7 +30,7 @@ impl Default for Enabled {
 pub(super) struct Lists(Vec<(Event, Footprint)>);
 
 impl Lists {
-    /// Returns where the list starts.
+    /// Appends a list of events, and returns the index at which it starts.
     pub(super) fn add(&mut self, events: impl Iterator<Item = (Event, Footprint)>) -> u32 {
         let start = self.0.len().saturating_sub(SHORT_LIST);
         self.0.truncate(start);
@@ -39,14 +40,14 @@ impl Lists {
     }
 }
 
-/// An action that does not sleep.
+/// An action that the search must take, because the `sleep` module cannot rule it out as redundant.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Chosen {
     pub(super) event: Event,
     pub(super) footprint: Footprint,
-    /// The position of its state in the block.
+    /// The index, within the current block of states, of the state in which the action is taken.
     pub(super) parent: u32,
-    /// Its position among all actions of the block.
+    /// The action's index among all actions of the current block of states.
     pub(super) position: u32,
 }
 
@@ -55,11 +56,13 @@ pub(super) struct Actions {
     /// For each actor, the other actor that its timers read.
     timers_read: Vec<Option<u8>>,
     lists: Lists,
-    /// By part and its number, if no other part is read.
+    /// Caches the enabled events for each actor and the network, indexed by its state's number. It serves those that
+    /// read no other actor.
     by_number: [Vec<Enabled>; NETWORK + 1],
-    /// By actor, its state and the other state that is read.
+    /// Caches the enabled timers of an actor that reads another. The key is the actor, its state and the other actor's
+    /// state.
     by_pair: Memo<3, Enabled>,
-    /// Of the current block, part after part.
+    /// The enabled events for the current block of states: first those of all their networks, then those of each actor.
     enabled: Vec<Enabled>,
     events: Vec<(Event, Footprint)>,
     chosen: Vec<Chosen>,
@@ -70,7 +73,7 @@ impl Actions {
         Self { timers_read, ..Self::default() }
     }
 
-    /// Looks up what each part of these states enables.
+    /// Looks up the events that the network and each actor enable in each of `nodes`.
     pub(super) fn look_up(&mut self, nodes: &[Node], misses: &mut dyn Compute) {
         let Self { timers_read, lists, enabled, .. } = self;
         enabled.clear();
@@ -104,7 +107,8 @@ impl Actions {
         }
     }
 
-    /// Appends each state's number of actions to `counts`, and returns those that do not sleep.
+    /// Appends each state's number of actions to `counts`. Returns the actions to take, without those known to be
+    /// redundant (see `sleep`).
     pub(super) fn choose(&mut self, nodes: &[Node], counts: &mut Vec<usize>) -> &mut [Chosen] {
         let room = SHORT_LIST + self.enabled.iter().map(|enabled| enabled.count as usize).sum::<usize>();
         self.events.resize_with(self.events.len().max(room), Default::default);

@@ -2,11 +2,12 @@
 
 use super::{NONE, Parts};
 
-/// In place of an actor: the result cannot be cached.
+/// Stored in an `Event` instead of the index of the second actor that it reads, if the step's result cannot be cached.
 const UNCACHED: u8 = 7;
 const DELIVERS: u32 = 1 << 6;
 
-/// From the lowest bits: the actor, the other actor that the step reads, [`DELIVERS`], and the action's number.
+/// An action packed into 32 bits. From the lowest bits: its actor, the other actor that it reads, [`DELIVERS`], and the
+/// action's number.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub(super) struct Event(pub(super) u32);
 
@@ -32,7 +33,8 @@ impl Event {
         self.0 * u32::from(self.0 & DELIVERS != 0)
     }
 
-    /// The inputs of the step in a state.
+    /// Returns the cache key for taking this event in a state: the event, its actor's state, and the state of the other
+    /// actor that it reads.
     #[inline]
     pub(super) fn key(self, parts: &Parts) -> [u32; 3] {
         let other = self.0 as usize >> 3 & 7;

@@ -1,4 +1,5 @@
-//! One thread's caches. It takes a block of states through one cache after the other.
+//! Generates the successors of a block of states from one thread's caches. The whole block goes through each cache in
+//! turn.
 
 use super::actions::{Actions, Chosen};
 use super::interner::Codes;
@@ -14,15 +15,15 @@ pub(super) struct Expander<'a> {
     prunes: bool,
     codes: Codes<'a, 8>,
     actions: Actions,
-    /// By the views of all parts.
+    /// Caches the property results. The key is what the properties read of each actor and of the network.
     facts: Memo<8, Facts>,
-    /// By event, the actor's state and the other state that is read.
+    /// Caches handler results. The key is the event, its actor's state, and the state of the other actor that it reads.
     steps: Memo<3, Step>,
-    /// By network, delivered message and output.
+    /// Caches how a step changes the network. The key is the network, the delivered message and the sent messages.
     networks: Memo<3, u32>,
-    /// By actor, its state and the last actor's state.
+    /// Caches the result of `Reads::unneeded`. The key is an actor, its state and the last actor's state.
     unneeded: Memo<3, u32>,
-    /// By the last actor's state and the entries to remove.
+    /// Caches the result of `Reads::prune`. The key is the last actor's state and the entries to remove.
     pruned: Memo<2, u32>,
 }
 
@@ -38,7 +39,8 @@ impl Expand<Node> for Expander<'_> {
         let before = |action: &Chosen| &nodes[action.parent as usize].parts;
         self.steps.keys.extend(chosen.iter().map(|action| action.event.key(before(action))));
         let steps = self.steps.resolve(&mut |at, _| misses.step(before(&chosen[at]), chosen[at].event, labels));
-        // Two steps that only read an actor also commute, but only their results show that.
+        // Drop more redundant steps: a step that turns out not to change its actor also commutes with steps that read
+        // that actor.
         let mut kept = 0;
         for at in 0..chosen.len() {
             let (action, step) = (chosen[at], steps[at]);
@@ -56,7 +58,7 @@ impl Expand<Node> for Expander<'_> {
             next.labels.extend(steps.iter().map(|step| step.labels));
         }
         self.networks.keys.extend(chosen.iter().zip(steps).map(|(action, step)| {
-            // All steps that leave the network alone share one entry.
+            // Steps that neither deliver nor send a message all get the key `[0, 0, 0]`, so they share one cache entry.
             let delivered = action.event.delivered();
             [before(action)[NETWORK] * u32::from(delivered | step.output != 0), delivered, step.output]
         }));

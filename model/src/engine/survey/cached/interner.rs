@@ -1,4 +1,4 @@
-//! Numbers values, and gives each number its share of a state's key.
+//! Gives each distinct value a number, and packs the numbers that make up a state into one key for the visited set.
 
 use std::borrow::Borrow;
 use std::hash::{BuildHasher, Hash};
@@ -83,7 +83,7 @@ impl<const N: usize> KeyBits<N> {
         Self { positions: std::array::from_fn(|_| Default::default()), used: AtomicU32::new(0) }
     }
 
-    /// The bits that stand for `number` in this part of a state.
+    /// Returns the key bits that encode `number` as component `part` of a state.
     pub(super) fn code(&self, part: usize, mut number: u32) -> Key {
         let mut code = 0;
         while number != 0 {
@@ -110,7 +110,8 @@ impl<'a, const N: usize> Codes<'a, N> {
         Self { bits, tables: std::array::from_fn(|_| Default::default()) }
     }
 
-    /// Adds the code of each number to its key. No number exceeds `most`.
+    /// Encodes each number as component `part` of a state, and adds the bits to the key paired with it. No number
+    /// exceeds `most`.
     #[inline]
     pub(super) fn add<'k>(&mut self, part: usize, most: u32, keys: impl Iterator<Item = (&'k mut Key, u32)>) {
         let [low, high] = &mut self.tables[part];
@@ -124,7 +125,7 @@ impl<'a, const N: usize> Codes<'a, N> {
         }
     }
 
-    /// For a part that is a set of flags, usually empty.
+    /// Returns the key bits for a component of a state that is a set of flags, and is usually 0.
     #[inline]
     pub(super) fn sparse(&self, part: usize, flags: u32) -> Key {
         if flags == 0 { 0 } else { self.bits.code(part, flags) }

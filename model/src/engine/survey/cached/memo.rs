@@ -4,7 +4,8 @@ use super::NONE;
 use crate::engine::survey::space::narrow;
 use crate::engine::survey::visited::home;
 
-/// A cache's entries may always take this much. Beyond it, they get one byte per lookup that the cache has served.
+/// A cache's entries may always use this many bytes. Beyond that, they may use one byte per lookup that the cache has
+/// served.
 const FREE_BYTES: usize = 12 << 20;
 const SLOTS_PER_ENTRY: usize = 3;
 
@@ -12,7 +13,8 @@ const SLOTS_PER_ENTRY: usize = 3;
 pub(super) struct Memo<const N: usize, V> {
     /// Positions in `entries`, with linear probing. An empty slot holds 0.
     slots: Vec<u32>,
-    /// Oldest first, which keeps the entries that a level needs close together. The first is a placeholder.
+    /// The cached keys and results, oldest first, so that those needed at one search depth are close in memory. The
+    /// first is a placeholder.
     entries: Vec<([u32; N], V)>,
     lookups: usize,
     /// The keys of the next [`Self::resolve`]. The result for a key that starts with [`NONE`] is never stored.
@@ -44,7 +46,8 @@ impl<const N: usize, V: Copy + Default> Memo<N, V> {
         let (slots, entries) = (self.slots.as_slice(), self.entries.as_slice());
         self.candidates.clear();
         self.candidates.extend(self.keys.iter().map(|key| slots[home(hash(key), slots.len())]));
-        // Take each key's first candidate without branching, and reuse the list for the positions where that was wrong.
+        // Without branching, assume that each key is in the first slot that it hashes to. Reuse `candidates` to list
+        // the keys for which that was wrong.
         let (candidates, mut wrong) = (self.candidates.as_mut_slice(), 0);
         self.values.clear();
         self.values.extend(self.keys.iter().zip(0_u32..).map(|(key, position)| {
@@ -75,12 +78,12 @@ impl<const N: usize, V: Copy + Default> Memo<N, V> {
             self.slots[at] = narrow(self.entries.len());
             self.entries.push((key, compute()));
         }
-        // This entry is the most likely to be needed again, so it goes first.
+        // Move this entry to the first slot that its key probes, because it is likely to be needed again.
         self.slots.swap(at, home);
         self.entries[self.slots[home] as usize].1
     }
 
-    /// Grows the table, or else drops its older half. The search seldom returns to the parts of earlier levels.
+    /// Grows the table, or else drops its older half. The search seldom needs entries from earlier depths again.
     fn make_room(&mut self) {
         while (self.entries.len() + self.keys.len()) * SLOTS_PER_ENTRY > self.slots.len() {
             if 2 * size_of_val(self.entries.as_slice()) > FREE_BYTES + self.lookups {

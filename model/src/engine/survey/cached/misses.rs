@@ -28,7 +28,7 @@ pub(super) trait Compute: Send {
     fn enabled(&mut self, node: &Parts, part: usize, lists: &mut Lists) -> Enabled;
     fn facts(&mut self, node: &Parts, open: Facts) -> Facts;
     fn step(&mut self, node: &Parts, event: Event, labels: &mut LabelSets) -> Step;
-    /// The bits that flip in the network's number.
+    /// Applies a step's delivered and sent messages to a network. Returns the XOR of the old and new networks' numbers.
     fn network(&self, inputs: [u32; 3]) -> u32;
     fn unneeded(&self, inputs: [u32; 3]) -> u32;
     fn pruned(&self, inputs: [u32; 2]) -> u32;
@@ -36,12 +36,13 @@ pub(super) trait Compute: Send {
 
 pub(super) struct Misses<'a, P: Reads> {
     tables: &'a Tables<P>,
-    /// The whole state of `loaded`.
+    /// The full model state that the interned numbers in `loaded` stand for.
     state: WorldState<P>,
     loaded: Parts,
     after: WorldState<P>,
     after_loaded: Parts,
-    /// Where each actor's lists start.
+    /// Maps an actor and its set timers to the start of their event list in `Lists`, so that equal lists are stored
+    /// once.
     timer_lists: HashMap<(u8, Timers<P>), u32>,
 }
 
@@ -77,7 +78,7 @@ impl<'a, P: Reads> Misses<'a, P> {
         }
         let mut next = *node;
         next[event.actor()] = local;
-        // The network is already right.
+        // `after.network` was updated above. Keep its number unchanged, so that `rebuild` does not overwrite it.
         next[NETWORK] = self.after_loaded[NETWORK];
         tables.rebuild(after, &std::mem::replace(&mut self.after_loaded, next), &next);
     }
@@ -89,7 +90,7 @@ impl<P: Reads> Compute for Misses<'_, P> {
         let listed = |event| (event, tables.footprint(event));
         if part == NETWORK {
             let (mut messages, view) = tables.networks.entry(node[NETWORK]).clone();
-            // Equal messages are one action.
+            // Several copies of a message in flight give only one delivery action.
             messages.dedup();
             return Enabled { count: narrow(messages.len()), start: lists.add(messages.into_iter().map(listed)), view };
         }

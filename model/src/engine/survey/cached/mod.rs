@@ -24,13 +24,14 @@ use sleep::{Awake, Footprint};
 /// The numbers of up to six local states, then [`NETWORK`] and [`VIOLATED`].
 type Parts = [u32; 8];
 const NETWORK: usize = 6;
-/// Holds [`WorldState::violated`] itself.
+/// The index in `Parts` that holds the bits of [`WorldState::violated`] directly, instead of an interned number.
 const VIOLATED: usize = 7;
 const NONE: u32 = u32::MAX;
 
 /// A message in flight is stored as the event that delivers it.
 type Events = SmallVec<[Event; 6]>;
-/// Equal for parts that the properties cannot tell apart. [`NONE`] if the properties cannot be cached.
+/// Identifies what the properties read of an actor or the network. States that they cannot tell apart get the same
+/// number. [`NONE`] if the result cannot be cached.
 type ViewNumber = u32;
 
 #[derive(Clone, Copy)]
@@ -43,10 +44,10 @@ pub(super) struct Tables<P: Reads> {
     world: World<P>,
     bits: KeyBits<8>,
     locals: Vec<Interner<P::ActorState, ViewNumber>>,
-    /// Each network is in the order of its envelopes.
+    /// Numbers each distinct set of messages in flight. The messages are in the order of their sorted envelopes.
     networks: Interner<Events, ViewNumber>,
     events: Interner<ActionOf<P>, Footprint>,
-    /// What a handler sends. Number 0 is nothing.
+    /// Numbers each distinct list of messages that a handler sends. Number 0 is the empty list.
     outputs: Interner<Events>,
     views: Interner<P::View>,
 }
@@ -81,7 +82,8 @@ impl<P: Reads> Tables<P> {
 
     fn local(&self, actor: u8, state: P::ActorState) -> u32 {
         self.locals[usize::from(actor)].number::<P::ActorState, _>(state, |state, number| {
-            // Odd numbers stand for whole states, even ones for views.
+            // The view number is even if the protocol declares what the properties read of this actor. Otherwise it is
+            // odd, and identifies the actor's whole state.
             let view =
                 self.world.protocol.actor_view(&state).map_or(2 * number + 1, |view| 2 * self.views.intern(view));
             (state, view)
@@ -137,7 +139,8 @@ impl<P: Reads> Tables<P> {
     fn rebuild(&self, state: &mut WorldState<P>, from: &Parts, to: &Parts) {
         let mut changed = false;
         for actor in self.actors() {
-            // Setting an earlier actor may have removed entries from the last one.
+            // With `Reads::PRUNES`, setting an earlier actor's state may have removed entries from the last actor's
+            // state.
             if from[usize::from(actor)] != to[usize::from(actor)]
                 || P::PRUNES && changed && actor + 1 == self.actors().end
             {

@@ -55,8 +55,9 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
         Hints::default()
     }
 
-    /// True if [`Protocol::set_actor_state`] removes those entries of the last actor that no other actor needs.
-    /// Such an entry must never be needed again, and no handler or timer may depend on its removal.
+    /// True if the last actor holds a list of entries for the others, such as the controller's metadata log, and
+    /// [`Protocol::set_actor_state`] removes those that no other actor needs. Such an entry must never be needed again,
+    /// and no handler or timer may depend on its removal.
     const PRUNES: bool = false;
 
     /// The last actor's entries that the actor `id` does not need, one bit each.
@@ -65,7 +66,7 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
         0
     }
 
-    /// Removes these entries.
+    /// Removes entries from the last actor's state. `entries` has one bit for each, as `unneeded` returns them.
     fn prune(last_actor: &mut Self::ActorState, entries: u32) {
         let _ = (last_actor, entries);
     }

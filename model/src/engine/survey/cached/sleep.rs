@@ -10,14 +10,15 @@ use super::Node;
 use crate::engine::survey::space::Successors;
 use crate::engine::survey::visited::Mixed;
 
-/// Both sets have one bit for each actor that is read, one for each that is changed, and the rest for events.
+/// The maximum number of actors. `Footprint` and `Awake` have one bit per actor that is read, one per actor that is
+/// changed, and the rest for events.
 const ACTORS: u32 = 6;
 const READ: u32 = (1 << ACTORS) - 1;
 const CHANGED: u32 = READ << ACTORS;
 const EVENTS: u32 = !(READ | CHANGED);
 
-/// The actors that an event reads, the actor that it may change, and a bit for the event. Events can share a bit, which
-/// only keeps more of them awake.
+/// A bit set of the actors that an event reads, the actor that it may change, and the event itself. Events can share a
+/// bit, which only makes the search skip fewer steps.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Footprint(u32);
 
@@ -29,7 +30,7 @@ impl Footprint {
         Self(read | 1 << actor << ACTORS | 1 << (2 * ACTORS + event % EVENTS.count_ones()))
     }
 
-    /// The footprint of a step whose result is known.
+    /// Clears the bit for the changed actor if the step turned out not to change it.
     #[inline]
     pub(super) fn given(self, changes_actor: bool) -> Self {
         Self(self.0 & !(CHANGED * u32::from(!changes_actor)))
@@ -48,7 +49,8 @@ pub(super) struct Awake(u32);
 impl Awake {
     pub(super) const ALL: Self = Self(u32::MAX);
 
-    /// A step wakes the steps that change what it read or read what it changed, and the deliveries of what it sent.
+    /// Returns the steps that cannot be skipped after `step`: those that change an actor that it read or read an actor
+    /// that it changed, and the deliveries of the messages that it `sent`.
     pub(super) fn after(step: Footprint, sent: impl Iterator<Item = Footprint>) -> Self {
         let conflicts = (step.0 & READ) << ACTORS | (step.0 & CHANGED) >> ACTORS;
         Self(sent.fold(conflicts, |bits, message| bits | message.event_bit()))
@@ -60,7 +62,8 @@ impl Awake {
     }
 }
 
-/// In each new state, wakes the parent's steps whose successors were not known before that state.
+/// Marks, in each new state, the steps that cannot be skipped because their successor from the parent state was not
+/// found before this state.
 pub(super) fn wake_later_steps(next: &mut Successors<Node>, new: &[bool]) {
     // A step that is not marked as new may still lead to the same new state as an earlier step of its parent.
     let (mut parent, mut new_keys) = (0, 0_u64);

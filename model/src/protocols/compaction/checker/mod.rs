@@ -88,7 +88,8 @@ impl Protocol for Compaction {
         properties::is_quiescent(world, state)
     }
 
-    /// Unlimited writes to the second log keep the cleaner busy.
+    /// True if another partition's log gets unlimited writes, because the shared cleaner thread then never becomes
+    /// idle.
     fn may_never_rest(world: &World<Self>, _: &WorldState<Self>) -> bool {
         let bounds = &world.protocol.setting.bounds;
         bounds.other > 0 && bounds.other_writes.is_none()

@@ -14,7 +14,8 @@ impl Compaction {
 }
 
 impl Reads for Compaction {
-    /// For each key whose value the consumer has read, the consumer's position. The antecedent of S3 reads this.
+    /// For each key whose value the consumer has read, the consumer's position. It is needed to decide if a run
+    /// exercised `consumer-sees-deletion`.
     type View = [Option<u8>; MAX_KEYS];
 
     fn timers_read(&self, _: u8) -> Option<u8> {
@@ -23,14 +24,15 @@ impl Reads for Compaction {
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
         match action {
-            // S3 compares the response with what the consumer has read.
+            // The property `consumer-sees-deletion` compares the broker's response with what the consumer has read, so
+            // it needs both actors.
             Action::Deliver(fetch) if matches!(fetch.msg, Msg::Fetch { .. }) => Scope::Actor(fetch.src),
             _ => Scope::Own,
         }
     }
 
     fn may_violate(&self, state: &ActorState, action: &ActionOf<Self>) -> bool {
-        // S3 is about a fetch that passes a deletion.
+        // The property `consumer-sees-deletion` can fail only when a fetch skips over a removed tombstone.
         let (ActorState::Broker(broker), Action::Deliver(_)) = (state, action) else { return false };
         (0..self.setting.bounds.keys).any(|key| broker.truth.deleted_at(&broker.log, key).is_some())
     }

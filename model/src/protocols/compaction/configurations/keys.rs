@@ -8,7 +8,7 @@ use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
 use crate::protocols::tunable::{Tunable, mutants};
 
-/// The sum of three times must fit a byte.
+/// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;
 const GRAINS: [(&str, Grain); 2] = [("atomic", Grain::Atomic), ("steps", Grain::Steps)];
 const READERS: [(&str, Option<Isolation>); 3] = [
@@ -93,7 +93,8 @@ impl Tunable for Compaction {
         within("deletable", bounds.deletable, 0..=bounds.keys)?;
         within("map_least", bounds.map_least, 1..=bounds.map_most)?;
         require(!bounds.pairs || bounds.keys > 1, "pairs requires at least 2 keys")?;
-        // Without these checks, the fault would never happen and the run would pass.
+        // Reject settings under which a requested fault could never happen, because the run would pass without testing
+        // it.
         let stepwise = bounds.grain == Grain::Steps;
         require(!bounds.aborts || stepwise, "aborts requires grain=steps")?;
         require(!bounds.crashes || stepwise || bounds.replays, "crashes requires grain=steps or replays=true")?;
@@ -103,7 +104,8 @@ impl Tunable for Compaction {
             bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
             "expiry cannot be combined with truncations or losses",
         )?;
-        // This model's follower has neither leader epochs nor its leader's timestamps.
+        // Some settings cannot be combined with a follower, because the modelled follower has neither leader epochs nor
+        // its leader's timestamps.
         require(
             bounds.replicas == 1 || !bounds.asks_for_times() && bounds.truncations + bounds.losses == 0,
             "max_lag, patience, truncations and losses require replicas=1",

@@ -13,7 +13,8 @@ const MTIME: &str = "segment-mtime";
 
 const LONG_ROUND: &str = "a consumer reads between the start of a slow cleaning round and its swap (N3)";
 
-/// Adds a scenario for each of the findings N1 to N6, under Kafka's rules and with the fix.
+/// Adds scenarios for the cleaner bugs that this project found (N1 to N6 in `docs/compaction.md` 5.3), each under
+/// Kafka's rules and with its fix.
 pub(super) fn findings(list: &mut List) {
     list.add(Smoke, "early-stamp", Bounds { reader: READER, offsets: 2, clock: 3, rolls: 1, ..Bounds::PARTIAL })
         .about("a one-key offset map fills up before a tombstone in the same segment (N1)")
@@ -31,7 +32,8 @@ pub(super) fn findings(list: &mut List) {
     let long = Bounds { keys: 2, offsets: 3, clock: 3, grain: Grain::Steps, reader: READER, ..Bounds::BASE };
     list.add(Smoke, "long-round", long).about(LONG_ROUND).under(&[KAFKA, "repaired-n3"]);
     list.add(Full, "long-round", long).about(LONG_ROUND).under(&["repaired-n1", ORACLE]);
-    // The fixes delay the horizon, so they need more rounds than the bugs do before they remove a tombstone.
+    // The fixed variants set the delete horizon later than Kafka does, so these bounds allow enough cleaning rounds to
+    // remove a tombstone.
     let removal = Bounds { keys: 2, offsets: 4, retention: 1, clock: 2, rolls: 1, reader: READER, ..Bounds::PARTIAL };
     list.add(Full, "early-stamp-until-removal", removal)
         .about("N1 with enough cleaning rounds for the fixes to remove the tombstone")
@@ -65,7 +67,8 @@ pub(super) fn findings(list: &mut List) {
     ]);
 }
 
-/// Adds the scenarios in which a log is truncated (finding N8) or a follower misses removed records.
+/// Adds the scenarios in which a log is truncated (docs/findings/checkpoint-above-a-truncation.md), or a follower
+/// misses records that the cleaner removed.
 pub(super) fn cuts(list: &mut List) {
     let cut = Bounds { keys: 2, offsets: 3, clock: 3, truncations: 1, policies: 2, ..Bounds::BASE };
     list.add(Smoke, "policy-and-truncation", cut)

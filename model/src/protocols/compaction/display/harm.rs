@@ -56,7 +56,7 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
     Some(Harm::new(text))
 }
 
-/// The properties that are about one record that the step removed.
+/// Describes the violation if the property concerns a record that the cleaner should not have removed.
 fn removed_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
     removed(&old.log, &new.log).find_map(|(offset, text, batch)| {
         let latest =
@@ -77,9 +77,10 @@ fn removed_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Opt
     })
 }
 
-/// The properties that are about one batch that is still in the log.
+/// Describes the violation if the property concerns a batch that is still in the log.
 fn left_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
-    // The last batch with a new horizon is the one above the mapped offsets.
+    // Search backwards: a batch that got its delete horizon too early lies above the range of the offset map, so it
+    // comes last.
     new.log.batches.iter().rev().find_map(|batch| {
         let (clock, horizon) = (new.clock, batch.horizon);
         let earlier = old.log.batches.iter().find(|was| was.base == batch.base).map_or(0, |was| was.horizon);

@@ -156,7 +156,7 @@ fn events(
     }
 }
 
-/// Lists the map, and the committed records that it should contain but does not.
+/// Adds the cleaner's offset map to the picture, with the committed records that it should contain but does not.
 fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, stale_abort: bool) {
     let mapped = (0..UNKEYED).zip(round.map).filter(|(_, offset)| *offset != NONE);
     let mapped: Vec<_> = mapped.map(|(index, offset)| format!("{}: {offset}", key(index))).collect();

@@ -71,7 +71,7 @@ impl Interpreter {
             indexed: configure.index_interval_bytes == 0,
             grain: Grain::Steps,
             expiry,
-            // This makes the log record write times, on which batch sizes depend.
+            // Any `patience` makes the log record its write times, which are needed to compute batch sizes in bytes.
             patience: Some(0),
             replicas: u8::try_from(names.len().max(1)).unwrap_or(u8::MAX),
             ..Bounds::BASE
@@ -130,7 +130,7 @@ impl Interpreter {
     pub fn apply(&mut self, at: Option<&BrokerName>, operation: &Operation) -> Result<Reply, String> {
         let place = self.place(at)?;
         if self.replicas.len() > 1 {
-            // A trace does not show when a leader learns how far its follower is.
+            // A trace does not show when the leader learns a follower's log end offset, so assume that it always knows.
             let everywhere = self.replicas.iter().map(|replica| replica.broker.log.end).min().unwrap_or(0);
             self.replicas.iter_mut().for_each(|replica| replica.broker.replicated = everywhere);
         }
@@ -191,7 +191,8 @@ impl Interpreter {
             Operation::Roll(_) => self.time_out(place, Timer::Roll)?,
             Operation::FinishRound(_) => self.time_out(place, Timer::FinishRound)?,
             Operation::AbortRound(_) => {
-                // Kafka stores where the round started. That has no effect, but a trace shows it.
+                // Kafka checkpoints the offset at which the cleaning round started. That does not affect cleaning, but
+                // a trace can observe it.
                 let broker = &mut self.replica_mut(place)?.0.broker;
                 if let Some(round) = broker.round.filter(|_| broker.log.checkpoint == NONE) {
                     broker.log.checkpoint = round.from;
@@ -289,7 +290,8 @@ impl Interpreter {
                 u32::try_from(name.as_str().len()).unwrap_or(u32::MAX)
             })
         };
-        // The timestamp is stored as a delta from the client's horizon, and from two ticks on takes a second byte.
+        // Kafka stores the timestamp as a varint delta from the client's delete horizon. A delta of two clock ticks or
+        // more takes a second byte.
         let keeps_horizon = horizon_ms.is_some() && self.setting.rules.client_horizon == ClientHorizon::Kept;
         let long_delta = u32::from(keeps_horizon && replica.broker.clock > 2);
         self.make_room(place, 61 + long_delta + values.iter().map(|value| 8 + text(value)).sum::<u32>())?;
@@ -329,7 +331,8 @@ impl Interpreter {
         if broker.round.is_some() || !broker.world.compacts {
             return Ok(None);
         }
-        // The model weighs batches and a trace weighs bytes. No log is above 100 per cent.
+        // The model computes the dirty ratio from batch counts, but a trace uses bytes. No log has a ratio above 100
+        // per cent.
         let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
         let dirty = replica.is_dirtier_than(setting.rules.tombstones, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
@@ -432,7 +435,7 @@ impl Interpreter {
             follower.sequences.extend(leader.sequences.range(offsets).map(|(at, sequence)| (*at, *sequence)));
             // The batch and its producer keep the leader's timestamp.
             follower.broker.clock = leader.broker.log.written_at(batch.base);
-            // The high watermark stays, because a trace says when it rises.
+            // Keep the follower's high watermark, because a trace raises it in a separate step.
             follower.broker.receive(&setting, Msg::Replicated { batch: Some(batch), high, truth });
             first = first.or(Some(batch.base));
         }

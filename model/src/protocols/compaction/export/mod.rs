@@ -76,7 +76,7 @@ fn render_noting(
     Err(format!("{}. {}", problem.expect("there was an attempt"), advice(&world.protocol.setting.bounds, maps.len())))
 }
 
-/// Names the key that lets the model do something that a trace cannot say.
+/// Returns a hint for a failed export, naming the bound that allows behaviour which a trace cannot express.
 fn advice(bounds: &Bounds, map_sizes: usize) -> &'static str {
     if map_sizes > 1 {
         "A trace has one offset map size: set map_least to map_most"
@@ -91,7 +91,8 @@ fn advice(bounds: &Bounds, map_sizes: usize) -> &'static str {
     }
 }
 
-/// The counterexample to L7 is a round that does not happen, so its trace must have the dirty ratio.
+/// Renders a counterexample to `every-record-cleaned`. It shows a cleaning round that never starts, so the trace must
+/// set `min.cleanable.dirty.ratio`.
 fn render_uncleaned(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved, String> {
     let bounds = &world.protocol.setting.bounds;
     if bounds.other > 0 || bounds.max_lag.is_some() {
@@ -197,12 +198,13 @@ fn shows(seen: &State, expected: &State) -> bool {
         && part(expected.first_dirty.as_ref(), seen.first_dirty.as_ref())
 }
 
-/// Returns the parts of a step that are compared to decide if a twin differs from its counterexample.
+/// Returns the parts of a step that show if the fixed variant's trace (the twin) differs from the counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.state.clone())
 }
 
-/// Repeats a path's choices. A follower that caught up also catches up here, where more batches may remain.
+/// Repeats a path's actions in another variant's model. A follower that caught up on the path catches up here too, even
+/// if that takes more fetches.
 fn repeat(world: &World<Compaction>, walk: &Walk<Compaction>) -> States<Compaction> {
     let message =
         |action: &ActionOf<Compaction>| if let Action::Deliver(envelope) = action { Some(envelope.msg) } else { None };

@@ -259,7 +259,8 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
         }),
         Timer::Roll => Operation::Roll(NOTHING),
         Timer::RaiseHigh => Operation::HighWatermark(end.into()),
-        // A trace sets the clock just before the next operation, has no elections, and has no second log.
+        // These events need no operation: a trace sets the clock just before the next operation, has no elections, and
+        // covers only one partition.
         Timer::Tick | Timer::Resign | Timer::WriteUnkeyed | Timer::WriteOther | Timer::CleanOther => {
             return Ok(Vec::new());
         }
@@ -309,7 +310,7 @@ pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     vec![Planned { at, steps: (0, 0), operations: vec![Operation::Read(read)] }]
 }
 
-/// The cleaner looks for work.
+/// Plans an operation in which the cleaner runs a round if the log is eligible for one.
 pub(super) fn try_round() -> Vec<Planned> {
     vec![Planned { at: 0, steps: (0, 0), operations: vec![Operation::Clean(NOTHING)] }]
 }

@@ -189,7 +189,7 @@ impl Replica {
         self.group_under(HorizonRule::BatchHeader, limit)
     }
 
-    /// The size of a batch whose horizon is stored as `rule` says.
+    /// Returns a batch's size in bytes under `rule`, which decides where the delete horizon is stored.
     pub(super) fn bytes_under(&self, rule: HorizonRule, mut batch: Batch) -> u32 {
         if rule != HorizonRule::RecordHeader || matches!(batch.horizon, 0 | CLIENT_BIT) {
             return self.bytes(&batch);
@@ -212,11 +212,12 @@ impl Replica {
             size += more;
             batches += log.batches_of(at).count();
         }
-        // A segment that has outgrown the limit does not even take an empty neighbour.
+        // A segment above the size limit is not merged with the next one, even if that one is empty.
         if limit.is_some_and(|limit| size > limit) { 0 } else { u8::try_from(batches).unwrap_or(u8::MAX) }
     }
 
-    /// True if the dirty bytes between these offsets are above `percent` of the log's clean and dirty bytes (2.1).
+    /// True if the dirty bytes in `from..bound` exceed `percent` of the log's clean and dirty bytes
+    /// (`docs/compaction.md` 2.1).
     pub(super) fn is_dirtier_than(&self, rule: HorizonRule, (from, bound): (u8, u8), percent: u8) -> bool {
         let share = Share::weighed(&self.broker.log, from, bound, |batch| {
             u16::try_from(self.bytes_under(rule, *batch)).expect("a batch has at most two records")
@@ -245,7 +246,8 @@ impl Replica {
     }
 
     fn seen(&self, setting: &Setting, batch: &Batch) -> Result<SeenBatch, String> {
-        // The `record-header` design stores its time in the tombstone, so the batch shows no horizon.
+        // The `record-header` variant stores the removal time in the tombstone's record header, so the batch shows no
+        // delete horizon.
         let hidden = setting.rules.tombstones == HorizonRule::RecordHeader && !batch.is_control();
         let control = batch.is_control();
         let marker = match batch.kind() {

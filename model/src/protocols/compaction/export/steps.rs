@@ -24,7 +24,7 @@ use crate::protocols::compaction::log::Producer;
 use crate::protocols::compaction::message::Timer;
 use crate::protocols::rendering::bare_step;
 
-/// Notes for the steps that reach these labels, because their significance is easy to miss.
+/// The explanatory note that a trace step gets when it reaches one of these branches (labels) of the model.
 const NOTES: &[(Label, &str)] = &[
     (Label::CStampedAbove, "A tombstone gets its delete horizon although it is above the offset map's range."),
     (
@@ -158,7 +158,8 @@ impl<'a> Rendering<'a> {
             if let ([Operation::Truncate(_), _], Operation::Truncate(_), Some(step)) =
                 (one.operations.as_slice(), operation, self.behaviour.steps.last_mut())
             {
-                // The producers depend on the snapshots until the next step loses them.
+                // Do not check the producer state here: it depends on the producer snapshots until the next step
+                // deletes them.
                 step.refuse.clear();
                 step.state = step.state.take().map(|state| State { producers: None, aborted: None, ..state });
             }
@@ -166,7 +167,8 @@ impl<'a> Rendering<'a> {
         Ok(())
     }
 
-    /// Continues the sequence of a producer that the log has forgotten. A replay would take a restarted one for duplicates.
+    /// Continues the sequence numbers of a producer whose state the log has dropped. If they restarted at 0, a log
+    /// replay would treat the new batches as duplicates.
     fn continued(&self, at: usize, mut operation: Operation) -> Result<Operation, String> {
         if let Operation::Append(Append { producer: Some(name), epoch, sequence, .. }) = &mut operation {
             let (replica, id) = (self.interpreter.replica(at)?, replica::producer(name)?);

@@ -47,19 +47,20 @@ fn supersedes(broker: &Broker, batch: &Batch) -> bool {
         .any(|(_, new)| older().flat_map(|older| committed(broker, older)).any(|(_, old)| old.key == new.key))
 }
 
-/// S1.
+/// True if the cleaner is about to copy a key's latest value. This exercises `latest-value-kept`.
 pub(super) fn copies_latest_value(world: &Model, state: &State) -> bool {
     will_copy(world, state, |broker, batch, _| {
         batch.keyed().any(|(offset, record)| broker.truth.newest(&broker.log, record.key) == Some((offset, false)))
     })
 }
 
-/// S2.
+/// True if the tombstone of a deleted key has been removed. This exercises `deleted-key-stays-deleted`.
 pub(super) fn removed_tombstone(_: &Model, state: &State) -> bool {
     state.actors.brokers().any(|broker| broker.truth.dead != [0; MAX_KEYS])
 }
 
-/// S3 and S3': the consumer has read a value, and the cleaner has removed its tombstone before the consumer got there.
+/// True if the consumer has read a value, and the cleaner removed its tombstone before the consumer got there. This
+/// exercises `consumer-sees-deletion` and `deletion-visible-full-time`.
 pub(super) fn removed_unread_tombstone(world: &Model, state: &State) -> bool {
     let (broker, reader) = (&state.actors.broker, &state.actors.reader);
     let unread = |dead: u8| dead > reader.at.max(broker.log.start);
@@ -67,12 +68,12 @@ pub(super) fn removed_unread_tombstone(world: &Model, state: &State) -> bool {
         && reader.view.iter().zip(broker.truth.dead).any(|(view, dead)| view.offset != 0 && unread(dead))
 }
 
-/// S4.
+/// True if the cleaner is about to copy a batch that has records. This exercises `records-unaltered`.
 pub(super) fn copies_record(world: &Model, state: &State) -> bool {
     will_copy(world, state, |_, batch, _| !batch.is_empty())
 }
 
-/// S5.
+/// True if the cleaner is about to copy a batch that has a delete horizon. This exercises `horizon-never-changes`.
 pub(super) fn copies_horizon(world: &Model, state: &State) -> bool {
     will_copy(world, state, |_, batch, _| batch.horizon != 0)
 }
@@ -81,7 +82,8 @@ fn stamps_tombstones(world: &Model) -> bool {
     matches!(world.protocol.setting.rules.tombstones, HorizonRule::BatchHeader | HorizonRule::RecordHeader)
 }
 
-/// S6: the map filled up inside a segment, so the round copied a tombstone that it had not mapped.
+/// True if the offset map filled up inside a segment, so that the cleaner copied a tombstone that was not in the map.
+/// This exercises `no-early-horizon`.
 pub(super) fn copied_unmapped_tombstone(world: &Model, state: &State) -> bool {
     stamps_tombstones(world)
         && state.actors.brokers().any(|broker| {
@@ -94,13 +96,14 @@ pub(super) fn copied_unmapped_tombstone(world: &Model, state: &State) -> bool {
         })
 }
 
-/// S7 and L6: the cleaner has removed a tombstone or a marker.
+/// True if the cleaner has removed a tombstone or a marker. This exercises `delete-retention-honoured` and
+/// `idle-log-drops-tombstones`.
 pub(super) fn removed_by_age(world: &Model, state: &State) -> bool {
     removed_marker(world, state)
         || state.actors.brokers().any(|broker| broker.truth.dead.iter().any(|dead| *dead > broker.log.start))
 }
 
-/// S8.
+/// True if the cleaner has removed or emptied a transaction marker. This exercises `marker-outlives-data`.
 pub(super) fn removed_marker(_: &Model, state: &State) -> bool {
     state.actors.brokers().any(|broker| broker.truth.ended != [0; MAX_PRODUCERS])
 }
@@ -109,33 +112,37 @@ fn is_aborted(broker: &Broker, batch: &Batch) -> bool {
     broker.truth.is_aborted(batch) && !batch.is_empty() && batch.base >= broker.log.start
 }
 
-/// S9 and S10.
+/// True if the leader has aborted records below the last stable offset. This exercises `aborted-records-indexed` and
+/// `read-committed-isolated`.
 pub(super) fn serves_aborted(_: &Model, state: &State) -> bool {
     state.actors.leaders().any(|broker| {
         broker.log.batches.iter().any(|batch| is_aborted(broker, batch) && batch.base < broker.log.stable())
     })
 }
 
-/// S11.
+/// True if the cleaner is about to copy an ABORT marker that has a transaction index entry. This exercises
+/// `index-entry-has-marker`.
 pub(super) fn copies_indexed_marker(world: &Model, state: &State) -> bool {
     will_copy(world, state, |broker, batch, _| {
         batch.kind() == Kind::Abort && broker.log.aborted.iter().any(|entry| entry.last == batch.base)
     })
 }
 
-/// S12: a closed segment has unstable records, or the log was cut after a round.
+/// True if an inactive segment reaches above the last stable offset, or a cleaned log has been truncated. This
+/// exercises `cleaner-below-lso`.
 pub(super) fn could_pass_stable(_: &Model, state: &State) -> bool {
     state.actors.brokers().any(|broker| {
         broker.log.stable() < broker.log.active() || broker.world.cuts > 0 && broker.log.checkpoint != NONE
     })
 }
 
-/// S13.
+/// True if the cleaner is about to copy a record that supersedes an older one. This exercises `clean-keys-unique`.
 pub(super) fn copies_newer_record(world: &Model, state: &State) -> bool {
     will_copy(world, state, |broker, batch, _| supersedes(broker, batch))
 }
 
-/// S14.
+/// True if the cleaner is about to copy a tombstone without a delete horizon while a superseded record lies below it.
+/// This exercises `superseded-before-horizon`.
 pub(super) fn copies_tombstone_above_superseded(world: &Model, state: &State) -> bool {
     stamps_tombstones(world)
         && will_copy(world, state, |broker, batch, _| {
@@ -144,7 +151,8 @@ pub(super) fn copies_tombstone_above_superseded(world: &Model, state: &State) ->
         })
 }
 
-/// S15: a swap of one segment has no order to get wrong.
+/// True if the broker can crash while the cleaner merges several segments. This exercises `swap-survives-crash`,
+/// because a single segment has no deletion order to get wrong.
 pub(super) fn may_crash_in_a_merge(world: &Model, state: &State) -> bool {
     let setting = &world.protocol.setting;
     let merges = |broker: &Broker| {
@@ -153,7 +161,8 @@ pub(super) fn may_crash_in_a_merge(world: &Model, state: &State) -> bool {
     setting.bounds.crashes && state.actors.leaders().any(merges)
 }
 
-/// S16 and S16': the cleaner has emptied the batch that a replay needs, so only its header is left.
+/// True if only the header is left of the batch from which a log replay restores a producer's state. This exercises
+/// `producer-sequence-kept` and `producer-epoch-kept`.
 pub(super) fn emptied_last_of_producer(state: &State, sequence: bool) -> bool {
     state.actors.brokers().any(|broker| {
         (1..).zip(&broker.log.producers).filter(|(_, producer)| producer.exists).any(|(id, producer)| {
@@ -167,12 +176,13 @@ pub(super) fn emptied_last_of_producer(state: &State, sequence: bool) -> bool {
     })
 }
 
-/// S17.
+/// True if the cleaner has emptied the leader's last batch. This exercises `follower-reaches-end`.
 pub(super) fn emptied_last_batch(_: &Model, state: &State) -> bool {
     state.actors.leaders().any(|broker| broker.log.batches.last().is_some_and(Batch::is_empty))
 }
 
-/// S18.
+/// True if a log has a batch below the first dirty offset. This exercises `idle-round-changes-nothing`, if the
+/// configuration checks it.
 pub(super) fn has_clean_batch(world: &Model, state: &State) -> bool {
     world.protocol.setting.bounds.idempotence
         && state.actors.brokers().any(|broker| {
@@ -181,22 +191,24 @@ pub(super) fn has_clean_batch(world: &Model, state: &State) -> bool {
         })
 }
 
-/// L1.
+/// True if the cleaner is about to copy an empty batch, or a record that supersedes another. This exercises
+/// `superseded-records-removed`.
 pub(super) fn copies_removable(world: &Model, state: &State) -> bool {
     will_copy(world, state, |broker, batch, _| batch.is_empty() || supersedes(broker, batch))
 }
 
-/// L2 for tombstones, and L4 for markers.
+/// True if the cleaner is about to process a tombstone (or a marker, if `marker` is true) whose removal is due. This
+/// exercises `tombstone-removed` or `marker-removed`.
 pub(super) fn copies_overdue(world: &Model, state: &State, marker: bool) -> bool {
     will_copy(world, state, |_, batch, now| batch.is_control() == marker && (2..=now + 1).contains(&batch.late))
 }
 
-/// L3.
+/// True if the cleaner is about to process aborted records. This exercises `aborted-records-removed`.
 pub(super) fn copies_aborted(world: &Model, state: &State) -> bool {
     will_copy(world, state, |broker, batch, _| is_aborted(broker, batch))
 }
 
-/// L5.
+/// True if the cleaner has written a checkpoint. This exercises `cleaner-advances`.
 pub(super) fn cleaned(_: &Model, state: &State) -> bool {
     state.actors.brokers().any(|broker| broker.log.checkpoint != NONE)
 }

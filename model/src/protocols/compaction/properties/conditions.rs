@@ -5,13 +5,13 @@ use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::NONE;
 use crate::protocols::compaction::log::Log;
 
-/// The end of the log can then be in a gap that the cleaner left.
+/// Suspends `follower-reaches-end` after a truncation, because the log can then end in a gap that the cleaner left.
 pub(super) const TRUNCATED: Condition<Compaction> =
     Condition::new("after a truncation or the loss of the log's end", &["S17"], |_, state| {
         state.actors.brokers().any(|broker| broker.world.cuts > 0)
     });
 
-/// A truncation can remove the marker of a transaction that is already clean.
+/// Suspends `cleaner-below-lso` while a truncation has removed the marker of a transaction that was already cleaned.
 pub(super) const REOPENED: Condition<Compaction> = Condition::new(
     "while a truncation has reopened a transaction below the first dirty offset",
     &["S12"],
@@ -21,13 +21,15 @@ pub(super) const REOPENED: Condition<Compaction> = Condition::new(
     },
 );
 
-/// Only a snapshot remembers such a producer.
+/// Suspends `producer-sequence-kept` and `producer-epoch-kept` once a producer's last batch is deleted, because only a
+/// producer snapshot then has its state.
 pub(super) const PRODUCER_DELETED: Condition<Compaction> =
     Condition::new("after the log start has passed a producer's last batch", &["S16", "S16'"], |_, state| {
         state.actors.brokers().any(|broker| broker.log.start > 0 && has_deleted_producer(&broker.log))
     });
 
-/// A new horizon then gives a consumer less time than it expected, and an old one outlasts the new retention.
+/// Suspends the properties about timing once `delete.retention.ms` is lowered. A new delete horizon then gives a
+/// consumer less time than it expected, and an old one outlasts the new retention.
 pub(super) const LOWERED: Condition<Compaction> =
     Condition::new("after delete.retention.ms was lowered", &["S3", "S3'", "L2", "L4"], |world, state| {
         state.actors.brokers().any(|broker| broker.world.retention < world.protocol.setting.bounds.retention)

@@ -1,4 +1,4 @@
-//! Quiescent states, and what must be true in them: L6.
+//! Defines the quiescent states, in which nothing is left to happen. `idle-log-drops-tombstones` is checked in them.
 
 use super::State;
 use crate::engine::world::World;

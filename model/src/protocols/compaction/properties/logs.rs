@@ -1,4 +1,4 @@
-//! The properties that inspect one replica's log in one state: S2, S8 to S10, S12, S13 and S16 to S18.
+//! The properties that inspect one replica's log in one state, such as `marker-outlives-data` and `clean-keys-unique`.
 
 use smallvec::SmallVec;
 
@@ -62,7 +62,7 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
 pub(super) fn isolates(broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
-    // With nothing aborted and nothing listed, no response hides a record, and none should.
+    // Without aborted data or transaction index entries, a consumer skips no record, which is correct.
     if broker.truth.aborted == 0 && log.aborted.is_empty() || !log.batches.iter().any(Batch::is_transactional_data) {
         return true;
     }
@@ -142,7 +142,8 @@ pub(super) fn end_is_known(broker: &Broker) -> bool {
     log.high <= log.start || log.batches.last().is_some_and(|batch| batch.next() >= log.high)
 }
 
-/// Returns true if a round with nothing to map and no expired horizon would keep every record (S18).
+/// Checks `idle-round-changes-nothing`: a cleaning round with an empty offset map and no expired delete horizon would
+/// keep every record.
 pub(super) fn idle_round_is_idle(setting: &Setting, broker: &Broker) -> bool {
     let log = &broker.log;
     if broker.round.is_some() || log.checkpoint == NONE || log.checkpoint > log.end {

@@ -1,4 +1,4 @@
-//! The properties about a consumer's fetch: S3 and S3'.
+//! The properties about a consumer's fetch: `consumer-sees-deletion` and `deletion-visible-full-time`.
 
 use super::State;
 use crate::engine::world::{Action, ActionOf};
@@ -10,7 +10,8 @@ use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::bit;
 
-/// Returns the bits of S3 and S3' if this step serves a fetch that makes the consumer miss a tombstone too early.
+/// Returns the violation bits of `consumer-sees-deletion` and `deletion-visible-full-time` if this step serves a fetch
+/// that skips a tombstone which was removed too early.
 #[must_use]
 pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<Compaction>) -> u32 {
     let Action::Deliver(envelope) = action else { return 0 };

@@ -58,7 +58,7 @@ pub struct Bounds {
     pub pairs: bool,
     /// True if clients may write records without a key.
     pub unkeyed: bool,
-    /// True if a client may write a tombstone with its own delete horizon (finding N6).
+    /// True if a client may write a tombstone with its own delete horizon (docs/findings/horizon-of-a-client.md).
     pub client_horizons: bool,
     /// The maximum number of segment rolls.
     pub rolls: u8,
@@ -79,7 +79,8 @@ pub struct Bounds {
     pub dirty_percent: u8,
     /// The maximum number of dirty batches in a second log that competes for the cleaner, or 0 for no such log.
     pub other: u8,
-    /// The maximum number of writes to the second log, or `None` for no limit.
+    /// The maximum number of writes to another partition's log that competes for the cleaner thread, or `None` for no
+    /// limit.
     pub other_writes: Option<u8>,
     /// The age above which `every-record-cleaned` (L7) reports an uncleaned record. `None` disables that property.
     pub patience: Option<u8>,
@@ -122,9 +123,11 @@ pub struct Bounds {
     pub follower_cleans: bool,
     /// True if the leadership may move to the second replica.
     pub elects: bool,
-    /// True to check that tombstones and markers are eventually removed (L2, L4 and L6).
+    /// True to check that tombstones and markers are eventually removed (`tombstone-removed`, `marker-removed` and
+    /// `idle-log-drops-tombstones`).
     pub watch: bool,
-    /// True to check in every state that a round with nothing to map would change nothing (S18).
+    /// True to check in every state that a cleaning round without dirty records would change nothing
+    /// (`idle-round-changes-nothing`).
     pub idempotence: bool,
 }
 

@@ -187,7 +187,8 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     list.case(Mutant::AbortedUnknown, markers).violates(&["L3"]).violates(&["S1"]).violates(&["S10"]).violates(&["S9"]);
     list.case(Mutant::StaysAtHorizon, ("watched", watched))
         .violates(&["L2"])
-        // Only this variant keeps L6 without the mutant.
+        // Only `horizon-makes-dirty` satisfies `idle-log-drops-tombstones` without the planted bug, so only there can
+        // the bug be blamed for a violation.
         .mutant("horizon-makes-dirty", Mutant::StaysAtHorizon)
         .violates(&["L6"]);
     list.add(Smoke, "retention-of-two", Bounds { retention: 2, rolls: 2, clock: 2, ..base })

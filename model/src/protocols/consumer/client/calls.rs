@@ -22,7 +22,8 @@ impl Client {
         self.go_to(setting, offset, epoch, effect);
     }
 
-    /// The application gives no topic id, so the position belongs to the topic that the client knows.
+    /// Moves the position to `offset` and `epoch`. The application gives no topic id, so the position takes the one in
+    /// the client's metadata.
     fn go_to(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
         let epoch = if setting.rules.detection == Detection::None { UNDEFINED } else { epoch };
         self.topic = self.known.topic;
@@ -68,8 +69,8 @@ impl Client {
             Target::StoredOffset => (stored, UNDEFINED),
             Target::Found => (std::mem::replace(&mut self.found, UNDEFINED), UNDEFINED),
         };
-        // A seek without an epoch can take one from the history. In the `leader-detects` draft, it keeps the position's
-        // epoch.
+        // A seek without a leader epoch can take one from the epochs that the client has read. In the `leader-detects`
+        // variant (an early KIP-320 proposal), it keeps the old position's epoch.
         let remembered = match setting.rules.history {
             History::Cache | History::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
             History::OnePair if setting.rules.detection == Detection::Leader => self.position.epoch,
@@ -88,7 +89,7 @@ impl Client {
         self.idle = true;
     }
 
-    /// Without a known leader, the application's call fails.
+    /// Sends the request for the proposed `findOffsets` call. The call fails if the client knows no leader.
     fn look_up(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
         let (leader, leader_epoch) = self.current_leader(setting);
         if leader != NOBODY {
@@ -98,7 +99,8 @@ impl Client {
         }
     }
 
-    /// Handles the response to a look-up (7e). An error ends the application's call without a result.
+    /// Handles the response for the proposed `findOffsets` call (`docs/consumers.md` 7e). An error ends the call
+    /// without a result.
     pub(super) fn looked_up(
         &mut self,
         setting: &Setting,

@@ -13,7 +13,8 @@ impl Client {
     /// Handles a metadata response (`docs/consumers.md` 2).
     pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         self.note_metadata(heard);
-        // A new process knows no topic id, and a committed offset has none. So any topic counts as the position's.
+        // A restarted consumer knows no topic id, and a committed offset has none. So its position is assumed to belong
+        // to the topic in the first metadata.
         let first = self.known.leader == NOBODY;
         let topic = if first { heard.topic } else { self.known.topic };
         if !accepts_metadata(setting, (topic, self.last_seen), &heard, &mut effect.trail) {
@@ -36,20 +37,23 @@ impl Client {
                 self.note_loss(None);
                 return self.reset_by_policy(setting, strategy, &mut effect.trail);
             }
-            // The same broker and epoch in another topic is another leader.
+            // The topic was recreated, so forget the position's leader: even the same broker and epoch now count as a
+            // new leader.
             self.position.leader = NOBODY;
         }
         self.on_new_leader(setting, effect);
     }
 
-    /// True if the position belongs to another topic than the metadata. That lasts only without a reset policy (8).
+    /// True if the position belongs to a topic that has since been deleted and recreated. That state lasts only without
+    /// a reset policy (`docs/consumers.md` 8).
     pub(super) fn has_lost_topic(&self, setting: &Setting) -> bool {
         tells_topics_apart(setting)
             && self.topic != self.known.topic
             && matches!(self.state, State::Fetching | State::AwaitValidation)
     }
 
-    /// Like any truncation, the exception keeps the position and recurs until the application seeks.
+    /// Makes `poll` throw because the topic was recreated. As after a truncation, the position stays and the exception
+    /// recurs until the application seeks.
     pub(super) fn report_lost_topic(&mut self, effect: &mut Effect) {
         effect.trail.mark(Label::TopicLost);
         self.note_loss(None);

@@ -62,7 +62,8 @@ pub struct Client {
     pub position: Position,
     /// The id of the topic that the position belongs to. Only variants that tie positions to a topic act on it.
     pub topic: u8,
-    /// Where a reset goes. While a client without a reset policy searches its history, the offset that it has reached.
+    /// The target of a pending offset reset. A client without a reset policy reuses it for the offset that its search
+    /// for the divergence has reached.
     pub strategy: Spec,
     /// The latest accepted metadata. Its leader is [`NOBODY`] until the first arrives.
     pub known: Heard,
@@ -88,8 +89,8 @@ pub struct Client {
     pub history: Epochs,
     /// The offset that `findOffsets` returned, until the application seeks to it. It is undefined otherwise.
     pub found: Offset,
-    /// What was committed, or stored: offset and epoch. An undefined offset is nothing. The topic is always 0, because
-    /// no variant commits a topic id.
+    /// The offset, leader epoch and topic id that were last committed or stored outside Kafka. The offset is undefined
+    /// if there are none. The topic id is always 0, because no variant commits one.
     pub committed: (Offset, Epoch, u8),
     /// The epoch history that the application stored with that position (variant `history-kept`).
     pub stored: Epochs,
@@ -375,7 +376,7 @@ impl Client {
         self.spend(Budget::Fails);
         self.connections[usize::from(broker)] += 1;
         if self.fetching >> broker & 1 == 1 {
-            // `AbstractFetch#handleFetchFailure`: the replica may be down.
+            // Forget the preferred read replica, because it may be down (`AbstractFetch#handleFetchFailure`).
             self.preferred = NOBODY;
         }
         self.fetching &= !(1 << broker);

@@ -48,16 +48,17 @@ impl Client {
         self.base = self.base.max(0);
     }
 
-    /// Resets after a loss, or because there is no position.
+    /// Starts an offset reset under `auto.offset.reset`, after a truncation or because there is no position.
     pub(super) fn reset_by_policy(&mut self, setting: &Setting, strategy: Spec, trail: &mut Trail) {
         self.note_reset(setting, strategy);
         self.reset(strategy, trail);
     }
 
-    /// The position that the next validation request is about.
+    /// Returns the position that the next `OffsetsForLeaderEpoch` request validates.
     ///
-    /// Without a reset policy, a client that searches its history for the divergence must not move (7c). It keeps the
-    /// offset that the search has reached in [`Client::strategy`], which it needs for nothing else meanwhile.
+    /// Without a reset policy, a client must not move its position while it searches its past epochs for the divergence
+    /// (`docs/consumers.md` 7c). It keeps the offset that the search has reached in [`Client::strategy`], which is
+    /// otherwise unused meanwhile.
     pub(super) fn validated_position(&self, setting: &Setting) -> Position {
         match self.strategy {
             Spec::At(offset) if setting.bounds.reset.is_none() => {

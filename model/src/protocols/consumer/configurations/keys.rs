@@ -73,7 +73,8 @@ impl Tunable for Consumer {
 
     fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
         let start = bounds.start;
-        // With a second topic, each gets half of the bits that record what was read.
+        // If the topic can be recreated, the old and new topic share the bits that record what was read, so fewer
+        // leader epochs fit.
         let last = if bounds.recreations > 0 { 3 } else { 6 };
         within("start.epoch + clean + unclean", start.epoch.cast_unsigned() + bounds.clean + bounds.unclean, 0..=last)?;
         within("the longest follower log in start.ends", start.ends[1].max(start.ends[2]), 0..=start.ends[0])?;

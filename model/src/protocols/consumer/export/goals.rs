@@ -1,5 +1,5 @@
-//! The goals to export as traces: every expected violation, and the coverage labels. A violation gets a twin if some
-//! variant fixes it.
+//! Lists what the `export` command writes consumer traces for: every expected property violation, and the model's
+//! labelled branches. If some variant fixes a violation, a second trace (its twin) shows the correct responses.
 
 use crate::engine::protocol::Goal;
 use crate::protocols::consumer::labels::Label;
@@ -32,7 +32,7 @@ const BROKEN: &[Broken] = &[
     ("franz-go/topic-created-anew", &["P5-java", "P5-told"], &["KIP-516"]),
 ];
 
-/// Violations that no variant fixes, so they have no twin.
+/// Violations that no variant fixes, so they get no second trace with the correct responses (twin).
 const UNREPAIRED: &[Broken] = &[
     ("kip-320/committed-without-epoch", &["P5-told"], &["KAFKA-19902"]),
     ("kip-320/old-message-format", &["P5-told"], &["KIP-320"]),

@@ -89,7 +89,7 @@ fn meets(
     Ok(rendering.steps.len() == trace.steps.len())
 }
 
-/// Another variant's client under the application of this trace, which may not use that client's optional calls.
+/// Combines another variant's client with this trace's application, which may not use that client's optional API calls.
 fn with_application(mut client: Setting, application: Rules) -> Setting {
     client.rules.seeks_nearest &= application.seeks_nearest;
     if client.rules.history == History::Kept && application.history != History::Kept {
@@ -98,12 +98,14 @@ fn with_application(mut client: Setting, application: Rules) -> Setting {
     client
 }
 
-/// The variant of a counterexample's twin. The fixed variant cannot repair what needs more than one epoch and offset.
+/// Returns the variant that supplies the correct responses for a counterexample. It is not always the fixed variant,
+/// which remembers only one epoch and offset.
 fn fixed_variant(setting: &Setting) -> &'static str {
     let broken = setting.rules;
     let repaired = match broken.detection {
         _ if setting.mutant != Mutant::None => return setting.variant,
-        // The fetch after a seek needs an epoch. After a look-up, only a history can supply it.
+        // The fetch after a seek needs a leader epoch. After `findOffsets`, only a client that remembers past epochs
+        // can supply one.
         Detection::LeaderNotAfterSeek => {
             let history = if broken.finds_offsets { History::Cache } else { broken.history };
             Rules { detection: Detection::Leader, history, ..broken }
@@ -163,7 +165,7 @@ impl Exporter for Consumer {
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         match (one, other) {
             (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
-            // All brokers are one actor, so the envelope does not tell them apart.
+            // All brokers are one actor, so compare the broker that each message names instead of its destination.
             (Action::Deliver(one), Action::Deliver(other)) if place(&one.msg) != place(&other.msg) => false,
             _ => same_kind(one, other),
         }

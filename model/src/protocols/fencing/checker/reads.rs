@@ -58,7 +58,7 @@ impl Reads for Fencing {
 
     fn network_view(&self, network: &[Envelope<Msg>]) -> Option<View> {
         let messages = network.iter().map(|envelope| envelope.msg);
-        // S8 also looks for a rejected heartbeat.
+        // Besides the commits in flight, `rejection-changes-nothing` also looks for a rejected heartbeat.
         let commits =
             messages.filter(|msg| matches!(msg, Msg::Commit(_) | Msg::TxnCommit(_) | Msg::HeartbeatRefusal { .. }));
         // With an empty network, the test for quiescence reads every actor.

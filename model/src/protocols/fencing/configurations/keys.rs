@@ -77,9 +77,10 @@ impl Tunable for Fencing {
         }
         require(subscriptions == 0 || bounds.topics.u > 0, "subscriptions requires other_partitions of at least 1")?;
         let removals = bounds.sessions + bounds.rebalances;
-        // A late heartbeat can undo a leave or a subscription change, and a full heartbeat can redo the latter.
+        // Count the extra group epochs that timed-out heartbeats can cause. A late one can undo a leave or a
+        // subscription change, and a full one can redo the latter.
         let late = if leaves + subscriptions > 0 { 2 * give_ups } else { 0 };
-        // This mutant also bumps the epoch at each rejected heartbeat, and every fault can cause one.
+        // `Mutant::RefusalBumps` also raises the group epoch at each rejected heartbeat, and every fault can cause one.
         let faults = 2 * give_ups + bounds.fail_overs + bounds.returns + bounds.restarts;
         let rejections = if mutant == Mutant::RefusalBumps { members * faults + removals + bounds.outside } else { 0 };
         let per_member = 1 + leaves + bounds.returns + bounds.restarts + late;

@@ -39,13 +39,14 @@ impl Coordinator {
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
-        // A joining member cannot own partitions (2.1).
+        // A joining member cannot own partitions (`docs/fencing.md` 2.1).
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
         let slot = self.find_or_create(setting, rules, request, trail)?;
         let index = usize::from(slot);
-        // A change to the assignor's input raises the group epoch, which marks the target as outdated (2.4 steps 1 to 3).
+        // A change to the assignor's input raises the group epoch, which marks the target assignment as outdated
+        // (`docs/fencing.md` 2.4).
         let subscription = self.members[index].topics;
         let topics = request.topics.unwrap_or(subscription);
         self.members[index].topics = topics;
@@ -60,7 +61,8 @@ impl Coordinator {
             self.group_epoch += 1;
             self.noted_version = self.script_version;
         }
-        // The interval lets one new target cover several changes (step 4).
+        // The target assignment is outdated. Recomputing it waits for the assignment interval (KIP-1263), so that one
+        // new target covers several changes.
         if self.assignment_epoch < self.group_epoch {
             if self.interval_runs && rules.assignment_delay {
                 trail.mark(Label::TargetDelayed);
@@ -74,7 +76,7 @@ impl Coordinator {
                 self.interval_runs = setting.bounds.interval && rules.assignment_delay;
             }
         }
-        // The rebalance timer runs only while the member must revoke, because others wait for those partitions (step 5).
+        // The rebalance timer runs only while the member must revoke partitions, because other members wait for them.
         let before = self.members[index];
         let reconciled = before.phase == Phase::Stable && before.epoch == self.assignment_epoch;
         if reconciled && !changed {
@@ -84,7 +86,7 @@ impl Coordinator {
             member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
             member.heard = false;
             if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
-                // A broker older than 4.3 writes the member's record without assignment epochs (3.8).
+                // A broker older than 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
                 member.grant(member.owned(), MISSING);
             }
         } else {
@@ -93,7 +95,7 @@ impl Coordinator {
             let member = &mut self.members[index];
             member.heard = member.armed != 0 && setting.mutant != Mutant::RebalanceRestarts;
         }
-        // The assignment is sent if it changed, or if the client may have lost it (steps 6 and 7).
+        // The response includes the assignment if it changed, or if the client may have lost it.
         let member = &mut self.members[index];
         member.timed = true;
         // A changed assignment epoch also counts as a change, but only since 4.3, which introduced those epochs.
@@ -151,7 +153,8 @@ impl Coordinator {
             }
             // Two running processes must not share an instance id.
             (_, 0, Some(resident)) if self.member(resident).epoch != AWAY => {
-                // The fixed variant lets a static member repeat its own join, like a dynamic member (H5).
+                // The fixed variant lets a static member repeat its own join, like a dynamic member. Kafka returns
+                // `UNRELEASED_INSTANCE_ID` until the session expires.
                 if resident == slot && rules.commit_check == CommitCheck::AssignmentEpochOwned {
                     return self.check_epoch(setting, rules, request, trail).map(|()| slot);
                 }
@@ -181,14 +184,15 @@ impl Coordinator {
         self.members[usize::from(slot)] = Member {
             epoch: 0,
             instance,
-            // Start the revocation epoch here, so that commits from an earlier member with this id are rejected.
+            // `mark` is the revocation epoch: variants that use it accept only commits above it. This value rejects
+            // commits from an earlier member with the same id.
             mark: self.group_epoch,
             timed: true,
             ..Member::NONE
         };
     }
 
-    /// Checks the request's member epoch (2.3).
+    /// Checks a heartbeat's member epoch (`docs/fencing.md` 2.3).
     fn check_epoch(
         &self,
         setting: &Setting,

@@ -70,7 +70,7 @@ impl Coordinator {
                 if setting.mutant != Mutant::StaticLeaveKeepsPending {
                     member.pending = Partitions::NONE;
                 }
-                // A broker before 4.3 writes the record without assignment epochs (3.8).
+                // A broker before 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
                 let unwritten = rules.release < Release::V4_3 && setting.bounds.other.is_some();
                 member.grant(member.assigned, if unwritten { MISSING } else { 0 });
                 member.forget_released();

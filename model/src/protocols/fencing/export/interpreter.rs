@@ -311,7 +311,7 @@ impl Interpreter {
         let kept: BTreeMap<_, _> =
             offsets.iter().filter(|(_, offset)| !long(offset)).map(|(p, offset)| (p.clone(), offset.clone())).collect();
         let partitions = self.partitions(kept.keys())?;
-        // A client can retry a commit without limit, so equal offsets share a number.
+        // A client can retry a commit without limit, so commits with equal offsets share one commit id.
         let at = self.offsets.iter().position(|known| *known == kept).unwrap_or_else(|| {
             self.offsets.push(kept);
             self.offsets.len() - 1
@@ -332,8 +332,8 @@ impl Interpreter {
         let Commit { member, epoch, offsets, instance, version, .. } = commit;
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { version: *version, instance: instance.is_some(), ..request };
-        // The coordinator recognises a replaced static member by its slot, but slots are numbered differently here. So
-        // the interpreter detects that case itself, and applies the equivalent mutant.
+        // The model's coordinator recognises a replaced static member by its member index, but the interpreter numbers
+        // members differently. So it detects that case itself, and plants an equivalent bug.
         let slips = self.setting.mutant == Mutant::ReplacedAccepted && self.replaced.contains(&request.slot);
         let mutant = if slips { Mutant::UnknownAccepted } else { self.setting.mutant };
         let setting = Setting { mutant, ..self.setting };
@@ -407,7 +407,7 @@ impl Interpreter {
         }
     }
 
-    /// Returns the coordinator's record for `name`, or `None` if the name has no slot yet.
+    /// Returns the coordinator's record for the member `name`, or `None` if the trace has not used that name yet.
     #[must_use]
     pub fn named(&self, name: &MemberName) -> Option<&Member> {
         self.coordinator.members.get(usize::from(self.slot(name)))

@@ -31,13 +31,13 @@ use crate::protocols::exporter::{Exporter, Rendered};
 
 pub use replay::meets;
 
-/// The name of the fixed variant, which has all known fixes. Twins are generated with it.
+/// The name of the fixed variant, which has all known fixes. It supplies the correct responses for each counterexample.
 pub const ORACLE: &str = "assignment-epoch-owned";
 
 type Behaved = Behaviour<Vocabulary>;
 
-/// Returns the path to export. If the goal's violation is a client that cannot rejoin (L1, L5), the path gains one more
-/// heartbeat from that client, so that the trace shows the rejection.
+/// Returns the path to export. If the violation is a client that cannot rejoin (`group-converges`,
+/// `fenced-client-rejoins`), the path gains one more heartbeat from that client, so that the trace shows the rejection.
 fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> States<Fencing> {
     let mut path = walk.to_vec();
     let last = walk.last().map(|(state, _)| state);
@@ -112,7 +112,7 @@ impl Exporter for Fencing {
 
     fn with_fix(&self) -> (&'static str, Self) {
         let broken = self.setting;
-        // The fix is in the coordinator, so a faulty client stays faulty.
+        // The fixed variant changes only the coordinator, so a bug that is planted in the client stays.
         let setting = if broken.mutant.is_clients() {
             Setting { rules: FencingRules { client: broken.rules.client, ..fixed_rules() }, ..broken }
         } else {
@@ -138,7 +138,7 @@ impl Exporter for Fencing {
         }
         close(goal, &mut rendering, walk)?;
         if setting.mutant != Mutant::None {
-            // A mutant may omit a change, which only the whole state shows.
+            // A planted bug may skip a state change, which the trace detects only by checking the whole state.
             let whole = rendering.seen();
             if let Some(last) = rendering.behaviour.steps.last_mut() {
                 last.state = Some(whole);
@@ -154,7 +154,8 @@ impl Exporter for Fencing {
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String> {
         let mut repetition = Repetition::new(fixed);
-        // The stored twins take the first counterpart, even if an identical action comes later.
+        // Repeat each action with the first corresponding one in the fixed model, even if an identical one comes later.
+        // The stored traces depend on this choice.
         let mut repeat = |action| repetition.take_first(&|other| Self::corresponds(&action, other));
         for action in prolonged(goal, world, walk).into_iter().filter_map(|(_, action)| action) {
             repeat(action);
@@ -172,7 +173,8 @@ impl Exporter for Fencing {
         Ok((!same).then(|| Rendered::new(rendering.behaviour)))
     }
 
-    /// Commits must also have the same number, and targets the same assignment.
+    /// True if two actions stand for the same choice. Commits must also have the same id, and new targets the same
+    /// assignment.
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         let identity = |action: &ActionOf<Self>| match action {
             Action::Deliver(envelope) | Action::Drop(envelope) => match envelope.msg {

@@ -18,7 +18,8 @@ use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::{Fencing, configurations};
 use crate::protocols::rendering::bare_step;
 
-/// The maximum number of rejected probes per step. More would obscure the step itself.
+/// The maximum number of probes (extra requests that must be rejected) per trace step. More would obscure the step
+/// itself.
 const MAX_REFUSALS_PER_STEP: usize = 4;
 
 /// A trace under construction.
@@ -58,7 +59,8 @@ impl<'a> Rendering<'a> {
             naming: Naming { setting },
             interpreter,
             companion,
-            // A probe must leave the state unchanged, which a coordinator that violates S8 does not do.
+            // A probe (an extra request that must be rejected) must not change the state, but under
+            // `Mutant::RefusalBumps` it would.
             asks: setting.mutant != Mutant::RefusalBumps,
             asked: BTreeSet::new(),
             number,
@@ -96,8 +98,8 @@ impl<'a> Rendering<'a> {
         seen
     }
 
-    /// Returns probes that the coordinator rejects in this state. A trace gets one probe per combination of error and
-    /// labels.
+    /// Returns extra requests (probes) that the coordinator rejects in this state. A trace gets one probe per
+    /// combination of error and branches taken.
     fn refusals(&mut self, seen: &State) -> Result<Vec<Refusal<Vocabulary>>, String> {
         let mut refuse = Vec::new();
         for operation in probes(&self.naming, seen)? {

@@ -1,4 +1,5 @@
-//! The definition of a quiescent state, and the checks for the liveness properties (L1 to L6) that must hold there.
+//! Defines the quiescent states, in which nothing is left to happen, and checks the liveness properties there, such as
+//! `group-converges`.
 
 use fencepost_fixtures::variants::Release;
 

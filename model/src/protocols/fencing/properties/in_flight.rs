@@ -24,7 +24,8 @@ pub fn commits(state: &State) -> impl Iterator<Item = (Commit, bool)> + '_ {
     })
 }
 
-/// A way to mishandle a commit. The properties name it by type, so that a misspelled id cannot make one hold.
+/// A way in which the coordinator can mishandle a commit. It is an enum instead of a property id, so that a typo cannot
+/// make a property pass.
 #[derive(Clone, Copy)]
 pub(super) enum Offence {
     Zombie,

@@ -49,7 +49,8 @@ pub mod bit {
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 
-/// Kafka would remove such a member in time, but the bounds limit the timeouts.
+/// Suspends the liveness properties while a departed or stuck member blocks the group. Kafka would time it out, but the
+/// configuration allows no more timeouts.
 const NO_TIMEOUT: Condition<Fencing> = Condition::new(
     "while a departed or stuck member is in the group and the bounds allow no timeout for it",
     &["L1", "L2", "L3", "L6"],
@@ -168,7 +169,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         assumption: "",
         holds: |_, state| state.violated & bit::S8 == 0,
         applies: |world, state| {
-            // A rejected commit can change something only if the state has offsets.
+            // A rejected commit can change something only in configurations that track committed offsets.
             let stores = world.protocol.setting.bounds.tracks_offsets();
             state.violated & bit::S8 != 0
                 || state.network.iter().any(|envelope| matches!(envelope.msg, Msg::HeartbeatRefusal { .. }))
@@ -288,8 +289,8 @@ fn now(state: &State) -> &Coordinator {
     &state.actors.broker.now
 }
 
-/// True if a member has partitions pending revocation. A mutant can skip this state, so a step property that uses it as its
-/// antecedent also applies once a step has violated it.
+/// True if a member has partitions pending revocation, which exercises the properties about revocation. A planted bug
+/// can skip this state, so those properties also count as exercised once a step has violated them.
 fn revoking(state: &State) -> bool {
     now(state).slots().any(|slot| !now(state).member(slot).pending.is_empty())
 }

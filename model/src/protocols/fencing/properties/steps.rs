@@ -1,4 +1,5 @@
-//! The properties that compare the states before and after a step (S2, S6, S8, S9, S10, S12, S13 and L6).
+//! The properties that compare the states before and after a step, such as `release-before-handover` and
+//! `group-epochs-monotonic`.
 
 use super::{State, bit, clients, now};
 use crate::engine::world::{Action, ActionOf};
@@ -164,7 +165,8 @@ fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
     for (_, client) in clients(before) {
         let (from, to) = (old.member(client.slot), new.member(client.slot));
         if client.life == Life::Active && client.epoch > 0 && from.epoch != AWAY && to.epoch != AWAY {
-            // An epoch that the client knows was acknowledged. A later removal, which raises the group epoch, may have been too.
+            // A member epoch that the client knows was acknowledged, so it must survive the fail-over. The exception is
+            // a later removal of the member, which raises the group epoch.
             holds &=
                 if to.exists() { to.epoch >= client.epoch } else { !from.exists() || new.group_epoch > client.epoch };
         }

@@ -33,7 +33,7 @@ pub enum View {
     },
 }
 
-/// Counters that only rise, the slowest first.
+/// Combines an actor's counters that only rise into one measure of progress, with the slowest counter first.
 fn progress(state: &ActorState) -> u32 {
     match state {
         ActorState::Controller(one) => {
@@ -62,7 +62,8 @@ impl Reads for Replication {
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
         match action {
-            // P3' compares the truncated log with the leader's.
+            // The property `truncation-is-minimal` compares the follower's truncated log with the leader's, so it reads
+            // both brokers.
             Action::Deliver(response) if may_truncate(&response.msg) => Scope::Actor(response.src),
             _ => Scope::Own,
         }

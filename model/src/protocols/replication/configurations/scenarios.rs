@@ -31,7 +31,8 @@ pub(super) fn truncation(list: &mut List) {
         .under(&["kip-101", "kip-320-below-ibp-2.0", "kip-279", "kip-320", ORACLE]);
 }
 
-/// Adds the scenarios in which a request or a response belongs to an old leader epoch (S8, S10 and S13).
+/// Adds the scenarios in which a request or a response belongs to an old leader epoch (S8, S10 and S13 in
+/// `docs/replication-scenarios.md`).
 pub(super) fn fencing(list: &mut List) {
     list.add(Smoke, "request-given-up", Bounds { fails: [0, 1, 0, 0], ..Bounds::BASE })
         .about("a follower's request times out, and the leader still handles it later")

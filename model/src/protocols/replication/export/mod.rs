@@ -23,7 +23,8 @@ use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
 use crate::protocols::exporter::{Exporter, Rendered};
 
-/// The reference's name for a mutant. Both spellings are released; a new mutant has one name and needs no entry.
+/// Returns a mutant's name in traces and in the reference implementation. Some released names differ from the model's.
+/// A new mutant has one name and needs no entry.
 fn name_in_traces(mutant: Mutant) -> &'static str {
     match mutant {
         Mutant::CacheNotCleaned => "empty-epoch-kept",
@@ -92,7 +93,7 @@ fn meets(
     Ok(rendering.steps.len() == trace.steps.len())
 }
 
-/// Returns the parts of a step that are compared to decide if a twin differs from its counterexample.
+/// Returns the parts of a step that show if the fixed variant's trace (the twin) differs from the counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     let state: Option<State> = step.state.clone();
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.completes.clone(), state)
@@ -113,7 +114,8 @@ impl Exporter for Replication {
     ];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        // With mixed versions, the trace is named after the brokers that have no variant of their own.
+        // In a cluster of mixed versions, the trace is named after the variant of the brokers without an entry in
+        // `others`.
         let broker = self.setting.others.iter().position(Option::is_none);
         broker.map(|broker| self.setting.rules[broker]) == rules(variant.name)
     }
@@ -123,7 +125,7 @@ impl Exporter for Replication {
     }
 
     fn with_fix(&self) -> (&'static str, Self) {
-        // The fix includes a message format that has epochs.
+        // Turn off the old message formats too, because the fixed variant needs leader epochs in the records.
         let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
         let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
         (ORACLE, Self::new(Setting { rules, others: [None; MAX_BROKERS], mutant: Mutant::None, bounds }))
@@ -154,7 +156,8 @@ impl Exporter for Replication {
         }
     }
 
-    /// A twin has no mixed versions, so it is named after the plain scenario.
+    /// Returns the name of the bounds without the mixed versions, because the trace under the fixed variant runs that
+    /// variant on all brokers.
     fn twin_bounds(bounds: &str) -> &str {
         match bounds {
             "old-broker-lost-message" | "protocol-raised-at-a-lost-message" | "lost-message-in-an-old-format" => {

@@ -18,9 +18,10 @@ use crate::protocols::replication::log::UNDEFINED;
 use crate::protocols::replication::message::Timer;
 use crate::protocols::replication::replica_state::Parked;
 
-/// More steps than any exchange that ends has.
+/// The limit on steps in `exchange`. It exceeds the length of any message exchange that terminates.
 const EXCHANGE_STEPS: usize = 64;
-/// Enough for a follower to time out, back off, catch up and join the ISR, and for the leader to shrink the ISR.
+/// The number of times that `at_rest` runs the periodic timers. It is enough for a follower to time out, back off,
+/// catch up and join the ISR, and for the leader to shrink the ISR.
 const TIMER_ROUNDS: usize = 6;
 
 type Actions = SmallVec<[ActionOf<Replication>; 8]>;
@@ -102,7 +103,8 @@ fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replicat
     at
 }
 
-/// Removes the lag bookkeeping. The lag timer clears it and the next fetch sets it, so it never comes to rest.
+/// Returns the state without the leader's record of which followers have caught up. The lag timer clears that record
+/// and the next fetch sets it, so it never stops changing.
 fn observable(mut state: State) -> State {
     for broker in &mut state.actors.all {
         broker.lags = 0;

@@ -1,4 +1,5 @@
-//! The properties that compare the replicas' logs in one state: P1, P2, P4 and P6b.
+//! The properties that compare the replicas' logs in one state, such as `leader-has-committed` and
+//! `logs-match-by-epoch`.
 
 use super::State;
 use crate::engine::world::World;

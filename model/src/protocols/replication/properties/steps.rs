@@ -1,4 +1,5 @@
-//! The properties that compare the states before and after a step: P3', P4a and P6c.
+//! The properties that compare the states before and after a step: `truncation-is-minimal`, `watermark-monotonic` and
+//! `broker-epochs-monotonic`.
 
 use super::{State, bit_of};
 use crate::engine::world::{Action, ActionOf};

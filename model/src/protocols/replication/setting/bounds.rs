@@ -148,7 +148,8 @@ impl Bounds {
         u32::from(self.min_isr.min(self.brokers))
     }
 
-    /// False if the first ISR is too small for the high watermark to rise. The first records then have `acks=1`.
+    /// False if the initial ISR is too small for the high watermark to rise. The initial records are then produced with
+    /// `acks=1`.
     pub(crate) fn starts_committed(&self) -> bool {
         self.start.isr.count_ones() >= self.effective_min_isr()
     }

@@ -24,7 +24,7 @@ pub enum Truncation {
 pub enum Fence {
     /// The fetch carries no epoch for this purpose.
     None,
-    /// The epoch of the follower's last record, which the leader looks up in its log (the first draft of KIP-320).
+    /// The epoch of the follower's last record, which the leader looks up in its log. KIP-320 proposed this at first.
     Expected,
     /// The follower's current leader epoch (KIP-320).
     Current,
@@ -123,7 +123,8 @@ impl Rules {
 
 /// The name of the fixed variant.
 pub const ORACLE: &str = "proposal-kept";
-/// The name of the variant that fixes only the finding `lost-ack` (scenario S14).
+/// The name of the variant that fixes only the loss of acknowledged records after a leader's re-election
+/// (docs/findings/lost-ack.md).
 pub const RENEWED: &str = "remote-state-renewed";
 /// The name of the variant that behaves like Kafka 4.4.
 pub const KAFKA: &str = "kafka-4.4";
@@ -177,7 +178,7 @@ impl From<variants::ReplicationRules> for Rules {
             // KIP-320 added the current leader epoch to Fetch and OffsetsForLeaderEpoch together.
             asks_fenced: table.request_epoch == variants::RequestEpoch::Current,
             asks_v0: table.answered_epoch == variants::AnsweredEpoch::Untold,
-            // The table has one rule for both fixes to late fetch responses, KAFKA-18991 and KAFKA-18723.
+            // The table of variants has one rule for both fixes to late fetch responses, KAFKA-18991 and KAFKA-18723.
             cuts_newer: table.truncation == variants::TruncationRule::OnFetch
                 && table.late_answer == variants::LateAnswer::ByOffsetAndEpoch,
         }

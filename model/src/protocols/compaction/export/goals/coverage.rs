@@ -1,4 +1,4 @@
-//! The coverage goals. Each exports the shortest path to a label.
+//! Lists the model's branches (labels) that get a test trace. Each trace is the shortest path to its label.
 
 use crate::protocols::compaction::labels::Label;
 use crate::protocols::goal_list::Coverage;

@@ -1,4 +1,5 @@
-//! The export goals: each expected violation, and each label that the model can reach.
+//! Lists what the `export` command writes test traces for (its goals): each expected property violation, and each
+//! labelled branch that the model can reach.
 //!
 //! If several configurations show the same violation under the same variant, only the smallest has a goal. The goals
 //! for mutants and labels are in `mutants` and `coverage`.
@@ -129,15 +130,17 @@ const REPAIRS: &[Violation] = &[
     ("delete-horizon-repaired/another-replica", "L2", "another-replica-waits-for-a-follower", &["KIP-534"]),
 ];
 
-/// Traces without a twin. The fixed variant has the first violation too, and its replicas' clocks differ in the second.
+/// The counterexamples that get no twin (a trace with the same inputs and the fixed variant's responses). The fixed
+/// variant has the first violation too, and its replicas' clocks differ in the second.
 const SHARED: &[&str] = &["nothing-goes-from-an-idle-log", "checkpoint-list-another-replica-begins-anew"];
 
-/// Returns all export goals of the compaction model.
+/// Returns the property violations and labelled branches for which `export` writes a compaction trace.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("compaction");
     for (configuration, property, id, rests_on) in [FINDINGS, DESIGNS, REPAIRS].concat() {
-        // A twin would show nothing if the fixed variant behaves the same.
+        // If the fixed variant behaves the same, a second trace with its responses (a twin) would only repeat the
+        // counterexample.
         let shared = SHARED.contains(&id) || configuration.starts_with("delete-horizon-repaired/");
         list.add(id, configuration, Aim::Violation(property), rests_on, (!shared).then_some("-repaired"));
     }

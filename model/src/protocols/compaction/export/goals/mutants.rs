@@ -1,4 +1,4 @@
-//! A goal for each violation in [`scenarios`].
+//! Requests a test trace for each property that a planted bug (mutant) violates in [`scenarios`].
 //!
 //! `markers-by-key` has none: it needs a record key with the bytes of a marker's key, and keys in traces are words.
 
@@ -8,7 +8,8 @@ use crate::protocols::compaction::mutant::{Mutant, scenarios};
 use crate::protocols::goal_list::GoalList;
 use crate::protocols::scenario::{Scenarios, Violation};
 
-/// Violations without a twin, because the fixed variant violates the same property.
+/// The mutants and properties that get no second trace with the correct responses (twin), because the fixed variant
+/// violates the same property.
 const ALIKE: &[(Mutant, &str)] = &[(Mutant::StaysAtHorizon, "L6")];
 
 pub(super) fn goals(list: &mut GoalList) {
@@ -19,7 +20,8 @@ pub(super) fn goals(list: &mut GoalList) {
             list.add(&id, &configuration, Aim::Violation(property), &[&["KIP-534"], sources].concat(), twin);
         }
     }
-    // The client's horizon causes this violation without the mutant. The id was released, so it stays.
+    // This violation comes from a client's own delete horizon, even without the mutant. The trace keeps its id, because
+    // released ids never change.
     let id = "slip/old-files-deleted-last-first/s7";
     list.add(id, "kafka-4.4/crash", Aim::Violation("S7"), &["KIP-534"], Some("/repaired"));
 }

@@ -134,7 +134,8 @@ impl Rendering<'_> {
         self.consumer_step(operation, answers.then_some(answer), &effect.sends)
     }
 
-    /// The operation that gives a follower its current log, of which it had the part below `common`.
+    /// Returns the trace operation that makes follower `id` copy its current log. It already had the records below
+    /// `common`.
     pub(super) fn follow(&self, id: u8, common: Offset) -> Operation {
         let broker = self.broker(id);
         Operation::Follow(Follow {

@@ -1,8 +1,10 @@
-//! The goals to export as traces: every expected violation, and the coverage labels that the model can reach.
+//! Lists what the `export` command writes fencing traces for: every expected violation, and each labelled branch that
+//! the model can reach.
 //!
 //! A violation is a property that fails under a variant or a mutant. Its trace comes from the smallest bounds that show
 //! it, so larger configurations with the same failure get no trace. The trace's `holds_for` lists every variant that
-//! fails with the same steps, which may include the fixed one. The mutants' goals are in `mutants`.
+//! fails with the same steps, which may include the fixed one. The violations caused by mutants are listed in
+//! `mutants`.
 
 mod mutants;
 
@@ -17,7 +19,8 @@ const BASE: &str = "two-members-two-targets";
 
 fn violation(list: &mut GoalList, configuration: &str, property: &'static str, id: &str, rests_on: &[&str]) {
     let twin = match property {
-        // A twin would show nothing if the fixed variant behaves the same.
+        // If the fixed variant behaves the same, a second trace with its responses (a twin) would only repeat the
+        // counterexample.
         _ if SHARED.contains(&id) => None,
         "S3" => Some("-refused"),
         _ => Some("-under-the-oracle"),
@@ -35,7 +38,7 @@ const SHARED: &[&str] = &[
     "partition-granted-again-at-the-same-epoch",
 ];
 
-/// Returns all export goals of the fencing protocol.
+/// Returns the property violations and labelled branches for which `export` writes a fencing trace.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("fencing");

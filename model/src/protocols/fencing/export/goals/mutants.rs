@@ -1,11 +1,12 @@
-//! A goal for each violation in [`mutant::scenarios`]. [`Mutant::untraced`] names the mutants that no trace can show.
+//! Requests a test trace for each property that a planted bug (mutant) violates in [`mutant::scenarios`].
+//! [`Mutant::untraced`] names the mutants that no trace can show.
 
 use super::ORACLE;
 use crate::protocols::fencing::mutant::{self, Mutant};
 use crate::protocols::goal_list::GoalList;
 use crate::protocols::scenario::{Scenarios, Violation};
 
-/// Adds a goal for each mutant and each property that it violates.
+/// Requests one trace for each planted bug (mutant) and each property that it violates.
 pub(super) fn goals(list: &mut GoalList) {
     let mut violations = Scenarios::of(ORACLE, &[mutant::scenarios]).violations();
     violations.sort_by_key(|violation| violation.mutant as usize);

@@ -1,4 +1,5 @@
-//! The coverage goals. Each exports the shortest path to a label, in the smallest configuration that reaches it.
+//! Lists the model's branches (labels) that get a test trace. Each trace is the shortest path to its label, in the
+//! smallest configuration that reaches it.
 
 use crate::protocols::goal_list::Coverage;
 use crate::protocols::replication::labels::Label;

@@ -1,4 +1,5 @@
-//! The export goals: each expected violation with its twin, and the labels that small configurations reach.
+//! Lists what the `export` command writes replication traces for: each expected violation, the same inputs with the
+//! fixed variant's responses (its twin), and the labelled branches that small configurations reach.
 //!
 //! A trace's id names its scenario, its variant or mutant, and the violation or label that it shows.
 
@@ -10,7 +11,7 @@ use crate::protocols::replication::mutant;
 use crate::protocols::replication::rules::ORACLE;
 use crate::protocols::scenario::Scenarios;
 
-/// The findings: id, configuration, property, and what they rest on.
+/// The bugs that this project found, as (trace id, configuration, violated property, sources to cite).
 const FINDINGS: &[(&str, &str, &str, &[&str])] = &[
     (
         "acknowledged-record-lost-after-skipped-epoch",
@@ -50,7 +51,7 @@ const BROKEN: &[Broken] = &[
     ("kafka-4.4/skipped-epoch-then-failure", &["P1d"], &["KIP-320", "Partition#makeLeader"]),
 ];
 
-/// Violations that the fixed variant also has. They get no twin.
+/// Violations that the fixed variant also has, so they get no second trace with the correct responses (twin).
 const UNREPAIRED: &[Broken] = &[
     ("proposal-kept/epoch-checkpoint-damaged", &["P3'", "P4b", "P4e"], &["KAFKA-10432", "LeaderEpochCheckpointFile"]),
     ("proposal-kept/middle-of-a-batch", &["P3", "P4b"], &["PR #4882", "UnifiedLog#truncateTo"]),

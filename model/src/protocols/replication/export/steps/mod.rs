@@ -113,7 +113,7 @@ impl<'a> Rendering<'a> {
         })
     }
 
-    /// Returns the setup steps that bring an empty cluster to the model's initial state.
+    /// Returns the trace's `setup` section: the steps that bring an empty cluster to the model's initial state.
     pub fn setup(&mut self) -> Result<Vec<Setup>, String> {
         let start = self.world.protocol.setting.bounds.start;
         // Brokers outside the initial ISR start without the partition's metadata.
@@ -252,7 +252,7 @@ impl<'a> Rendering<'a> {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
         if last == now {
-            // A later process of the broker has registered already.
+            // The broker has restarted again and already registered with a higher epoch, so the trace needs no step.
             return;
         }
         if now.is_active(broker) && last.index > now.index + 1 {
@@ -265,7 +265,8 @@ impl<'a> Rendering<'a> {
         self.controlled(&now, &last, Operation::Register(registers), BTreeMap::new());
     }
 
-    /// A fetch that finds no place to wait is one step of the model. In a trace, it waits and then expires.
+    /// Appends the trace steps for a delivered message. If the model has no free slot to delay a fetch, it responds at
+    /// once, so the trace delays that fetch and then expires it.
     fn delivered(
         &mut self,
         before: &WorldState<Replication>,
