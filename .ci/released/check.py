@@ -1,7 +1,7 @@
 """Checks that programs and files from the releases still work. The arguments are their commits, the oldest first.
 
-The traces, the matrix, the drivers and the Rust sources are read from each commit. The other samples are in this folder;
-a release wrote the data among them. Never edit a sample to make this check pass.
+The traces, the matrix, the drivers and the Rust sources are read from each commit. The other samples are in this
+folder; a release wrote the data among them. Never edit a sample to make this check pass.
 """
 
 import fnmatch
@@ -27,7 +27,8 @@ def require_corrected(release: str, changes: set[tuple[str, str]], what: str) ->
     entries = [line.split() for line in text.splitlines() if line and line[0] not in "#["]
 
     def is_listed(name: str, field: str) -> bool:
-        return any(entry == [name] or (entry[1:] == [field] and fnmatch.fnmatchcase(name, entry[0])) for entry in entries)
+        globs = (entry[0] for entry in entries if entry[1:] == [field])
+        return [name] in entries or any(fnmatch.fnmatchcase(name, glob) for glob in globs)
 
     if missing := sorted(f"{name} {field}" for name, field in changes if not is_listed(name, field)):
         sys.exit(f"{what} since {release}, but corrected.txt does not list them:\n" + "\n".join(missing))

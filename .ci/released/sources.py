@@ -1,7 +1,7 @@
 """Compiles a release's Rust programs against today's crates.
 
-cargo-semver-checks does not notice a changed field or parameter type. The release's own sources and tests use most of the
-public API, so type-checking them does. They link the libraries of the test build, so no dependency is built twice.
+cargo-semver-checks does not notice a changed field or parameter type. The release's own sources and tests use most of
+the public API, so type-checking them does. They link the libraries of the test build, so nothing is built twice.
 """
 
 import json
@@ -46,7 +46,8 @@ def compiler(root: Path) -> list[str]:
                 libraries[name] = file
     variables = [f"{name}={value}" for name, value in COMPILE_TIME_VARIABLES.items()]
     externs = [f"--extern={name}={file}" for name, file in libraries.items()]
-    return [*variables, "rustc", "--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/debug/deps", *externs]
+    flags = ["--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/debug/deps"]
+    return [*variables, "rustc", *flags, *externs]
 
 
 def type_check(root: Path, old: Path, rustc: list[str]) -> int:

@@ -207,10 +207,6 @@
   step: '5'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1]'
   reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
-- trace: compaction/slip/stays-at-the-horizon/l6
-  step: '7'
-  message: 'log: expected [1..1: 1 k=(null)] [2..2: 2 x=2], got [1..1 horizon 5100: 1 k=(null)] [2..2: 2 x=2]'
-  reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
 - trace: compaction/slip/tombstones-dropped-at-once/s3/repaired
   step: '6'
   message: 'log: expected [1..1: 1 k=(null)], got [1..1 horizon 5100: 1 k=(null)]'
