@@ -111,7 +111,8 @@ def meets(term: str, bounds: Json) -> bool:
     key, operator, wanted = [*re.split(r"([=>])", term, maxsplit=1), "", ""][:3]
     found = bounds[key]
     if operator == ">":
-        return isinstance(found, int) and found > int(bounds.get(wanted, wanted))
+        least = int(wanted) if wanted.isdigit() else bounds[wanted]
+        return isinstance(found, int) and isinstance(least, int) and found > least
     words = [str(item).lower() for item in (found if isinstance(found, list) else [found])]
     if operator == "=":
         return any(fnmatch.fnmatchcase(word, wanted.lower()) for word in words)

@@ -11,6 +11,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -26,13 +27,18 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -45,17 +51,19 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
   - S5
-  - S6
   - S7
   - S8
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -68,17 +76,19 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
   - S5
-  - S6
   - S7
   - S8
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -97,6 +107,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -112,6 +123,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -125,8 +137,8 @@ rows:
   - S2
   - S3
   - S3'
-  - S6
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -144,6 +156,7 @@ rows:
   - S3'
   - S8
   - S15
+  - S16'
   - S18
   - L2
   - L4
@@ -159,6 +172,7 @@ rows:
   - S3'
   - S8
   - S15
+  - S16'
   - S18
   - L2
   - L4
@@ -172,9 +186,12 @@ rows:
   - S2
   - S3
   - S3'
-  - S6
+  - S5
+  - S7
   - S8
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -190,6 +207,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -201,13 +219,16 @@ rows:
   fails:
     S3': 17
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -220,13 +241,20 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -239,13 +267,16 @@ rows:
   fails:
     S3': 17
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -258,13 +289,163 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/kafka-4.4/early-stamp-until-removal
+  unique: 239254
+  generated: 499672
+  fails:
+    S3: 9
+    S3': 9
+    S6: 4
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/repaired-n1/early-stamp-until-removal
+  unique: 201102
+  generated: 431808
+  fails: {}
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/repaired-n3/early-stamp-until-removal
+  unique: 184522
+  generated: 402258
+  fails: {}
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/early-stamp-until-removal
+  unique: 184522
+  generated: 402258
+  fails: {}
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/repaired-n1/long-round-until-removal
+  unique: 763134
+  generated: 1735339
+  fails:
+    S3': 19
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/repaired-n3/long-round-until-removal
+  unique: 724227
+  generated: 1658571
+  fails: {}
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/long-round-until-removal
+  unique: 724227
+  generated: 1658571
+  fails: {}
+  vacuous:
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -280,8 +461,14 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -293,8 +480,11 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S15
+  - S16
+  - S16'
   - S18
   - L2
   - L4
@@ -311,8 +501,10 @@ rows:
   - S6
   - S7
   - S8
-  - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -329,7 +521,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -345,7 +539,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -360,7 +556,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -374,10 +572,12 @@ rows:
     S3': 7
     S7: 3
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -393,13 +593,19 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -412,6 +618,8 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
   - S5
   - S6
   - S7
@@ -419,10 +627,11 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -445,6 +654,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -458,6 +668,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
@@ -465,6 +676,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -479,6 +691,9 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -486,6 +701,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -499,6 +715,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
@@ -506,6 +723,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -520,6 +738,9 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -527,6 +748,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -549,6 +771,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -562,6 +785,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
@@ -569,6 +793,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -583,6 +808,9 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -590,6 +818,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -604,13 +833,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -624,13 +856,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -645,13 +880,18 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -670,7 +910,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -687,7 +929,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -702,7 +946,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -716,6 +962,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16'
   - S18
   - L2
   - L4
@@ -729,6 +976,8 @@ rows:
   - S3
   - S3'
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -741,6 +990,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
   - S18
   - L2
   - L4
@@ -753,6 +1003,8 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -765,6 +1017,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
   - S18
   - L2
   - L4
@@ -777,6 +1030,8 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -791,6 +1046,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -804,6 +1060,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -817,6 +1074,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16
   - S18
   - L2
   - L4
@@ -829,6 +1087,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16
   - S18
   - L2
   - L4
@@ -842,6 +1101,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16
   - S18
   - L2
   - L4
@@ -854,6 +1114,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16
   - S18
   - L2
   - L4
@@ -869,8 +1130,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -885,8 +1150,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -901,8 +1170,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -918,7 +1191,11 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -933,7 +1210,11 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -948,7 +1229,11 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -963,6 +1248,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
   - S18
   - L2
   - L4
@@ -975,6 +1261,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S16'
   - S18
   - L2
   - L4
@@ -989,8 +1276,13 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1005,8 +1297,13 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1021,8 +1318,13 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1037,7 +1339,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1052,7 +1359,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1067,7 +1379,12 @@ rows:
   - S3
   - S3'
   - S6
+  - S7
   - S8
+  - S14
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -1081,6 +1398,8 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -1102,6 +1421,8 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -1124,6 +1445,8 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
@@ -1131,6 +1454,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1142,13 +1466,19 @@ rows:
   generated: 96302
   fails: {}
   vacuous:
+  - S3
+  - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1160,6 +1490,8 @@ rows:
   generated: 91293
   fails: {}
   vacuous:
+  - S3
+  - S3'
   - S5
   - S6
   - S7
@@ -1167,10 +1499,11 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1184,13 +1517,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1204,13 +1540,17 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1225,13 +1565,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1253,10 +1597,11 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1275,6 +1620,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -1295,6 +1641,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -1311,19 +1658,25 @@ rows:
   vacuous:
   - S1
   - S2
+  - S3
+  - S3'
   - S4
   - S5
   - S6
   - S7
   - S8
+  - S11
   - S12
   - S13
   - S14
   - S15
+  - S16
+  - S16'
   - S17
   - S18
   - L1
   - L2
+  - L3
   - L4
   - L5
   - L6
@@ -1335,19 +1688,25 @@ rows:
   vacuous:
   - S1
   - S2
+  - S3
+  - S3'
   - S4
   - S5
   - S6
   - S7
   - S8
+  - S11
   - S12
   - S13
   - S14
   - S15
+  - S16
+  - S16'
   - S17
   - S18
   - L1
   - L2
+  - L3
   - L4
   - L5
   - L6
@@ -1364,6 +1723,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -1384,9 +1744,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1401,8 +1763,14 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
+  - L2
+  - L4
   - L7
 - configuration: compaction/delete-horizon-repaired/empty-transactions
   unique: 288651
@@ -1413,8 +1781,14 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
+  - L2
+  - L4
   - L7
 - configuration: compaction/kafka-4.4/expiry
   unique: 137854
@@ -1428,7 +1802,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L7
@@ -1442,7 +1818,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L7
@@ -1456,6 +1834,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - L2
   - L4
   - L6
@@ -1469,6 +1848,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - L2
   - L4
   - L6
@@ -1482,13 +1862,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1502,13 +1886,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1523,13 +1911,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1543,13 +1935,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1567,14 +1963,17 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -1587,13 +1986,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -1606,13 +2008,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -1625,13 +2030,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -1650,10 +2058,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1667,13 +2077,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1687,13 +2100,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1707,13 +2123,16 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1734,10 +2153,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1749,13 +2170,16 @@ rows:
   generated: 1521394
   fails: {}
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1767,13 +2191,16 @@ rows:
   generated: 1521394
   fails: {}
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1785,13 +2212,16 @@ rows:
   generated: 1448973
   fails: {}
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -1814,6 +2244,8 @@ rows:
   - S6
   - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1833,6 +2265,8 @@ rows:
   - S6
   - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1852,6 +2286,8 @@ rows:
   - S6
   - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1871,6 +2307,8 @@ rows:
   - S6
   - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1890,6 +2328,8 @@ rows:
   - S6
   - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1904,7 +2344,10 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1918,7 +2361,10 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -1934,9 +2380,13 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L7
@@ -1952,9 +2402,13 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L7
@@ -1970,9 +2424,13 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L7
@@ -1988,9 +2446,13 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L7
@@ -2006,9 +2468,13 @@ rows:
   - S3'
   - S5
   - S6
+  - S7
   - S8
   - S14
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L7
@@ -2023,7 +2489,10 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -2037,7 +2506,10 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L7
@@ -2056,10 +2528,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2078,10 +2552,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2098,9 +2574,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2118,6 +2596,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2137,9 +2616,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2155,10 +2636,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2176,10 +2659,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2191,13 +2676,16 @@ rows:
   generated: 497327
   fails: {}
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2209,13 +2697,16 @@ rows:
   generated: 485442
   fails: {}
   vacuous:
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2227,13 +2718,18 @@ rows:
   generated: 436657
   fails: {}
   vacuous:
+  - S3
+  - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2255,10 +2751,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2275,6 +2773,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2295,6 +2794,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2315,9 +2815,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2337,10 +2839,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2357,9 +2861,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2377,6 +2883,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2397,9 +2904,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L3
   - L4
@@ -2416,9 +2925,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2439,10 +2950,12 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S14
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2461,6 +2974,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2481,9 +2995,11 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2497,6 +3013,7 @@ rows:
     S16': 13
     S3': 13
   vacuous:
+  - S16
   - S18
   - L2
   - L4
@@ -2507,6 +3024,7 @@ rows:
   generated: 1676299
   fails: {}
   vacuous:
+  - S16
   - S18
   - L2
   - L4
@@ -2517,6 +3035,7 @@ rows:
   generated: 65131634
   fails: {}
   vacuous:
+  - S16
   - S18
   - L2
   - L4
@@ -2532,6 +3051,7 @@ rows:
     S6: 4
   vacuous:
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2543,7 +3063,10 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2561,6 +3084,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2574,6 +3098,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2584,8 +3109,12 @@ rows:
   generated: 3435967
   fails: {}
   vacuous:
+  - S6
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2597,8 +3126,16 @@ rows:
   fails: {}
   vacuous:
   - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2621,6 +3158,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2634,6 +3172,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
@@ -2641,6 +3180,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2654,6 +3194,7 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
@@ -2661,6 +3202,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2676,6 +3218,8 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S5
+  - S6
   - S8
   - S9
   - S10
@@ -2683,6 +3227,7 @@ rows:
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2702,6 +3247,7 @@ rows:
   - S3
   - S3'
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2717,7 +3263,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2739,10 +3287,11 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2766,8 +3315,11 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2790,8 +3342,9 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
+  - S17
   - S18
   - L2
   - L3
@@ -2808,7 +3361,9 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
+  - S16
   - S18
   - L2
   - L4
@@ -2822,7 +3377,10 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S15
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2837,13 +3395,18 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -2863,7 +3426,10 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L4
@@ -2878,10 +3444,13 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -2901,8 +3470,13 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2918,7 +3492,12 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2934,7 +3513,12 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2954,7 +3538,12 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S5
+  - S6
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2968,8 +3557,14 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -2986,7 +3581,10 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S15
+  - S16
+  - S17
   - S18
   - L2
   - L4
@@ -3001,10 +3599,35 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
   - S8
   - S9
   - S10
   - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L3
+  - L4
+  - L7
+- configuration: compaction/horizon-makes-dirty+stays-at-the-horizon/watched
+  unique: 9336
+  generated: 15495
+  fails:
+    L2: 10
+    L6: 7
+  vacuous:
+  - S3
+  - S3'
+  - S6
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
   - S15
   - S16
   - S16'
@@ -3021,13 +3644,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3044,6 +3671,7 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
   - S18
   - L2
@@ -3064,7 +3692,7 @@ rows:
   - S9
   - S10
   - S11
-  - S14
+  - S12
   - S15
   - S16
   - S16'
@@ -3083,13 +3711,18 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3104,8 +3737,13 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S5
+  - S6
   - S8
   - S15
+  - S16
+  - S16'
+  - S17
   - S18
   - L2
   - L4
@@ -3120,14 +3758,45 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired+dirty-from-the-bound/unkeyed-idle-round
+  unique: 577
+  generated: 701
+  fails:
+    S13: 4
+    S18: 5
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
   - L2
   - L3
   - L4
@@ -3142,13 +3811,18 @@ rows:
   - S2
   - S3
   - S3'
+  - S5
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3169,6 +3843,7 @@ rows:
   - S9
   - S10
   - S11
+  - S12
   - S16
   - S16'
   - S18
@@ -3185,13 +3860,17 @@ rows:
   vacuous:
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3207,13 +3886,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3229,13 +3912,17 @@ rows:
   - S2
   - S3
   - S3'
+  - S6
+  - S7
   - S8
   - S9
   - S10
   - S11
+  - S12
   - S15
   - S16
   - S16'
+  - S17
   - S18
   - L2
   - L3
@@ -3252,9 +3939,493 @@ rows:
   - S3
   - S3'
   - S6
+  - S14
   - S15
   - S18
   - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/lagging
+  unique: 16215
+  generated: 33976
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/transaction-map-of-one
+  unique: 144965
+  generated: 247762
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S15
+  - S16
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/many-passes-two-keys
+  unique: 56791
+  generated: 88928
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S6
+  - S14
+  - S15
+  - S16
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/unkeyed
+  unique: 510
+  generated: 681
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/idempotent
+  unique: 66823
+  generated: 137263
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/many-passes
+  unique: 37200
+  generated: 58991
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S6
+  - S14
+  - S15
+  - S16
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/transaction-protocol-1
+  unique: 127369
+  generated: 213339
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S15
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/map-of-one
+  unique: 7172
+  generated: 12437
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/transaction
+  unique: 125450
+  generated: 211912
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/unkeyed-abort
+  unique: 1457
+  generated: 3025
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/expiry-without-expires-by-data
+  unique: 164796
+  generated: 303409
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/watched
+  unique: 7655
+  generated: 13161
+  fails:
+    L6: 9
+  vacuous:
+  - S3
+  - S3'
+  - S6
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L3
+  - L4
+  - L7
+- configuration: compaction/horizon-makes-dirty/watched
+  unique: 10060
+  generated: 17156
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S6
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S18
+  - L3
+  - L4
+  - L7
+- configuration: compaction/kafka-4.4/retention-of-two
+  unique: 2112
+  generated: 3454
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/many-passes-protocol-1
+  unique: 40071
+  generated: 61950
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S6
+  - S14
+  - S15
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/reader
+  unique: 138483
+  generated: 304907
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/plain
+  unique: 5562
+  generated: 9682
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/unkeyed-idle-round
+  unique: 621
+  generated: 828
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/abort
+  unique: 40091
+  generated: 102508
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/kafka-4.4/crash
+  unique: 69661
+  generated: 287215
+  fails:
+    S7: 5
+  vacuous:
+  - S3
+  - S3'
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S16
+  - S16'
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/deleted-segments
+  unique: 805
+  generated: 1785
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
+- configuration: compaction/delete-horizon-repaired/deleted-records-without-start-inside-the-active-segment-fails
+  unique: 1777
+  generated: 4435
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
   - L4
   - L6
   - L7

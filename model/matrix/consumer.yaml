@@ -10,6 +10,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -23,7 +24,10 @@ rows:
     P5-zombie: 11
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/librdkafka/lost-suffix
@@ -34,7 +38,10 @@ rows:
     P5-zombie: 11
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/franz-go/lost-suffix
@@ -43,7 +50,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -53,7 +63,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -68,6 +81,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -82,6 +96,7 @@ rows:
     P5-zombie: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -94,6 +109,7 @@ rows:
     P5-zombie: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -105,6 +121,7 @@ rows:
     P5-told: 13
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -117,6 +134,8 @@ rows:
     P5-told: 9
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -129,6 +148,8 @@ rows:
     P5-told: 9
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -139,6 +160,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -149,6 +171,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -163,6 +186,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -177,7 +201,9 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/late-fetch
@@ -186,7 +212,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -201,6 +229,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -214,6 +243,9 @@ rows:
     P5-zombie: 12
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -223,6 +255,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -235,6 +270,7 @@ rows:
     P5-zombie: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/replaced-record-no-policy
@@ -243,6 +279,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/late-hearing
@@ -253,6 +290,7 @@ rows:
     P5-zombie: 12
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -262,6 +300,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -273,7 +312,10 @@ rows:
     P5-zombie: 6
   vacuous:
   - P5-java
+  - P5-told
   - P5-calm
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-errors
   - P5-state
@@ -286,6 +328,10 @@ rows:
   fails:
     P5-zombie: 8
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-state
   - P5-once
@@ -295,7 +341,26 @@ rows:
   generated: 196047
   fails: {}
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
+  - P5-state
+  - P5-once
+  - P5-blocked
+- configuration: consumer/strict/read-above-the-high-watermark
+  unique: 213
+  generated: 566
+  fails:
+    P5-CL: 1
+  vacuous:
+  - P5-told
+  - P5-calm
+  - P5-range
+  - P5-ALO
+  - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -304,6 +369,10 @@ rows:
   generated: 33974
   fails: {}
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-state
   - P5-once
@@ -313,6 +382,10 @@ rows:
   generated: 33499
   fails: {}
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-state
   - P5-once
@@ -324,7 +397,9 @@ rows:
     P5-zombie: 11
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/preferred-replica-lags
@@ -333,7 +408,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -348,6 +425,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -361,7 +439,9 @@ rows:
     P5-zombie: 13
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/committed-with-epoch
@@ -370,7 +450,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -383,7 +465,10 @@ rows:
     P5-zombie: 6
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/committed-without-epoch
@@ -394,7 +479,10 @@ rows:
     P5-told: 6
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/old-message-format
@@ -408,7 +496,9 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
   - P7d
@@ -422,7 +512,9 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
   - P7d
@@ -435,7 +527,9 @@ rows:
     P5-zombie: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/stored-with-epoch
@@ -444,7 +538,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/stored-without-epoch
@@ -456,7 +552,10 @@ rows:
     P5-zombie: 6
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/stored-without-epoch
@@ -467,7 +566,10 @@ rows:
     P5-told: 7
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/seek-to-nearest/stored-no-policy
@@ -477,6 +579,8 @@ rows:
     P5-exception: 5
   vacuous:
   - P5-CL
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -486,6 +590,8 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -498,6 +604,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/log-end
@@ -509,7 +616,9 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-calm
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/log-end
@@ -519,7 +628,9 @@ rows:
     P5-range: 7
   vacuous:
   - P5-CL
+  - P5-calm
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/list-offsets-epoch/log-end-no-policy
@@ -530,6 +641,7 @@ rows:
     P5-range: 7
   vacuous:
   - P5-CL
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/log-end-no-policy
@@ -540,6 +652,8 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/log-end-no-policy
@@ -549,34 +663,35 @@ rows:
     P5-range: 7
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-errors
   - P5-once
   - P5-blocked
-- configuration: consumer/list-offsets-epoch+lists-current-epoch/log-start
-  unique: 1509
-  generated: 3700
-  fails:
-    P5-calm: 8
-  vacuous:
-  - P5-CL
-  - P5-exception
-  - P5-once
-  - P5-blocked
-- configuration: consumer/list-offsets-epoch/log-start
-  unique: 1383
-  generated: 3448
+- configuration: consumer/strict/log-end-and-clean-election
+  unique: 218
+  generated: 662
   fails: {}
   vacuous:
+  - P5-java
+  - P5-told
   - P5-CL
+  - P5-calm
+  - P5-ALO
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
+  - P7d
 - configuration: consumer/leader-detects/seek-to-offset
   unique: 566
   generated: 1567
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -588,7 +703,10 @@ rows:
     P5-told: 7
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/epoch-cache/seek-to-offset
@@ -597,7 +715,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -607,7 +728,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -619,7 +742,10 @@ rows:
     P5-told: 7
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/leader-detects-not-after-seek/seek-with-epoch
@@ -628,7 +754,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -638,7 +767,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -648,7 +779,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -660,7 +793,10 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-range
+  - P5-ALO
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/restart-on-old-metadata
@@ -668,8 +804,12 @@ rows:
   generated: 17257
   fails: {}
   vacuous:
+  - P5-java
   - P5-CL
+  - P5-range
+  - P5-ALO
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/restart
@@ -682,6 +822,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/restart
@@ -691,6 +832,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/restart-without-epoch
@@ -702,7 +844,9 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-calm
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/restart-without-epoch
@@ -713,7 +857,9 @@ rows:
     P5-told: 8
   vacuous:
   - P5-CL
+  - P5-calm
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/find-offsets/look-up-then-seek
@@ -724,15 +870,17 @@ rows:
     P5-told: 16
   vacuous:
   - P5-CL
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
 - configuration: consumer/find-offsets-and-cache/look-up-then-seek
-  unique: 11478
-  generated: 36842
+  unique: 11457
+  generated: 36765
   fails: {}
   vacuous:
   - P5-CL
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -744,6 +892,7 @@ rows:
     P5-told: 12
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -755,6 +904,7 @@ rows:
     P5-ALO: 17
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -767,6 +917,7 @@ rows:
     P5-told: 15
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -778,6 +929,7 @@ rows:
     P5-ALO: 17
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -787,6 +939,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -797,6 +950,7 @@ rows:
     P5-ALO: 17
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -808,6 +962,8 @@ rows:
     P5-told: 11
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -818,6 +974,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -829,6 +986,7 @@ rows:
     P5-ALO: 16
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -840,6 +998,7 @@ rows:
     P5-told: 11
   vacuous:
   - P5-CL
+  - P5-calm
   - P5-exception
   - P5-once
   - P5-blocked
@@ -870,6 +1029,7 @@ rows:
     P5-zombie: 6
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -879,6 +1039,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -892,6 +1053,7 @@ rows:
     P5-zombie: 6
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -905,6 +1067,7 @@ rows:
     P5-zombie: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -914,41 +1077,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
-  - P5-exception
-  - P5-once
-  - P5-blocked
-- configuration: consumer/kip-320+undefined-ignored/epoch-of-the-deleted-topic
-  unique: 1642
-  generated: 3513
-  fails:
-    P5-java: 4
-    P5-told: 16
-    P5-zombie: 8
-  vacuous:
-  - P5-CL
-  - P5-exception
-  - P5-once
-  - P5-blocked
-- configuration: consumer/kip-320+future-epoch-ends-at-log-end/epoch-of-the-deleted-topic
-  unique: 1388
-  generated: 2911
-  fails:
-    P5-ALO: 8
-    P5-told: 12
-    P5-zombie: 10
-  vacuous:
-  - P5-CL
-  - P5-exception
-  - P5-once
-  - P5-blocked
-- configuration: consumer/kip-320/epoch-of-the-deleted-topic
-  unique: 1305
-  generated: 2917
-  fails:
-    P5-told: 14
-    P5-zombie: 14
-  vacuous:
-  - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -961,7 +1090,9 @@ rows:
     P5-zombie: 9
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
 - configuration: consumer/strict/lost-marker
   unique: 1241
   generated: 2902
@@ -970,7 +1101,9 @@ rows:
     P5-once: 7
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
 - configuration: consumer/kip-320/marker-and-clean-elections
   unique: 52069
@@ -978,6 +1111,10 @@ rows:
   fails:
     P5-zombie: 11
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-state
 - configuration: consumer/strict/marker-and-clean-elections
@@ -985,8 +1122,74 @@ rows:
   generated: 168605
   fails: {}
   vacuous:
+  - P5-java
+  - P5-told
+  - P5-range
+  - P5-ALO
   - P5-exception
   - P5-state
+- configuration: consumer/list-offsets-epoch+lists-current-epoch/log-start
+  unique: 1509
+  generated: 3700
+  fails:
+    P5-calm: 8
+  vacuous:
+  - P5-CL
+  - P5-range
+  - P5-exception
+  - P5-once
+  - P5-blocked
+- configuration: consumer/list-offsets-epoch/log-start
+  unique: 1383
+  generated: 3448
+  fails: {}
+  vacuous:
+  - P5-CL
+  - P5-range
+  - P5-exception
+  - P5-once
+  - P5-blocked
+- configuration: consumer/kip-320+undefined-ignored/epoch-of-the-deleted-topic
+  unique: 1642
+  generated: 3513
+  fails:
+    P5-java: 4
+    P5-told: 16
+    P5-zombie: 8
+  vacuous:
+  - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-exception
+  - P5-once
+  - P5-blocked
+- configuration: consumer/kip-320+future-epoch-ends-at-log-end/epoch-of-the-deleted-topic
+  unique: 1388
+  generated: 2911
+  fails:
+    P5-ALO: 8
+    P5-told: 12
+    P5-zombie: 10
+  vacuous:
+  - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-exception
+  - P5-once
+  - P5-blocked
+- configuration: consumer/kip-320/epoch-of-the-deleted-topic
+  unique: 1305
+  generated: 2917
+  fails:
+    P5-told: 14
+    P5-zombie: 14
+  vacuous:
+  - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-exception
+  - P5-once
+  - P5-blocked
 - configuration: consumer/strict+reply-after-seek/answer-after-a-seek
   unique: 758
   generated: 1919
@@ -994,7 +1197,9 @@ rows:
     P5-calm: 8
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/answer-after-a-seek
@@ -1003,7 +1208,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -1014,6 +1222,8 @@ rows:
     P7d: 4
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-state
@@ -1026,6 +1236,8 @@ rows:
     P7d: 2
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-state
@@ -1042,6 +1254,7 @@ rows:
   - P5-java
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -1054,6 +1267,9 @@ rows:
     P5-exception: 4
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -1063,6 +1279,9 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
+  - P5-errors
   - P5-state
   - P5-once
   - P5-blocked
@@ -1073,7 +1292,10 @@ rows:
     P5-state: 3
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/new-leader-during-a-reset
@@ -1082,7 +1304,10 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-calm
+  - P5-range
   - P5-exception
+  - P5-errors
   - P5-once
   - P5-blocked
 - configuration: consumer/strict+epoch-error-thrown/epochs-at-odds
@@ -1092,6 +1317,7 @@ rows:
     P5-errors: 4
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -1103,6 +1329,7 @@ rows:
     P5-calm: 5
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -1112,6 +1339,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once
@@ -1122,6 +1350,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-state
   - P5-once

@@ -14,6 +14,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.0/two-members-two-targets
   unique: 268532
@@ -23,10 +24,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.2/two-members-two-targets
   unique: 271400
@@ -37,10 +40,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/revocation-epoch-bumped/two-members-two-targets
   unique: 276678
@@ -50,10 +55,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/revocation-epoch-kept/two-members-two-targets
   unique: 279546
@@ -64,10 +71,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-bumped/two-members-two-targets
   unique: 268532
@@ -76,10 +85,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.3/two-members-two-targets
   unique: 271400
@@ -89,10 +100,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/two-members-two-targets
   unique: 271400
@@ -101,10 +114,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/one-lost-answer
   unique: 77706
@@ -120,7 +135,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -136,7 +150,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -152,7 +165,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -168,12 +180,13 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
   - L1
+  - L2
+  - L3
   - L6
 - configuration: fencing/kafka-4.4/crash
   unique: 22472
@@ -185,11 +198,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
 - configuration: fencing/kafka-4.4/join-from-outside
   unique: 18636
   generated: 61665
@@ -198,10 +212,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/smaller-subscription
   unique: 281404
@@ -211,10 +227,12 @@ rows:
   vacuous:
   - S4'
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/fetch
   unique: 1582
@@ -228,6 +246,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/transaction
   unique: 28594
@@ -241,6 +260,7 @@ rows:
   - S9
   - S10
   - S11
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/static-restart
   unique: 11505
@@ -253,11 +273,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/kafka-4.4/fail-over
   unique: 9173
@@ -271,6 +292,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/one-lost-answer
   unique: 77706
@@ -286,7 +308,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -302,7 +323,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -318,7 +338,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -334,12 +353,13 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
   - L1
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/crash
   unique: 22472
@@ -351,11 +371,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
 - configuration: fencing/assignment-epoch-owned/join-from-outside
   unique: 18636
   generated: 61665
@@ -364,10 +385,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/smaller-subscription
   unique: 281404
@@ -376,10 +399,12 @@ rows:
   vacuous:
   - S4'
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/fetch
   unique: 1582
@@ -393,6 +418,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/transaction
   unique: 28594
@@ -406,6 +432,7 @@ rows:
   - S9
   - S10
   - S11
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/static-restart
   unique: 11505
@@ -418,11 +445,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/fail-over
   unique: 9173
@@ -436,6 +464,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/two-commits
   unique: 2102049
@@ -444,10 +473,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-partitions
   unique: 2461429
@@ -456,10 +487,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-members-one-target
   unique: 122560
@@ -469,10 +502,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-targets-one-partition
   unique: 83675
@@ -481,10 +516,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/grip
   unique: 4700
@@ -493,10 +530,12 @@ rows:
   vacuous:
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/transaction-two-targets
   unique: 801380
@@ -509,6 +548,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/two-commits
   unique: 2102049
@@ -518,10 +558,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/three-partitions
   unique: 2461429
@@ -531,10 +573,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/three-members-one-target
   unique: 122560
@@ -544,10 +588,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/three-targets-one-partition
   unique: 83675
@@ -556,10 +602,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/grip
   unique: 4700
@@ -568,10 +616,12 @@ rows:
   vacuous:
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/transaction-two-targets
   unique: 793892
@@ -585,6 +635,23 @@ rows:
   - S10
   - S11
   - S12
+  - L5
+  - L6
+- configuration: fencing/kafka-4.2/grip
+  unique: 4700
+  generated: 15429
+  fails:
+    S4: 9
+    S4': 9
+  vacuous:
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-commits
   unique: 16199712
@@ -593,10 +660,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-targets
   unique: 5973802
@@ -605,10 +674,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/three-members-without-commits
   unique: 3157463
@@ -626,6 +697,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/fail-over-two-targets
   unique: 3647751
@@ -637,6 +709,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/one-lost-answer-and-rebalance-timer
   unique: 88967
@@ -648,7 +721,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -668,7 +740,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -688,11 +759,30 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L6
+- configuration: fencing/assignment-epoch-owned/stuck-after-a-lost-answer
+  unique: 678182
+  generated: 2577198
+  fails:
+    L4: 23
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - L1
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-two-targets
   unique: 111073
@@ -704,7 +794,6 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -740,7 +829,7 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
+  - S9
   - S10
   - S11
   - S12
@@ -757,7 +846,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -774,11 +862,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/static-leave-and-lost-answer
   unique: 1960
@@ -793,12 +882,15 @@ rows:
   - S4'
   - S6
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
   - S13
+  - L2
+  - L3
+  - L4
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/static-leave-and-rebalance-timer
   unique: 1612
@@ -810,11 +902,13 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L3
+  - L4
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-and-lost-answer
   unique: 2122094
@@ -830,7 +924,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -842,16 +935,17 @@ rows:
   fails:
     S6: 9
   vacuous:
+  - S1
   - S3
   - S3'
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/two-subscriptions-and-interval
   unique: 58580
@@ -862,10 +956,13 @@ rows:
   - S3
   - S3'
   - S4'
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L3
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/static-restart-and-lost-answer
   unique: 14418
@@ -873,16 +970,18 @@ rows:
   fails:
     L5: 8
   vacuous:
+  - S1
   - S3
   - S3'
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned/two-subscriptions
   unique: 128442
@@ -900,6 +999,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned/rollback
   unique: 39499
@@ -913,6 +1013,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4/rollback
   unique: 243458
@@ -925,6 +1026,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.3/transaction
   unique: 3450
@@ -939,6 +1041,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.3/smaller-subscription
   unique: 281404
@@ -948,10 +1051,12 @@ rows:
   vacuous:
   - S4'
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.0/session-timer-and-lost-answer
   unique: 33733
@@ -968,12 +1073,13 @@ rows:
   - S4'
   - S6
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
   - S13
+  - L2
+  - L3
   - L6
 - configuration: fencing/client-exclusion/no-answer-lost
   unique: 2680
@@ -991,6 +1097,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/client-exclusion/one-commit-answer-lost
   unique: 10386
@@ -1001,10 +1108,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/client-exclusion/one-lost-answer
   unique: 79656
@@ -1020,7 +1129,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -1037,10 +1145,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/client-listener/one-commit-answer-lost
   unique: 44682
@@ -1050,10 +1160,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/client-listener/one-lost-answer
   unique: 102268
@@ -1069,7 +1181,6 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S10
   - S11
@@ -1104,10 +1215,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+regrant-forgets-owner/three-targets-one-partition
   unique: 15545
@@ -1127,6 +1240,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4+member-epoch-before-revocation/two-members-one-target
   unique: 4914
@@ -1137,10 +1251,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+removal-without-bump/crash
   unique: 216
@@ -1157,12 +1273,15 @@ rows:
   - S5
   - S6
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
   - S13
+  - L1
+  - L2
+  - L3
+  - L4
 - configuration: fencing/assignment-epoch-owned+leave-keeps-pending/static-leave
   unique: 729
   generated: 1725
@@ -1179,6 +1298,9 @@ rows:
   - S10
   - S11
   - S12
+  - L3
+  - L4
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+timers-not-armed/fail-over-and-session-timer
   unique: 3660
@@ -1194,11 +1316,14 @@ rows:
   - S4'
   - S6
   - S7
-  - S8
   - S9
+  - S10
   - S11
   - S12
   - S13
+  - L2
+  - L3
+  - L4
 - configuration: fencing/assignment-epoch-owned+fetch-unchecked/fetch-two-targets
   unique: 104759
   generated: 317963
@@ -1215,6 +1340,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+missing-epochs-are-zero/rollback
   unique: 6732
@@ -1228,10 +1354,10 @@ rows:
   - S4'
   - S5
   - S7
-  - S8
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/kafka-4.4+commit-without-ownership/no-target
   unique: 81
@@ -1253,6 +1379,11 @@ rows:
   - S11
   - S12
   - S13
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+acknowledgement-missed/rebalance-timer
   unique: 51509
@@ -1268,11 +1399,11 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned+unsubscribed-kept/smaller-subscription
   unique: 64142
@@ -1283,10 +1414,12 @@ rows:
   - S4'
   - S5
   - S7
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+rejoin-fenced/fail-over-and-session-timer
   unique: 2293
@@ -1302,11 +1435,14 @@ rows:
   - S4'
   - S6
   - S7
-  - S8
   - S9
+  - S10
   - S11
   - S12
   - S13
+  - L2
+  - L3
+  - L4
 - configuration: fencing/assignment-epoch-owned+empty-group-lags/static-restart
   unique: 99278
   generated: 339769
@@ -1318,6 +1454,8 @@ rows:
   - S9
   - S10
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned+marker-wins/transaction
   unique: 45550
@@ -1331,6 +1469,7 @@ rows:
   - S7
   - S10
   - S11
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+answered-above-the-high-watermark/fail-over
   unique: 10158
@@ -1345,6 +1484,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+granted-at-once/fetch
   unique: 3186
@@ -1362,6 +1502,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+absent-owned-is-empty/fetch
   unique: 3859
@@ -1379,6 +1520,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+revoked-at-once/fetch
   unique: 3859
@@ -1396,6 +1538,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+pending-is-free/fetch
   unique: 5892
@@ -1413,6 +1556,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+kept-partition-renewed/crash
   unique: 24006
@@ -1425,11 +1569,12 @@ rows:
   - S4
   - S4'
   - S7
-  - S8
   - S9
   - S10
   - S11
   - S12
+  - L2
+  - L3
 - configuration: fencing/assignment-epoch-owned+regrant-keeps-epoch/two-members-two-targets
   unique: 274208
   generated: 958949
@@ -1438,10 +1583,12 @@ rows:
   vacuous:
   - S4'
   - S5
+  - S8
   - S9
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+pending-partition-renewed/fetch
   unique: 1699
@@ -1456,6 +1603,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+unknown-member-accepted/session-timer
   unique: 112430
@@ -1480,6 +1628,8 @@ rows:
   - S9
   - S10
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned+assignment-epoch-ignored/session-timer
   unique: 112430
@@ -1508,6 +1658,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+pending-refused/session-timer
   unique: 112430
@@ -1544,6 +1695,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+replaced-member-accepted/static-restart
   unique: 98908
@@ -1557,6 +1709,8 @@ rows:
   - S9
   - S10
   - S12
+  - L2
+  - L3
   - L6
 - configuration: fencing/assignment-epoch-owned+rebalance-timer-restarted/rebalance-timer
   unique: 5186
@@ -1577,6 +1731,7 @@ rows:
   - S10
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+unstable-offset-answered/transaction
   unique: 42874
@@ -1590,6 +1745,7 @@ rows:
   - S7
   - S10
   - S11
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+high-watermark-ignored/fail-over
   unique: 11107
@@ -1604,6 +1760,7 @@ rows:
   - S9
   - S11
   - S12
+  - L5
   - L6
 - configuration: fencing/assignment-epoch-owned+refusal-bumps/fail-over-and-session-timer
   unique: 5227
@@ -1620,9 +1777,269 @@ rows:
   - S6
   - S7
   - S9
+  - S10
   - S11
   - S12
   - S13
+  - L2
+  - L3
+  - L4
+- configuration: fencing/client-listener/no-answer-lost-without-retry-without-listener
+  unique: 930
+  generated: 2560
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/three-targets-one-partition-without-regrant-forgets-owner
+  unique: 15155
+  generated: 39198
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/kafka-4.4/two-members-one-target
+  unique: 4246
+  generated: 13907
+  fails: {}
+  vacuous:
+  - S4'
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/crash-without-removal-without-bump
+  unique: 446
+  generated: 1119
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S6
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - S13
+  - L2
+  - L3
+  - L4
+- configuration: fencing/assignment-epoch-owned/static-leave
+  unique: 757
+  generated: 1761
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/fail-over-and-session-timer
+  unique: 2293
+  generated: 6446
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S6
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - S13
+  - L2
+  - L3
+  - L4
+- configuration: fencing/assignment-epoch-owned/fetch-two-targets
+  unique: 107895
+  generated: 330123
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/rollback-without-missing-epochs-are-zero
+  unique: 5818
+  generated: 18442
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/kafka-4.4/no-target
+  unique: 27
+  generated: 73
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S13
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/rebalance-timer-without-acknowledgement-missed
+  unique: 47498
+  generated: 110539
+  fails: {}
+  vacuous:
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - L2
+  - L3
+  - L6
+- configuration: fencing/assignment-epoch-owned/smaller-subscription-without-unsubscribed-kept
+  unique: 93482
+  generated: 323773
+  fails: {}
+  vacuous:
+  - S4'
+  - S5
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/static-restart-without-empty-group-lags
+  unique: 98908
+  generated: 339063
+  fails:
+    L5: 10
+  vacuous:
+  - S4'
+  - S9
+  - S10
+  - S12
+  - L2
+  - L3
+  - L6
+- configuration: fencing/assignment-epoch-owned/transaction-without-marker-wins
+  unique: 42754
+  generated: 165556
+  fails: {}
+  vacuous:
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S10
+  - S11
+  - L5
+  - L6
+- configuration: fencing/assignment-epoch-owned/session-timer-without-unknown-member-accepted
+  unique: 112430
+  generated: 389085
+  fails: {}
+  vacuous:
+  - S4'
+  - S9
+  - S10
+  - S12
+  - L6
+- configuration: fencing/assignment-epoch-owned/wide-commits
+  unique: 7052
+  generated: 22520
+  fails: {}
+  vacuous:
+  - S4'
+  - S5
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - L5
+  - L6
 labels_beyond_smoke:
 - 2.5 from UNREVOKED to UNRELEASED
 - 2.5 from UNRELEASED to UNREVOKED
