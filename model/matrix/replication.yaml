@@ -349,7 +349,6 @@ rows:
   vacuous:
   - P3'
   - P7a
-  - P7b
 - configuration: replication/proposal-kept/lost-message-in-old-formats
   unique: 5477
   generated: 18520
@@ -375,7 +374,6 @@ rows:
     P7b: 17
   vacuous:
   - P3'
-  - P7b
 - configuration: replication/proposal-kept/middle-of-a-batch
   unique: 186918
   generated: 878644

@@ -179,12 +179,11 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
         return Ok(0);
     };
-    // Write the report files before printing, because a write to standard output can block on a slow reader.
-    let saved = reports.write(&outcome);
     let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
         (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),
         (_, terminal) => table::of_outcome(&outcome, terminal, PROGRAM),
     });
+    let saved = reports.write(&outcome);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
         warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
     }

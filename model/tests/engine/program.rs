@@ -89,14 +89,14 @@ fn a_property_that_is_not_exercised_is_not_said_to_hold() {
     assert!(code == 0 && text.contains("not exercised"), "{text}");
     assert!(folder.report()["verdicts"][0]["not_exercised"].as_array().expect("a list").contains(&"S3".into()));
     let (code, text) = folder.run(&format!("show {SMALL} --violates S3"));
-    assert!(code == 1 && text.contains("S3 is not exercised"), "{text}");
+    assert!(code == 1 && text.contains("(S3) is not exercised"), "{text}");
 }
 
 #[test]
 fn output_paths_are_checked_before_the_search() {
     let folder = Folder::new();
     for (arguments, cause) in [
-        ("check --report missing/r.json", "missing/r.json"),
+        ("check --report /dev/null/r.json", "/dev/null/r.json"),
         ("check --bless", "--matrix"),
         ("check --bless --matrix /dev/null/m", "/dev/null/m"),
         ("export", "--directory"),

@@ -89,7 +89,7 @@ fn expected_verdicts_are_compared_in_both_directions() {
         ("p5-TOLD: fails in 11", 0, "All as expected"),
         ("p5-told: fails in 12", 1, "expected: fails in 12"),
         ("p5-told: holds", 1, "FAILS in 11"),
-        ("p5-told: fails, no-false-truncation: fails", 1, "found \"holds\""),
+        ("p5-told: fails, no-record-skipped: fails", 1, "found \"holds\""),
         ("p5-told: fails, no-hanging-transaction: holds", 1, "found \"not exercised\""),
         ("p5-told: fails, states: 3", 1, "states instead of 3"),
         ("p5-told: maybe", 2, "c.yaml: expect.p5-told"),

@@ -58,6 +58,8 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
         "/log-end",
         "/log-end-no-policy",
         "/lost-marker",
+        // The application has read a record that no leader had committed.
+        "/read-above-the-high-watermark",
     ];
     let matrix = matrix("consumer");
     let of_oracle = |name: &str| name.starts_with("consumer/strict/") && !said.iter().any(|part| name.ends_with(part));

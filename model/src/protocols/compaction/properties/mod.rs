@@ -199,6 +199,8 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         },
         applies: |world, state| {
             !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, true)
+        } || !{
+            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
         },
     },
     Claim {
@@ -210,6 +212,8 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         },
         applies: |world, state| {
             !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, false)
+        } || !{
+            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
         },
     },
     Claim {
@@ -217,7 +221,10 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         statement: "a follower that fetches the whole log reaches the high watermark",
         assumption: "checked on the leader; the log was not truncated",
         holds: |world, state| TRUNCATED.excuses(world, state) || state.actors.leaders().all(end_is_known),
-        applies: |world, state| !TRUNCATED.excuses(world, state) && antecedents::emptied_last_batch(world, state),
+        applies: |world, state| {
+            !TRUNCATED.excuses(world, state)
+                && (antecedents::emptied_last_batch(world, state) || !state.actors.leaders().all(end_is_known))
+        },
     },
     Claim {
         id: "S18",

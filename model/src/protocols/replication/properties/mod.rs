@@ -250,7 +250,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         statement: "a follower with N leader epochs receives at most N + 1 diverging or out-of-range responses in a row",
         assumption: "",
         holds: |_, state| right(state, wrong::P7B),
-        applies: |_, state| state.network.iter().any(|one| may_truncate(&one.msg)),
+        applies: |_, state| state.network.iter().any(|one| may_truncate(&one.msg)) || !right(state, wrong::P7B),
     },
     Claim {
         id: "P7c",
