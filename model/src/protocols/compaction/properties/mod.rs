@@ -198,9 +198,9 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
             PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
         },
         applies: |world, state| {
-            !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, true)
-        } || !{
-            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
+            !PRODUCER_DELETED.excuses(world, state)
+                && (antecedents::emptied_last_of_producer(state, true)
+                    || !state.actors.brokers().all(|broker| replays(world, broker, true)))
         },
     },
     Claim {
@@ -211,9 +211,9 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
             PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
         },
         applies: |world, state| {
-            !PRODUCER_DELETED.excuses(world, state) && antecedents::emptied_last_of_producer(state, false)
-        } || !{
-            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
+            !PRODUCER_DELETED.excuses(world, state)
+                && (antecedents::emptied_last_of_producer(state, false)
+                    || !state.actors.brokers().all(|broker| replays(world, broker, false)))
         },
     },
     Claim {
