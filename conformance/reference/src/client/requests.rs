@@ -215,10 +215,8 @@ impl Client {
             nearest: partition.nearest,
             walking: partition.walk.is_some(),
         };
-        // An old broker does not support the request, so no response can confirm the position.
-        if self.setup.old_brokers {
-            return None;
-        }
+        // Only a mutant asks an old broker. That request always fails, and is retried after a backoff.
+        let end = if self.setup.old_brokers { Err(ReadError::LeaderNotAvailable) } else { end };
         match on_validation_reply(self.setup.rules, asked, end) {
             OnValidationReply::Ignore => {}
             OnValidationReply::Retry => self.wait(false),

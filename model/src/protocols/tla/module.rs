@@ -132,6 +132,11 @@ impl<M: Module> Protocol for Tla<M> {
         world.protocol.module().enabled(&state.actors, &mut |_| quiescent = false);
         quiescent
     }
+    /// The TLA+ modules state only invariants, so nothing depends on quiescence.
+    fn may_never_rest(_: &World<Self>, _: &WorldState<Self>) -> bool {
+        true
+    }
+
     fn label_names(&self) -> &'static [&'static str] {
         M::LABELS
     }
