@@ -36,10 +36,10 @@ pub(super) fn findings(list: &mut List) {
     // remove a tombstone.
     let removal = Bounds { keys: 2, offsets: 4, retention: 1, clock: 2, rolls: 1, reader: READER, ..Bounds::PARTIAL };
     list.add(Full, "early-stamp-until-removal", removal)
-        .about("N1 with enough cleaning rounds for the fixes to remove the tombstone")
+        .about("an early delete horizon, with enough cleaning rounds for the fixes to remove the tombstone")
         .under(&[KAFKA, "repaired-n1", "repaired-n3", ORACLE]);
     list.add(Full, "long-round-until-removal", Bounds { grain: Grain::Steps, ..removal })
-        .about("N3 with enough cleaning rounds for the fix to remove the tombstone")
+        .about("a slow cleaning round, with enough further rounds for the fix to remove the tombstone")
         .under(&["repaired-n1", "repaired-n3", ORACLE]);
     list.add(Smoke, "idle", Bounds { offsets: 3, rolls: 1, clock: 3, watch: true, ..Bounds::TRANSACTION })
         .about("a delete horizon passes while the log receives no writes (N4)")

@@ -127,7 +127,7 @@ fn faults(list: &mut List) {
         .under(&[ORACLE]);
     let bounds = Bounds { outside: 2, stuck: true, assign_step: true, give_ups: 1, ..narrow };
     list.add(Full, "stuck-after-a-lost-answer", bounds)
-        .about("H4: a full heartbeat releases a partition that the client then takes and never gives up, so its commits fail")
+        .about("an outdated heartbeat releases a partition that the client then takes and keeps, so its commits fail")
         .under(&[ORACLE]);
     list.add(Smoke, "rebalance-timer-two-targets", Bounds { rebalances: 1, targets: 2, ..SMALL })
         .about("the rebalance timeout expires for a slow member")

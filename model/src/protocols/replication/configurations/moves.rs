@@ -44,6 +44,6 @@ pub(super) fn moves(list: &mut List) {
         ..Bounds::BASE
     };
     list.add(Full, "stale-future-replica", bounds)
-        .about("2.10: the current replica truncates to an epoch that its leader did not name, and the future one is not told")
+        .about("a follower truncates during a move between log directories, but its future replica does not")
         .under(&[KAFKA, ORACLE]);
 }

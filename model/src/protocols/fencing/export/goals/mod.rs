@@ -30,7 +30,7 @@ fn violation(list: &mut GoalList, configuration: &str, property: &'static str, i
 
 /// The ids of violations that the fixed variant also has.
 const SHARED: &[&str] = &[
-    "stuck-member-stays-after-a-lost-response",
+    "stuck-owner-refused-after-an-outdated-heartbeat",
     "late-heartbeat-takes-the-revocation-with-it",
     "revocation-that-nobody-hears-lasts",
     "revocation-that-nobody-hears-makes-others-wait",
@@ -97,7 +97,7 @@ pub fn goals() -> Vec<Goal> {
 /// Further expected violations, as (configuration, property, trace id, title).
 const FURTHER: &[(&str, &str, &str)] = &[
     ("kafka-4.2/grip", "S4'", "holder-refused-by-the-strict-check"),
-    ("assignment-epoch-owned/stuck-after-a-lost-answer", "L4", "stuck-member-stays-after-a-lost-response"),
+    ("assignment-epoch-owned/stuck-after-a-lost-answer", "L4", "stuck-owner-refused-after-an-outdated-heartbeat"),
     ("kafka-4.4/transaction-two-targets", "S3", "late-transactional-commit-after-second-revocation"),
     ("kafka-4.4/one-lost-answer", "L1", "late-heartbeat-takes-the-revocation-with-it"),
     ("kafka-4.4/one-lost-answer", "L2", "revocation-that-nobody-hears-lasts"),
