@@ -1,6 +1,9 @@
 //! The public paths of the released API. Code in this crate does not use them.
 
-pub use crate::protocols::{compaction, consumer, fencing, replayable, replication};
+mod vocabularies;
+
+pub use self::vocabularies::{compaction, fencing, replication};
+pub use crate::protocols::{consumer, replayable};
 pub use crate::replay::{expectations, fingerprint, pattern, replayer, runner, selection, smoke};
 pub use crate::report::show;
 pub use crate::targets::driver::{self, lines as wire, process, schema as driver_schema};
@@ -27,9 +30,10 @@ pub mod implementation {
 
 /// The trait through which the replayer reaches an implementation.
 pub mod target {
+    pub use crate::targets::v0::{Feature, Hello};
     pub use crate::targets::{
-        Action, Answered, Decision, Delivery, Fault, FaultKind, Feature, Hello, Input, Kind, PROTOCOL_VERSION, Place,
-        Prepared, Question, Ready, Reply, Reset, Settings, Target, Unseen,
+        Action, Answered, Decision, Delivery, Fault, FaultKind, Input, Kind, PROTOCOL_VERSION, Place, Prepared,
+        Question, Ready, Reply, Reset, Settings, Target, Unseen,
     };
 }
 
@@ -51,4 +55,11 @@ pub mod reference_cluster {
 /// The reference as a target for consumer traces.
 pub mod reference_consumer {
     pub use crate::protocols::reference::ReferenceConsumer;
+}
+
+/// Replays traces of any format version, for the workspace's tests. Not part of the public API.
+#[doc(hidden)]
+pub mod open {
+    pub use crate::replay::document::replay_open_document as replay_document;
+    pub use crate::targets::{Feature, Hello};
 }

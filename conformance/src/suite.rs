@@ -13,14 +13,15 @@
 
 use std::sync::Arc;
 
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
+use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::replication::Replication;
-use fencepost_fixtures::{Document, Protocol, corpus};
 use libtest_mimic::{Arguments, Completion, Conclusion, Failed, Trial};
 
-use crate::replay::document::replay_document;
+use crate::replay::document::replay_open_document;
 use crate::replay::fingerprint::oracle;
 use crate::replay::replayer::Verdict;
 use crate::report::terminal;
@@ -68,7 +69,7 @@ fn run(
     test: impl Fn(&Document) -> Result<Completion, Failed> + Send + Sync + 'static,
 ) -> Conclusion {
     let test = Arc::new(test);
-    let traces = corpus::read_where(|id| id.starts_with(protocol.name())).flatten();
+    let traces = corpus::read_where(OPEN_SCHEMA_VERSION, |id| id.starts_with(protocol.name())).flatten();
     let traces = traces.map(|fixture| fixture.document).filter(|document| {
         document.header().holds_for.iter().any(|variant| Some(variant.as_str()) == oracle(protocol))
     });
@@ -88,9 +89,9 @@ fn run(
 }
 
 fn test(document: &Document, target: &mut dyn Implementation) -> Result<Completion, Failed> {
-    let hello = target.hello()?;
+    let hello = target.open_hello()?;
     let settings = Settings { variant: oracle(document.header().protocol), ..Settings::default() };
-    let replay = replay_document(document, &hello, target, settings);
+    let replay = replay_open_document(document, &hello, target, settings);
     match replay.verdict {
         Verdict::Passed => Ok(Completion::Completed),
         Verdict::Inconclusive(reason) => Ok(Completion::ignored_with(reason)),

@@ -10,15 +10,17 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use fencepost_conformance::fingerprint::oracle;
-use fencepost_conformance::implementation::{Implementation as _, Reference, replay_document};
+use fencepost_conformance::implementation::{Implementation as _, Reference};
+use fencepost_conformance::open::{Hello, replay_document};
 use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::report::terminal;
-use fencepost_conformance::target::{Hello, Settings};
+use fencepost_conformance::target::Settings;
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::replication::CONTROLLER;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::variants;
-use fencepost_fixtures::{Document, Protocol, corpus};
+use fencepost_fixtures::{Protocol, TraceId};
 use libtest_mimic::{Arguments, Failed, Trial};
 
 fn main() {
@@ -37,7 +39,7 @@ fn main() {
 }
 
 fn replay(document: &Document, settings: Settings<'_>) -> Verdict {
-    static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().hello().expect("the reference starts"));
+    static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().open_hello().expect("the reference starts"));
     replay_document(document, &HELLO, &mut Reference::default(), settings).verdict
 }
 
@@ -97,7 +99,8 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         }
     }
     let oracle = oracle(header.protocol).unwrap_or_default();
-    let twin_holds = header.twin.as_ref().and_then(corpus::find).is_none_or(|twin| {
+    let find = |twin: &TraceId| corpus::read_where(OPEN_SCHEMA_VERSION, |id| id == twin.as_str()).next()?.ok();
+    let twin_holds = header.twin.as_ref().and_then(find).is_none_or(|twin| {
         let twin = twin.document.header().clone();
         let holds = |name: &str| header.holds_for.iter().chain(&twin.holds_for).any(|known| known == name);
         // A counterexample's twin has the same inputs and correct responses. For a consumer trace, the twin may fix

@@ -8,10 +8,12 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::sync::{Arc, OnceLock};
 
-use fencepost_conformance::implementation::{Implementation as _, Reference, replay_document};
+use fencepost_conformance::implementation::{Implementation as _, Reference};
+use fencepost_conformance::open::replay_document;
 use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::target::Settings;
-use fencepost_fixtures::{Document, Protocol, corpus};
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::{Document, corpus};
 use fencepost_reference::{client, coordinator, replica, storage};
 use libtest_mimic::{Arguments, Failed, Trial};
 
@@ -77,7 +79,7 @@ struct Row {
 }
 
 fn main() -> std::io::Result<ExitCode> {
-    let mut documents: Vec<_> = corpus::all().enumerate().collect();
+    let mut documents: Vec<_> = corpus::read().flatten().enumerate().collect();
     // Neighbouring traces test the same rules, so a scattered order catches a mutant sooner.
     documents.sort_by_key(|(position, _)| position.reverse_bits());
     let documents: Arc<Vec<Document>> = Arc::new(documents.into_iter().map(|(_, fixture)| fixture.document).collect());
@@ -110,7 +112,7 @@ fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
         .filter(|document| document.header().protocol == slip.protocol() && document.header().mutant.is_none())
         .filter_map(|document| {
             let mut reference = Reference::default();
-            let hello = reference.hello().ok()?;
+            let hello = reference.open_hello().ok()?;
             let settings = Settings { slip: Some(slip.name()), ..Settings::default() };
             let replay = replay_document(document, &hello, &mut reference, settings);
             let length = replay.compared.total() + replay.not_compared.total();
@@ -133,7 +135,7 @@ fn endless_setup_breaks(documents: &[Document]) -> Result<(), Failed> {
     let settings = Settings { slip: Some(replica::slip::Slip::OwnEpochsIgnored.name()), ..Settings::default() };
     let breaks = |document: &Document| {
         let mut reference = Reference::default();
-        let hello = reference.hello().expect("the reference starts");
+        let hello = reference.open_hello().expect("the reference starts");
         let verdict = replay_document(document, &hello, &mut reference, settings).verdict;
         matches!(verdict, Verdict::Broken(_)) && format!("{verdict:?}").contains("fetch without an end")
     };

@@ -6,11 +6,11 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use fencepost_fixtures::compaction::{
+use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::open::compaction::{
     Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
     TransactionResult,
 };
-use fencepost_fixtures::names::RecordName;
 use fencepost_fixtures::trace::Behaviour;
 use fencepost_reference::storage::log_read;
 use fencepost_reference::storage::names::{Millis, Offset, ProducerId};

@@ -16,18 +16,19 @@ mod target;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use fencepost_fixtures::compaction::{self as log, Compaction};
 use fencepost_fixtures::consumer::{CONSUMER, Consumer, Operation};
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::open::compaction::{self as log, Compaction};
 use fencepost_fixtures::trace::{Behaviour, Body, Header};
-use fencepost_fixtures::{Document, Protocol, Trace};
+use fencepost_fixtures::{Protocol, Trace};
 
 use crate::protocols::reference::ReferenceConsumer;
 use crate::replay::annotation::{Annotated, missing_feature};
 use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
-use crate::replay::replayer::{Replay, Verdict, replay, replay_without};
+use crate::replay::replayer::{Replay, Verdict, replay_without};
 use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Fault, Feature, Hello, Kind, Settings};
+use crate::targets::{Fault, Feature, Hello, Kind, Settings, v0};
 use client::error::Error;
 pub(crate) use client::{Client, Security};
 use compaction::{CompactedTopic, is_black_box};
@@ -106,7 +107,14 @@ impl Cluster {
             Some(Document::Fencing(trace @ Trace { body: Body::Behaviour(behaviour), .. })) => {
                 let plan = Plan::new(behaviour);
                 let start = |configure: &_| Group::start(&self.namespace, &self.pool, &plan, configure);
-                replay(trace, &self.hello, &mut BrokerTarget::new(&self.hello, &start), Settings::default())
+                replay_without(
+                    None,
+                    trace,
+                    &self.hello,
+                    &mut BrokerTarget::new(&self.hello, &start),
+                    Settings::default(),
+                )
+                .0
             }
             Some(Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.compaction(header.clone(), behaviour.clone())
@@ -129,7 +137,7 @@ impl Cluster {
         }
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
         let start = |configure: &_| CompactedTopic::start(&self.namespace, configure, self.clean_timeout);
-        replay(&trace, &self.hello, &mut BrokerTarget::new(&self.hello, &start), Settings::default())
+        replay_without(None, &trace, &self.hello, &mut BrokerTarget::new(&self.hello, &start), Settings::default()).0
     }
 
     /// Compares only the responses to the consumer's requests. The trace passes if all of them match.
@@ -185,7 +193,11 @@ impl Launcher for Cluster {
 struct Reachable(Hello);
 
 impl Implementation for Reachable {
-    fn hello(&mut self) -> Result<Hello, Fault> {
+    fn hello(&mut self) -> Result<v0::Hello, Fault> {
+        Ok(self.0.released())
+    }
+
+    fn open_hello(&mut self) -> Result<Hello, Fault> {
         Ok(self.0.clone())
     }
 }

@@ -1,30 +1,30 @@
 //! Presents one trace's session on the broker to the replayer as a [`Target`].
 
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 
 use super::client::error::{Error, Result};
-use crate::targets::{Fault, Hello, Input, Prepared, Ready, Reply, Reset, Target};
+use crate::targets::{Fault, Hello, Input, Prepared, Ready, Reply, Reset, Target, v0};
 
 /// The topics and groups of one trace on the broker.
-pub(super) trait Session<V: Vocabulary> {
+pub(super) trait Session<V: Terms> {
     fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>>;
 }
 
-pub(super) struct BrokerTarget<'a, V: Vocabulary, S> {
+pub(super) struct BrokerTarget<'a, V: Terms, S> {
     hello: &'a Hello,
     start: &'a dyn Fn(&V::Configure) -> Result<S>,
     session: Option<S>,
 }
 
-impl<'a, V: Vocabulary, S> BrokerTarget<'a, V, S> {
+impl<'a, V: Terms, S> BrokerTarget<'a, V, S> {
     pub(super) fn new(hello: &'a Hello, start: &'a dyn Fn(&V::Configure) -> Result<S>) -> Self {
         Self { hello, start, session: None }
     }
 }
 
-impl<V: Vocabulary, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
-    fn hello(&mut self) -> std::result::Result<Hello, Fault> {
-        Ok(self.hello.clone())
+impl<V: Terms, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
+    fn hello(&mut self) -> std::result::Result<v0::Hello, Fault> {
+        Ok(self.hello.released())
     }
 
     fn reset(&mut self, reset: &Reset<'_, V>) -> std::result::Result<Ready, Fault> {

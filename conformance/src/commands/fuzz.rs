@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 
 use clap::Args;
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
-use fencepost_fixtures::{Protocol, reader, variants};
+use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::{coordinator, storage};
 use indicatif::ProgressBar;
 
@@ -88,7 +88,7 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
     let cancelled = interruption_flag();
     let launcher = launcher(&arguments.target, &cancelled)?;
     let mut target = launcher.launch().map_err(|fault| fault.with_standard_error())?;
-    let hello = target.hello().map_err(|fault| fault.with_standard_error())?;
+    let hello = target.open_hello().map_err(|fault| fault.with_standard_error())?;
     if arguments.mutant.is_some() && hello.variants.is_empty() {
         return Err(format!("{} has no mutants; remove --mutant", hello.title()));
     }
@@ -140,7 +140,7 @@ fn report(arguments: &FuzzArgs, protocol: Protocol, variant: &str, campaign: Cam
         };
         lines.push(format!("Seed {seed} differs after {original_steps} operations.\n{}", details.trim_end()));
         let path = arguments.out.join(format!("fuzz-{protocol}-{seed}.yaml"));
-        match write_new_file(&path, &reader::to_yaml(&trace).expect("a trace can be written as YAML")) {
+        match write_new_file(&path, &trace.to_yaml().expect("a trace can be written as YAML")) {
             Ok(saved) => lines.push(format!("Saved as {}", printable_path(&saved))),
             Err(error) => exit = fail(cannot_write(&path, &error)),
         }

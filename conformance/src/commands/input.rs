@@ -7,9 +7,11 @@ use std::task::Poll;
 use std::thread::{self, JoinHandle};
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::reader::{Fixture, Reader};
-use fencepost_fixtures::trace::{Body, Vocabulary};
-use fencepost_fixtures::{Document, Protocol, ReadError, Trace, TraceId};
+use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::open::{Document, Fixture, OPEN_SCHEMA_VERSION};
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::trace::Body;
+use fencepost_fixtures::{Protocol, ReadError, Trace, TraceId};
 
 use crate::protocols::with_trace;
 use crate::replay::selection::{STANDARD_INPUT, select_with};
@@ -46,8 +48,11 @@ impl Input {
         let streams = stored.len() < arguments.len();
         let protocols = if protocols.is_empty() { &Protocol::ALL } else { protocols };
         let mut reader = Reader::new();
-        let fixtures =
-            if streams && stored.is_empty() { Vec::new() } else { select_with(&mut reader, &stored, protocols)? };
+        let fixtures = if streams && stored.is_empty() {
+            Vec::new()
+        } else {
+            select_with(&mut reader, &stored, protocols, OPEN_SCHEMA_VERSION)?
+        };
         let mut input = Self {
             only: only.cloned(),
             protocols: protocols.to_vec(),
@@ -58,7 +63,8 @@ impl Input {
             let (sender, receiver) = mpsc::sync_channel(READ_AHEAD);
             input.stream = Some(receiver);
             input.reading = Some(thread::spawn(move || {
-                for item in reader.stream("standard input", std::io::stdin().lock()) {
+                let mut stream = reader.stream("standard input", std::io::stdin().lock());
+                while let Some(item) = stream.next_up_to(OPEN_SCHEMA_VERSION) {
                     if sender.send(item).is_err() {
                         break;
                     }
@@ -111,7 +117,7 @@ impl Input {
 
 /// True if the trace has a step at `broker`.
 fn has_a_step_at(document: &Document, broker: &BrokerName) -> bool {
-    fn any<V: Vocabulary>(trace: &Trace<V>, broker: &BrokerName) -> bool {
+    fn any<V: Terms>(trace: &Trace<V>, broker: &BrokerName) -> bool {
         match &trace.body {
             Body::Behaviour(behaviour) => behaviour.steps.iter().any(|step| step.at.as_ref() == Some(broker)),
             Body::Function(_) => false,

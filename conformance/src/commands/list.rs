@@ -3,14 +3,14 @@
 use std::fmt::Write as _;
 
 use clap::Args;
+use fencepost_fixtures::open::Fixture;
 use fencepost_fixtures::program::printable;
-use fencepost_fixtures::reader::Fixture;
 use fencepost_fixtures::variants;
 
 use super::output::{fail, finish};
 use crate::exit::Exit;
 use crate::replay::pattern;
-use crate::replay::selection::select;
+use crate::replay::selection::select_open;
 
 /// List traces with their titles
 ///
@@ -34,7 +34,7 @@ pub struct ListArgs {
 
 /// Reads the traces that `arguments` name. On failure, prints every error and returns the exit code.
 pub(super) fn selected(arguments: &[String]) -> Result<Vec<Fixture>, Exit> {
-    select(arguments).map_err(|errors| {
+    select_open(arguments).map_err(|errors| {
         for error in &errors {
             fail(error);
         }

@@ -6,8 +6,9 @@ use std::sync::atomic::Ordering;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
-use fencepost_fixtures::{Document, Protocol, variants};
+use fencepost_fixtures::{Protocol, variants};
 
 use super::bootstrap::BootstrapArgs;
 use super::input::Input;

@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
-use fencepost_fixtures::{Document, Protocol};
 use indicatif::ProgressBar;
 
 use super::reporting::{Outcome, ReportArgs, run_and_report};
 use super::target::seconds;
 use crate::exit::Exit;
 use crate::replay::compatibility::Release;
-use crate::replay::selection::select;
+use crate::replay::selection::select_open;
 use crate::report::Assessment;
 use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME};
 
@@ -68,7 +69,7 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
         ([], _) => DEFAULT_TRACES.map(str::to_owned).into(),
         (names, _) => names.to_vec(),
     };
-    let fixtures = select(&names).map_err(|errors| {
+    let fixtures = select_open(&names).map_err(|errors| {
         let hint = arguments.command.is_empty().then(|| "if that is your consumer, put `--` before it".to_owned());
         errors.iter().map(ToString::to_string).chain(hint).collect::<Vec<_>>()
     })?;

@@ -5,7 +5,7 @@ use clap::Args;
 use super::list::selected;
 use super::output::{fail, finish};
 use crate::exit::Exit;
-use crate::report::show::{Form, show};
+use crate::report::show::{Form, render};
 
 /// Show a trace as numbered steps, a sequence diagram or YAML
 ///
@@ -33,7 +33,7 @@ pub(super) fn run(arguments: &ShowArgs) -> Exit {
         if index > 0 {
             text += if arguments.format == Form::Yaml { "---\n" } else { "\n" };
         }
-        match show(&fixture.document, arguments.format) {
+        match render(&fixture.document, arguments.format) {
             Ok(shown) => text += &shown,
             Err(error) => return fail(error.message),
         }

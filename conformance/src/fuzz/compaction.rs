@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::compaction::{Compaction, State};
+use fencepost_fixtures::open::compaction::{Compaction, State};
 use serde_json::{Value, json};
 
 use super::dice::Dice;
 use super::workload::Workload;
 use crate::protocols::reference::Reference;
-use crate::targets::implementation::Implementation;
 use crate::targets::{Feature, Target};
 
 const START_MS: i64 = 5000;
@@ -29,8 +28,8 @@ pub(super) struct Log {
 impl Workload for Log {
     type Protocol = Compaction;
 
-    fn reference(reference: &mut Reference) -> Option<&mut dyn Target<Compaction>> {
-        reference.compaction()
+    fn reference(reference: &mut Reference) -> &mut dyn Target<Compaction> {
+        &mut reference.log.hosted
     }
 
     fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value) {

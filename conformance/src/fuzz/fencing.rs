@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::fencing::{Fencing, MemberState, State};
+use fencepost_fixtures::open::fencing::{Fencing, MemberState, State};
 use serde_json::{Value, json};
 
 use super::dice::Dice;
 use super::workload::Workload;
 use crate::protocols::reference::Reference;
-use crate::targets::implementation::Implementation;
 use crate::targets::{Feature, Target};
 
 const MEMBERS: [&str; 4] = ["a", "b", "m", "n"];
@@ -29,8 +28,8 @@ pub(super) struct Group {
 impl Workload for Group {
     type Protocol = Fencing;
 
-    fn reference(reference: &mut Reference) -> Option<&mut dyn Target<Fencing>> {
-        reference.fencing()
+    fn reference(reference: &mut Reference) -> &mut dyn Target<Fencing> {
+        &mut reference.coordinator.hosted
     }
 
     fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value) {

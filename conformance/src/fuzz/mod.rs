@@ -12,14 +12,15 @@ mod workload;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Header, Origin};
-use fencepost_fixtures::{Document, Protocol};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use self::dice::{Limits, Roll};
 use self::workload::{Recording, record};
-use crate::replay::document::replay_document;
+use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings};
@@ -116,7 +117,7 @@ impl Fuzzer<'_> {
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
         let settings = Settings { variant: Some(self.variant), slip: self.mutant, only: None };
-        let replay = replay_document(&trace, &self.hello, self.target.as_mut(), settings);
+        let replay = replay_annotated(&trace, &self.hello, self.target.as_mut(), settings).replay;
         if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
             && let Ok(mut restarted) = self.launcher.launch()
             && restarted.hello().is_ok()

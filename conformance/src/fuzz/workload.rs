@@ -3,21 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::Trace;
-use fencepost_fixtures::trace::{Behaviour, Body, Header, Step, Vocabulary};
+use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use serde_json::Value;
 
 use super::dice::{Dice, Limits, Roll};
+use crate::protocols::playable::Playable;
 use crate::protocols::reference::Reference;
-use crate::protocols::replayable::Replayable;
 use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Settings, Target};
 
-pub(super) type StateOf<W> = <<W as Workload>::Protocol as Vocabulary>::State;
+pub(super) type StateOf<W> = <<W as Workload>::Protocol as Terms>::State;
 
 /// Chooses the inputs of one protocol. It writes them as in a trace file.
 pub(super) trait Workload: Sized {
-    type Protocol: Replayable;
+    type Protocol: Playable;
 
-    fn reference(reference: &mut Reference) -> Option<&mut dyn Target<Self::Protocol>>;
+    fn reference(reference: &mut Reference) -> &mut dyn Target<Self::Protocol>;
     /// Returns the workload and its configuration, for a target with these features.
     fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value);
     /// `first_epoch` is the epoch of a new group's first member.
@@ -40,7 +41,7 @@ pub(super) struct Recording<'a> {
 pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits) -> Result<Trace<W::Protocol>, Fault> {
     let &Recording { header, rolls, features, state_interval, max_steps } = recording;
     let mut reference = Reference::default();
-    let target = W::reference(&mut reference).expect("the reference has every protocol");
+    let target = W::reference(&mut reference);
     let (mut workload, configure) = W::new(&mut limits.dice(&rolls[0]), features);
     let configure = serde_json::from_value(configure).expect("a workload writes a valid configuration");
     let settings = Settings { variant: Some(&header.variant), ..Settings::default() };

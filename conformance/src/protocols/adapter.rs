@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 use fencepost_fixtures::{Protocol, variants};
+use strum::VariantArray as _;
 
 use crate::targets::{Decision, Fault, Feature, Hello, Input, Kind, Prepared, Question, Reply, Settings};
 
@@ -23,7 +24,7 @@ const MODEL_ONLY_MUTANTS: [&str; 6] = [
 ];
 
 /// The reference's system under test for one trace of protocol `V`.
-pub(crate) trait Adapter<V: Vocabulary>: Sized {
+pub(crate) trait Adapter<V: Terms>: Sized {
     /// The member epoch of a new group's first member.
     const FIRST_EPOCH: i32 = 1;
 
@@ -80,7 +81,7 @@ pub(super) fn hello(protocols: &[Protocol], first_epoch: i32) -> Hello {
         protocols: protocols.iter().copied().collect(),
         variants: names.filter(|name| seen.insert(*name)).map(str::to_owned).collect(),
         kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
-        features: Feature::ALL.iter().copied().collect(),
+        features: Feature::VARIANTS.iter().copied().collect(),
         first_epoch,
         ..Hello::named(REFERENCE_NAME)
     }

@@ -3,15 +3,16 @@
 
 pub(crate) mod adapter;
 mod brokers;
-pub mod compaction;
+pub(crate) mod compaction;
 pub mod consumer;
 mod epochs;
-pub mod fencing;
+pub(crate) mod fencing;
 mod formatting;
 mod hex;
+pub(crate) mod playable;
 pub(crate) mod reference;
 pub mod replayable;
-pub mod replication;
+pub(crate) mod replication;
 
 /// Evaluates `$body` with the typed trace in a `Document`. This is the crate's only match over the protocols.
 ///
@@ -22,13 +23,13 @@ macro_rules! with_trace {
     };
     ($document:expr, |$trace:ident, $target:pat_param, $wrap:pat_param| $body:expr) => {
         $crate::protocols::with_trace!(@match $document, $trace, $target, $wrap, $body;
-            Fencing fencing, Compaction compaction, Replication replication, Consumer consumer)
+            Fencing open_fencing, Compaction open_compaction, Replication open_replication, Consumer open_consumer)
     };
     (@match $document:expr, $trace:ident, $target:pat, $wrap:pat, $body:expr; $($protocol:ident $method:ident),*) => {
         match $document {
-            $(fencepost_fixtures::Document::$protocol($trace) => {
+            $(fencepost_fixtures::open::Document::$protocol($trace) => {
                 let $target = <dyn $crate::targets::implementation::Implementation>::$method;
-                let $wrap = fencepost_fixtures::Document::$protocol;
+                let $wrap = fencepost_fixtures::open::Document::$protocol;
                 $body
             })*
         }

@@ -4,21 +4,65 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
+use fencepost_fixtures::open::{self, Terms};
 use fencepost_fixtures::replication::Replication;
-use fencepost_fixtures::trace::Vocabulary;
 
 use super::adapter::{self, Adapter};
 use super::{compaction, consumer, fencing, replication};
-use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Action, Answered, Decision, Fault, Hello, Input, Question, Ready, Reply, Reset, Target};
+use crate::targets::implementation::{Implementation, Launcher, OpenTarget};
+use crate::targets::versions::{Borrowed, Narrowed};
+use crate::targets::{Action, Answered, Decision, Fault, Hello, Input, Question, Ready, Reply, Reset, Target, v0};
 
-/// Defines the public target type for an [`Adapter`].
+/// Runs an [`Adapter`] as a target.
+#[derive(Debug)]
+pub(crate) struct Hosted<A>(Option<A>);
+
+impl<A> Default for Hosted<A> {
+    fn default() -> Self {
+        Self(None)
+    }
+}
+
+impl<V: Terms, A: Adapter<V>> Target<V> for Hosted<A> {
+    fn hello(&mut self) -> Result<v0::Hello, Fault> {
+        Ok(adapter::hello(&[V::PROTOCOL], A::FIRST_EPOCH).released())
+    }
+
+    fn reset(&mut self, reset: &Reset<'_, V>) -> Result<Ready, Fault> {
+        match A::start(reset.configure, reset.settings) {
+            Ok((started, prepared)) => {
+                self.0 = Some(started);
+                Ok(Ready::Ok(prepared))
+            }
+            Err(reason) => reason.skip(Ready::Skipped),
+        }
+    }
+
+    fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
+        let system = self.0.as_mut().ok_or_else(|| Fault::broken("a step came before the first reset"))?;
+        let mut reply = match input.action {
+            Action::Observe => Reply::new(Answered::Nothing),
+            Action::Setup(operation) => system.setup(operation)?,
+            Action::Operation(operation) => system.step(operation, input)?,
+        };
+        if input.observe {
+            reply.state = Some(system.observe(input.broker)?);
+        }
+        Ok(reply)
+    }
+
+    fn call(&mut self, question: &Question<'_, V>) -> Result<Decision<V>, Fault> {
+        A::decide(question).or_else(|reason| reason.skip(Decision::Skipped))
+    }
+}
+
+/// Defines the public target type for an [`Adapter`]. `$view` presents it in the released vocabulary.
 macro_rules! reference_target {
-    ($name:ident, $protocol:ident, $adapter:ty) => {
+    ($name:ident, $protocol:ident, $adapter:ty, $view:ident) => {
         #[doc = concat!("The reference as an in-process target for [`", stringify!($protocol), "`] traces.")]
         #[derive(Debug, Default)]
         pub struct $name {
-            system: Option<$adapter>,
+            pub(crate) hosted: Hosted<$adapter>,
         }
 
         impl $name {
@@ -30,52 +74,29 @@ macro_rules! reference_target {
         }
 
         impl Target<$protocol> for $name {
-            fn hello(&mut self) -> Result<Hello, Fault> {
-                Ok(adapter::hello(&[$protocol::PROTOCOL], <$adapter>::FIRST_EPOCH))
+            fn hello(&mut self) -> Result<v0::Hello, Fault> {
+                self.hosted.hello()
             }
 
             fn reset(&mut self, reset: &Reset<'_, $protocol>) -> Result<Ready, Fault> {
-                start(&mut self.system, reset)
+                $view(&mut self.hosted).reset(reset)
             }
 
             fn step(&mut self, input: &Input<'_, $protocol>) -> Result<Reply<$protocol>, Fault> {
-                step(self.system.as_mut(), input)
+                $view(&mut self.hosted).step(input)
             }
 
             fn call(&mut self, question: &Question<'_, $protocol>) -> Result<Decision<$protocol>, Fault> {
-                <$adapter>::decide(question).or_else(|reason| reason.skip(Decision::Skipped))
+                $view(&mut self.hosted).call(question)
             }
         }
     };
 }
 
-reference_target!(ReferenceTarget, Fencing, fencing::adapter::System);
-reference_target!(ReferenceLog, Compaction, compaction::adapter::System);
-reference_target!(ReferenceCluster, Replication, replication::adapter::Cluster);
-reference_target!(ReferenceConsumer, Consumer, consumer::adapter::Cluster);
-
-fn start<V: Vocabulary, A: Adapter<V>>(system: &mut Option<A>, reset: &Reset<'_, V>) -> Result<Ready, Fault> {
-    match A::start(reset.configure, reset.settings) {
-        Ok((started, prepared)) => {
-            *system = Some(started);
-            Ok(Ready::Ok(prepared))
-        }
-        Err(reason) => reason.skip(Ready::Skipped),
-    }
-}
-
-fn step<V: Vocabulary>(system: Option<&mut impl Adapter<V>>, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
-    let system = system.ok_or_else(|| Fault::broken("a step came before the first reset"))?;
-    let mut reply = match input.action {
-        Action::Observe => Reply::new(Answered::Nothing),
-        Action::Setup(operation) => system.setup(operation)?,
-        Action::Operation(operation) => system.step(operation, input)?,
-    };
-    if input.observe {
-        reply.state = Some(system.observe(input.broker)?);
-    }
-    Ok(reply)
-}
+reference_target!(ReferenceTarget, Fencing, fencing::adapter::System, Narrowed);
+reference_target!(ReferenceLog, Compaction, compaction::adapter::System, Narrowed);
+reference_target!(ReferenceCluster, Replication, replication::adapter::Cluster, Narrowed);
+reference_target!(ReferenceConsumer, Consumer, consumer::adapter::Cluster, Borrowed);
 
 /// The reference implementation, with one target per protocol.
 #[derive(Debug, Default)]
@@ -92,7 +113,11 @@ pub struct Reference {
 }
 
 impl Implementation for Reference {
-    fn hello(&mut self) -> Result<Hello, Fault> {
+    fn hello(&mut self) -> Result<v0::Hello, Fault> {
+        Ok(self.open_hello()?.released())
+    }
+
+    fn open_hello(&mut self) -> Result<Hello, Fault> {
         Ok(adapter::hello(&Protocol::ALL, fencing::adapter::System::FIRST_EPOCH))
     }
 
@@ -110,6 +135,18 @@ impl Implementation for Reference {
 
     fn consumer(&mut self) -> Option<&mut dyn Target<Consumer>> {
         Some(&mut self.client)
+    }
+
+    fn open_fencing(&mut self) -> OpenTarget<'_, open::fencing::Fencing> {
+        Some(Box::new(Borrowed(&mut self.coordinator.hosted)))
+    }
+
+    fn open_compaction(&mut self) -> OpenTarget<'_, open::compaction::Compaction> {
+        Some(Box::new(Borrowed(&mut self.log.hosted)))
+    }
+
+    fn open_replication(&mut self) -> OpenTarget<'_, open::replication::Replication> {
+        Some(Box::new(Borrowed(&mut self.cluster.hosted)))
     }
 }
 

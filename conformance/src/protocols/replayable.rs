@@ -1,13 +1,14 @@
 //! The protocol-specific part of the replayer: required features, epoch shifts, state comparison and formatting.
 //!
-//! To add a protocol, implement [`Replayable`]. See [`crate::fencing`] for an example.
+//! To replay the traces of your own protocol, implement [`Replayable`].
 
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::trace::{Behaviour, Function, Vocabulary};
 
-use crate::targets::{Feature, Unseen};
+use crate::targets::Unseen;
+use crate::targets::v0::Feature;
 
 /// A mismatch between a trace and a target, formatted for reports.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
@@ -127,44 +128,4 @@ pub trait Replayable: Vocabulary {
     fn call_phrase(call: &Self::Call) -> String;
     /// Formats the result of a function call.
     fn outcome_phrase(outcome: &Self::Outcome) -> String;
-}
-
-/// Implements the wording methods of [`Replayable`] with the functions of the `phrases` module in scope.
-macro_rules! worded_by_phrases {
-    () => {
-        worded_by_phrases! {
-            operation_phrase(Operation) -> String = operation;
-            setup_phrase(Setup) -> String = setup;
-            answer_phrase(Answer) -> String = answer;
-            completion_phrase(Completion) -> String = completion;
-            message_phrase(Message) -> String = message;
-            state_phrases(State) -> Vec<String> = state;
-            given_phrases(Given) -> Vec<String> = given;
-            call_phrase(Call) -> String = call;
-            outcome_phrase(Outcome) -> String = outcome;
-        }
-    };
-    ($($method:ident($part:ident) -> $text:ty = $function:ident;)+) => {
-        $(fn $method(part: &Self::$part) -> $text {
-            phrases::$function(part)
-        })+
-    };
-}
-pub(super) use worded_by_phrases;
-
-/// The first feature that is needed and is not in `has`.
-pub(super) fn first_lacking(needs: &[(bool, Feature)], has: &BTreeSet<Feature>) -> Option<Feature> {
-    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
-}
-
-/// Compares one part of a state by value. A part that the trace leaves out is not compared.
-pub(super) fn differ<T: PartialEq + ?Sized>(
-    part: &str,
-    expected: Option<&T>,
-    got: Option<&T>,
-    phrase: fn(&T) -> String,
-) -> Option<Difference> {
-    let expected = expected.filter(|_| expected != got)?;
-    let got = got.map_or_else(|| "nothing".to_owned(), phrase);
-    Some(Difference { part: part.to_owned(), expected: phrase(expected), got })
 }

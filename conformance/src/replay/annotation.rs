@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Origin};
-use fencepost_fixtures::{Document, Trace, TraceId};
+use fencepost_fixtures::{Trace, TraceId};
+use strum::VariantArray as _;
 
 use super::replayer::{Replay, Verdict};
-use crate::protocols::replayable::Replayable;
+use crate::protocols::playable::{Playable, step_lacks};
 use crate::protocols::with_trace;
 use crate::targets::{Feature, Hello, Place};
 
@@ -72,7 +74,7 @@ impl Annotation {
                 with_trace!(document, |trace| reaches_decisive_step(trace, &features))
             });
             let api = reason.split_once(MISSING_API).map(|(_, api)| api);
-            self.unlocked_by = only_feature.map(Feature::name).or(api).map(str::to_owned);
+            self.unlocked_by = only_feature.map(<&str>::from).or(api).map(str::to_owned);
         }
     }
 
@@ -90,10 +92,10 @@ impl Annotation {
 /// The feature that the replayer named as the reason for an inconclusive trace.
 pub(crate) fn missing_feature(reason: &str) -> Option<Feature> {
     let (name, _) = reason.split_once("the feature `")?.1.split_once('`')?;
-    Feature::ALL.iter().copied().find(|feature| feature.name() == name)
+    Feature::VARIANTS.iter().copied().find(|feature| feature.to_string() == name)
 }
 
-fn reaches_decisive_step<V: Replayable>(trace: &Trace<V>, has: &BTreeSet<Feature>) -> bool {
+fn reaches_decisive_step<V: Playable>(trace: &Trace<V>, has: &BTreeSet<Feature>) -> bool {
     match &trace.body {
         Body::Function(function) => V::call_lacks(function, has).is_none(),
         Body::Behaviour(behaviour) => {
@@ -101,7 +103,7 @@ fn reaches_decisive_step<V: Replayable>(trace: &Trace<V>, has: &BTreeSet<Feature
             let mut steps = behaviour.steps.iter().take(trace.header.decisive.unwrap_or(usize::MAX));
             V::configure_lacks(configure, has).is_none()
                 && behaviour.setup.iter().all(|operation| V::setup_lacks(operation, configure, has).is_none())
-                && steps.all(|step| V::operation_lacks(&step.operation, configure, has).is_none())
+                && steps.all(|step| step_lacks(step, configure, has).is_none())
         }
     }
 }

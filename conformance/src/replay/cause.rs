@@ -74,7 +74,7 @@ fn shape<'a>(words: impl Iterator<Item = &'a str>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::replayable::Difference;
+    use crate::protocols::playable::Difference;
     use crate::targets::Place;
 
     fn of(doing: &str, expected: &str, got: &str) -> Signature {

@@ -7,11 +7,12 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Header, Origin};
-use fencepost_fixtures::{Document, Protocol, variants};
+use fencepost_fixtures::{Protocol, variants};
 
 use super::annotation::Annotated;
-use super::document::replay_document;
+use super::document::replay_annotated;
 use super::fingerprint::oracle;
 use super::recording::record;
 use super::replayer::{Replay, Verdict};
@@ -108,7 +109,7 @@ fn meets(document: &Document, hello: &Hello, settings: Settings<'_>) -> bool {
     document.header().holds_for.iter().any(|name| Some(name.as_str()) == settings.variant) || {
         let variants = settings.variant.map(str::to_owned).into_iter().collect();
         let hello = Hello { variants, ..hello.clone() };
-        replay_document(document, &hello, &mut Reference::default(), settings).verdict == Verdict::Passed
+        replay_annotated(document, &hello, &mut Reference::default(), settings).replay.verdict == Verdict::Passed
     }
 }
 

@@ -1,6 +1,6 @@
 //! Replays a trace of any protocol on the matching target of an implementation.
 
-use fencepost_fixtures::Document;
+use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::trace::Origin;
 
 use super::annotation::{Annotated, Annotation};
@@ -8,13 +8,23 @@ use super::replayer::{Replay, replay_without};
 use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
-use crate::targets::{Hello, Settings};
+use crate::targets::{Hello, Settings, v0};
 
 /// Replays a trace of any protocol on the implementation's target for that protocol.
 ///
 /// The variant and mutant in `settings` apply only if `hello` lists variants. If `settings` has no variant, the trace's
 /// own variant and mutant are used.
 pub fn replay_document(
+    document: &fencepost_fixtures::Document,
+    hello: &v0::Hello,
+    implementation: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> Replay {
+    replay_open_document(&document.widen(), &hello.widen(), implementation, settings)
+}
+
+/// As [`replay_document`], for a trace of any format version.
+pub fn replay_open_document(
     document: &Document,
     hello: &Hello,
     implementation: &mut dyn Implementation,
@@ -44,7 +54,7 @@ pub(crate) fn replay_annotated(
     let slip = settings.slip.or(own_slip).filter(|_| settable);
     let settings = Settings { variant, slip, only: settings.only };
     let (replay, epoch_shift) = with_trace!(document, |trace, target, _| match target(implementation) {
-        Some(target) => replay_without(None, trace, hello, target, settings),
+        Some(mut target) => replay_without(None, trace, hello, &mut *target, settings),
         None => (Replay::inconclusive(format!("the target does not have {}", header.protocol)), 0),
     });
     Annotated { replay, annotation: Annotation { epoch_shift, ..Annotation::default() } }

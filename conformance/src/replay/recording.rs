@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Behaviour, Body, Function, Header, Refusal, Step};
-use fencepost_fixtures::{Document, Trace, TraceId};
+use fencepost_fixtures::{Trace, TraceId};
 use serde_json::Value;
 
 use super::relay::Relay;
+use crate::protocols::playable::Playable;
 use crate::protocols::reference::Reference;
-use crate::protocols::replayable::Replayable;
 use crate::protocols::with_trace;
 use crate::targets::{
     Action, Answered, Decision, Input, Place, Question, Ready, Reply, Reset, Settings, Target, Unseen,
@@ -20,10 +21,10 @@ use crate::targets::{
 /// The result ends before the first input that the variant has no use for, such as a message that it never sent.
 pub(super) fn record(document: &Document, variant: &str) -> Option<Document> {
     let mut reference = Reference::default();
-    with_trace!(document, |trace, target, wrap| record_trace(trace, target(&mut reference)?, variant).map(wrap))
+    with_trace!(document, |trace, target, wrap| record_trace(trace, &mut *target(&mut reference)?, variant).map(wrap))
 }
 
-fn record_trace<V: Replayable>(trace: &Trace<V>, target: &mut dyn Target<V>, variant: &str) -> Option<Trace<V>> {
+fn record_trace<V: Playable>(trace: &Trace<V>, target: &mut dyn Target<V>, variant: &str) -> Option<Trace<V>> {
     let id = &trace.header.id;
     let settings = Settings { variant: Some(variant), ..Settings::default() };
     let mut header = Header {
@@ -54,14 +55,14 @@ fn record_trace<V: Replayable>(trace: &Trace<V>, target: &mut dyn Target<V>, var
     Some(Trace { header, body })
 }
 
-struct Recorder<'a, V: Replayable> {
+struct Recorder<'a, V: Playable> {
     id: &'a TraceId,
     target: &'a mut dyn Target<V>,
     relay: Relay<V>,
     unseen: BTreeSet<Unseen>,
 }
 
-impl<V: Replayable> Recorder<'_, V> {
+impl<V: Playable> Recorder<'_, V> {
     fn behaviour(&mut self, mut behaviour: Behaviour<V>, decisive: &mut usize) -> Option<Behaviour<V>> {
         for operation in &behaviour.setup {
             if let Answered::Error(_) = self.send(None, Action::Setup(operation))?.answered {
@@ -141,10 +142,7 @@ impl<V: Replayable> Recorder<'_, V> {
 type Messages<M> = BTreeMap<MessageName, M>;
 
 /// Gives each sent message the name of the written one that it replaces, so that later steps deliver it.
-fn rename<V: Replayable>(
-    sent: &Messages<V::Message>,
-    mut written: Messages<V::Message>,
-) -> Option<Messages<V::Message>> {
+fn rename<V: Playable>(sent: &Messages<V::Message>, mut written: Messages<V::Message>) -> Option<Messages<V::Message>> {
     let mut renamed = BTreeMap::new();
     for (label, message) in sent {
         let candidates = written.iter().filter(|(_, other)| V::receiver(other) == V::receiver(message));

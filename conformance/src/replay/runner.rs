@@ -11,13 +11,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::{Document, Protocol, TraceId};
+use fencepost_fixtures::open::{Document, Released as _};
+use fencepost_fixtures::{Protocol, TraceId};
 
 use crate::replay::annotation::{Annotated, Annotation, Annotations};
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Counts, Failure, Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Fault, FaultKind, Hello, Settings};
+use crate::targets::{Fault, FaultKind, Hello, Settings, v0};
 
 /// The number of consecutive failed starts that stops the run.
 const FAILED_STARTS_LIMIT: usize = 3;
@@ -102,7 +103,7 @@ impl TraceResult {
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Run {
     /// The target's description of itself.
-    pub hello: Hello,
+    pub hello: v0::Hello,
     /// The results, in the order of the traces.
     pub results: Vec<TraceResult>,
     /// The duration of the whole run.
@@ -156,7 +157,7 @@ impl Run {
     /// A run in which the target never started.
     pub(crate) fn empty(name: &str) -> Self {
         Self {
-            hello: Hello::named(name),
+            hello: Hello::named(name).released(),
             results: Vec::new(),
             elapsed: Duration::ZERO,
             interrupted: false,
@@ -184,8 +185,14 @@ impl Run {
 }
 
 /// Replays `traces`. Returns an error only if the first instance fails to start or to respond to `hello`.
-pub fn run(traces: &[&Document], launcher: &dyn Launcher, options: &Options<'_>) -> Result<Run, Fault> {
-    run_with_stream(traces, &mut || Poll::Ready(None), launcher, &replay_annotated, options).map(|(run, _)| run)
+pub fn run(
+    traces: &[&fencepost_fixtures::Document],
+    launcher: &dyn Launcher,
+    options: &Options<'_>,
+) -> Result<Run, Fault> {
+    let traces: Vec<Document> = traces.iter().map(|trace| trace.widen()).collect();
+    run_with_stream(&Vec::from_iter(&traces), &mut || Poll::Ready(None), launcher, &replay_annotated, options)
+        .map(|(run, _)| run)
 }
 
 /// Yields further traces. It returns `Pending` after a short wait, so that the runner can check for cancellation.
@@ -204,7 +211,7 @@ pub(crate) fn run_with_stream(
 ) -> Result<(Run, Annotations), Fault> {
     let begin = Instant::now();
     let mut first = launcher.launch()?;
-    let hello = first.hello()?;
+    let hello = first.open_hello()?;
     let shared = Shared {
         traces,
         stream: Mutex::new(stream),
@@ -229,7 +236,7 @@ pub(crate) fn run_with_stream(
         let _ = unused.bye();
     }
     let run = Run {
-        hello,
+        hello: hello.released(),
         results: shared.results.into_inner().unwrap_or_else(PoisonError::into_inner),
         elapsed: begin.elapsed(),
         interrupted: options.cancelled.load(Ordering::Relaxed),
@@ -346,7 +353,7 @@ impl Shared<'_> {
 
     fn start(&self) -> Result<Started, Fault> {
         let started = self.launcher.launch().and_then(|mut implementation| {
-            let hello = implementation.hello()?;
+            let hello = implementation.open_hello()?;
             Ok((implementation, hello))
         });
         match &started {

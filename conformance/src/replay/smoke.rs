@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::fencing::{
+use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
+use fencepost_fixtures::open::fencing::{
     Call, Commit, Configure, Fencing, Fetch, Given, GivenMember, Heartbeat, MemberPhase, Offset, Operation,
 };
-use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::{Protocol, TraceId};
 
 use crate::protocols::fencing::phrases;
@@ -134,7 +134,7 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
 
 fn run_checks(launcher: &dyn Launcher, results: &mut Vec<Checked>) -> Result<(), Fault> {
     let mut implementation = launcher.launch()?;
-    let mut conversation = Conversation { hello: implementation.hello()?, implementation };
+    let mut conversation = Conversation { hello: implementation.open_hello()?, implementation };
     results.push(Checked::Right);
     for (_, _, check) in CHECKS {
         results.push(match check(&mut conversation) {
@@ -169,8 +169,8 @@ impl Conversation {
         if has_kind { Ok(()) } else { Err(Stop::LeftOut(format!("hello does not name the kind `{kind}`"))) }
     }
 
-    fn target(&mut self) -> Result<&mut dyn Target<Fencing>, Fault> {
-        self.implementation.fencing().ok_or_else(|| Fault::broken("the target does not have fencing"))
+    fn target(&mut self) -> Result<Box<dyn Target<Fencing> + '_>, Fault> {
+        self.implementation.open_fencing().ok_or_else(|| Fault::broken("the target does not have fencing"))
     }
 
     fn reset(&mut self) -> Result<Option<i32>, Fault> {
@@ -269,7 +269,7 @@ fn names_something(conversation: &mut Conversation) -> Result<(), Stop> {
 fn decides(conversation: &mut Conversation) -> Result<(), Stop> {
     conversation.needs(Kind::Function)?;
     match conversation.decide(5)? {
-        Decision::Outcome(fencepost_fixtures::fencing::Outcome::Accepted(_)) => Ok(()),
+        Decision::Outcome(fencepost_fixtures::open::fencing::Outcome::Accepted(_)) => Ok(()),
         other => Err(Stop::Wrong(format!("a heartbeat with the member's epoch was not accepted: {other:?}"))),
     }
 }

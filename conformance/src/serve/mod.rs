@@ -26,7 +26,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use fencepost_fixtures::{Document, Protocol};
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::Document;
 
 use self::cluster::Cluster;
 use self::program::{Program, Visitor};
@@ -104,7 +105,8 @@ pub(crate) fn run(traces: &[&Document], options: &Options<'_>, on_played: &dyn F
     }
     let interrupted = options.cancelled.load(Ordering::Relaxed);
     let hello =
-        Hello { protocols: [Protocol::Consumer].into(), kinds: [Kind::Wire].into(), ..Hello::named(TARGET_NAME) };
+        Hello { protocols: [Protocol::Consumer].into(), kinds: [Kind::Wire].into(), ..Hello::named(TARGET_NAME) }
+            .released();
     Served { run: Run { hello, results, elapsed: begin.elapsed(), interrupted, gave_up: None }, annotations, outcomes }
 }
 

@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::consumer::{CONSUMER, Configure, Consumer, Content, Operation, Setup};
 use fencepost_fixtures::names::{BrokerName, MessageName};
+use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
-use fencepost_fixtures::{Document, Protocol, variants};
+use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::client::leader::{Broker, BrokerRole, BrokerSetup, Followed};
 use fencepost_reference::client::names::{BrokerId, LeaderEpoch, Offset};
 use fencepost_reference::client::record::Entry;

@@ -10,16 +10,16 @@ use super::outcome::Outcome;
 use super::script::Unplayable;
 use super::simulation::simulate;
 use super::*;
-use crate::replay::selection::select;
+use crate::replay::selection::select_open;
 
 pub(super) fn script(id: &str) -> Result<Script, Unplayable> {
-    Script::of(&select(&[format!("consumer/{id}")]).unwrap()[0].document)
+    Script::of(&select_open(&[format!("consumer/{id}")]).unwrap()[0].document)
 }
 
 #[test]
 fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
     let mut played = BTreeSet::new();
-    for fixture in select(&["consumer/*".to_owned()]).unwrap() {
+    for fixture in select_open(&["consumer/*".to_owned()]).unwrap() {
         let (Ok(script), Document::Consumer(trace)) = (Script::of(&fixture.document), &fixture.document) else {
             continue;
         };

@@ -11,7 +11,7 @@ use super::script::Script;
 use super::server::Traffic;
 use super::simulation::simulate;
 use crate::protocols::consumer::adapter::rules;
-use crate::protocols::replayable::Difference;
+use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::replayer::{Failure, PastStep, Verdict};
 use crate::targets::Place;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 use fencepost_fixtures::{KafkaError, TraceId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use super::{Place, Unseen};
 /// The argument of `Target::reset`.
 #[derive(Debug)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Reset<'a, V: Vocabulary> {
+pub struct Reset<'a, V: Terms> {
     /// The id of the trace that is about to run.
     pub trace: &'a TraceId,
     /// The configuration of the empty system, such as its topics or brokers.
@@ -62,7 +62,7 @@ pub struct Prepared {
 /// The action that a step asks the target to perform.
 #[derive(Debug)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
-pub enum Action<'a, V: Vocabulary> {
+pub enum Action<'a, V: Terms> {
     /// Apply a setup operation.
     Setup(&'a V::Setup),
     /// Apply the operation of a step or a refusal.
@@ -74,7 +74,7 @@ pub enum Action<'a, V: Vocabulary> {
 /// The argument of `Target::step`.
 #[derive(Debug)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Input<'a, V: Vocabulary> {
+pub struct Input<'a, V: Terms> {
     /// The id of the current trace.
     pub trace: &'a TraceId,
     /// The position in the trace.
@@ -92,7 +92,7 @@ pub struct Input<'a, V: Vocabulary> {
 /// A message that is delivered, or a request that fails.
 #[derive(Debug)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Delivery<'a, V: Vocabulary> {
+pub struct Delivery<'a, V: Terms> {
     /// The message's sender.
     pub from: &'a BrokerName,
     /// The target's name for the message, from `Reply::sends`. It is `None` if the target did not run the sender's
@@ -107,7 +107,7 @@ pub struct Delivery<'a, V: Vocabulary> {
 /// The output of one step.
 #[derive(Clone, Debug, PartialEq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Reply<V: Vocabulary> {
+pub struct Reply<V: Terms> {
     /// The immediate response.
     pub answered: Answered<V>,
     /// The messages that the step sent. The target chooses their names, which must be unique within the trace.
@@ -118,7 +118,7 @@ pub struct Reply<V: Vocabulary> {
     pub state: Option<V::State>,
 }
 
-impl<V: Vocabulary> Reply<V> {
+impl<V: Terms> Reply<V> {
     /// Creates a reply with no messages, completions or state.
     #[must_use]
     pub fn new(answered: Answered<V>) -> Self {
@@ -129,7 +129,7 @@ impl<V: Vocabulary> Reply<V> {
 /// The immediate response to an operation.
 #[derive(Clone, Debug, PartialEq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
-pub enum Answered<V: Vocabulary> {
+pub enum Answered<V: Terms> {
     /// The operation has no response, or a later step completes it.
     Nothing,
     /// A successful response.
@@ -140,7 +140,7 @@ pub enum Answered<V: Vocabulary> {
     Skipped(String),
 }
 
-impl<V: Vocabulary> From<KafkaError> for Answered<V> {
+impl<V: Terms> From<KafkaError> for Answered<V> {
     fn from(error: KafkaError) -> Self {
         Self::Error(error.name().to_owned())
     }
@@ -149,7 +149,7 @@ impl<V: Vocabulary> From<KafkaError> for Answered<V> {
 /// The argument of `Target::call`.
 #[derive(Debug)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Question<'a, V: Vocabulary> {
+pub struct Question<'a, V: Terms> {
     /// The id of the function trace.
     pub trace: &'a TraceId,
     /// The state that the function reads.
@@ -163,7 +163,7 @@ pub struct Question<'a, V: Vocabulary> {
 /// The result of `Target::call`.
 #[derive(Clone, Debug, PartialEq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
-pub enum Decision<V: Vocabulary> {
+pub enum Decision<V: Terms> {
     /// The function's return value.
     Outcome(V::Outcome),
     /// The name of the Kafka error that the function returned.

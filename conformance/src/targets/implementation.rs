@@ -3,9 +3,15 @@
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
+use fencepost_fixtures::open::{self, Released as _};
 use fencepost_fixtures::replication::Replication;
 
-use super::{Fault, Hello, Target};
+use super::v0::Hello;
+use super::versions::{Borrowed, Widened};
+use super::{Fault, Target};
+
+/// The target through which the replayer reaches one protocol of an implementation.
+pub(crate) type OpenTarget<'a, V> = Option<Box<dyn Target<V> + 'a>>;
 
 /// An implementation of one or more protocols, with one target per protocol.
 pub trait Implementation: Send {
@@ -35,6 +41,33 @@ pub trait Implementation: Send {
     /// Shuts down after the last trace. An error here does not fail any trace.
     fn bye(&mut self) -> Result<(), Fault> {
         Ok(())
+    }
+
+    // The replayer calls only the methods below. The reference and drivers override them to accept format version 1.
+
+    #[doc(hidden)]
+    fn open_hello(&mut self) -> Result<super::Hello, Fault> {
+        Ok(self.hello()?.widen())
+    }
+
+    #[doc(hidden)]
+    fn open_fencing(&mut self) -> OpenTarget<'_, open::fencing::Fencing> {
+        Some(Box::new(Widened(self.fencing()?)))
+    }
+
+    #[doc(hidden)]
+    fn open_compaction(&mut self) -> OpenTarget<'_, open::compaction::Compaction> {
+        Some(Box::new(Widened(self.compaction()?)))
+    }
+
+    #[doc(hidden)]
+    fn open_replication(&mut self) -> OpenTarget<'_, open::replication::Replication> {
+        Some(Box::new(Widened(self.replication()?)))
+    }
+
+    #[doc(hidden)]
+    fn open_consumer(&mut self) -> OpenTarget<'_, Consumer> {
+        Some(Box::new(Borrowed(self.consumer()?)))
     }
 }
 

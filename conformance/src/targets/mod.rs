@@ -8,8 +8,10 @@ mod fault;
 mod hello;
 pub(crate) mod implementation;
 mod place;
+pub(crate) mod v0;
+pub(crate) mod versions;
 
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 
 pub use calls::{Action, Answered, Decision, Delivery, Input, Prepared, Question, Ready, Reply, Reset, Settings};
 pub use fault::{Fault, FaultKind};
@@ -23,9 +25,9 @@ pub use place::Place;
 ///
 /// Return a [`Fault`] only if the target itself fails. The trace then fails, and the report blames the target. Return
 /// [`Answered::Skipped`] for an operation that the target does not support.
-pub trait Target<V: Vocabulary> {
+pub trait Target<V: Terms> {
     /// Returns the target's name and capabilities.
-    fn hello(&mut self) -> Result<Hello, Fault>;
+    fn hello(&mut self) -> Result<v0::Hello, Fault>;
 
     /// Discards all state and creates an empty system.
     fn reset(&mut self, reset: &Reset<'_, V>) -> Result<Ready, Fault>;

@@ -1,6 +1,6 @@
 //! The ways in which an operation on a broker can fail, and their effect on a trace.
 
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 use kafka_protocol::ResponseError;
 
 use crate::targets::{Answered, Fault, FaultKind, Reply};
@@ -44,7 +44,7 @@ impl Error {
         }
     }
 
-    pub(crate) fn into_reply<V: Vocabulary>(self) -> std::result::Result<Reply<V>, Fault> {
+    pub(crate) fn into_reply<V: Terms>(self) -> std::result::Result<Reply<V>, Fault> {
         match self {
             Self::Response(name) => Ok(Reply::new(Answered::Error(name))),
             Self::Fault(fault) => Err(fault),
@@ -69,7 +69,7 @@ pub(crate) fn compared(code: i16) -> Result<()> {
 }
 
 /// An error code as the trace format has it. A code that the format lacks becomes the error of the whole step.
-pub(crate) fn trace_error(code: i16) -> Result<Option<fencepost_fixtures::KafkaError>> {
+pub(crate) fn trace_error<E: std::str::FromStr>(code: i16) -> Result<Option<E>> {
     compared(code).err().map(|error| error.to_string().parse().map_err(|_| error)).transpose()
 }
 
@@ -98,13 +98,13 @@ fn error_name(error: ResponseError) -> String {
 
 #[cfg(test)]
 mod tests {
-    use fencepost_fixtures::KafkaError;
+    use fencepost_fixtures::open::KafkaError;
 
     use super::*;
 
     #[test]
     fn every_error_that_kafka_shipped_has_its_trace_name() {
-        let named: Vec<_> = (-1..200).filter_map(|code| trace_error(code).ok().flatten()).collect();
+        let named: Vec<KafkaError> = (-1..200).filter_map(|code| trace_error(code).ok().flatten()).collect();
         let missing: Vec<_> = KafkaError::ALL.iter().filter(|error| !named.contains(error)).collect();
         assert_eq!(missing, [&KafkaError::LogTruncation]);
     }

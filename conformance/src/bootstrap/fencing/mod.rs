@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
-use fencepost_fixtures::fencing::{Answer, Configure, Fencing, Operation, Timer, TransactionResult};
 use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
+use fencepost_fixtures::open::fencing::{Answer, Configure, Fencing, Operation, Timer, TransactionResult};
 
 use super::client::error::{Error, Result};
 use super::client::{Address, Client, Coordinator};

@@ -1,18 +1,18 @@
 //! Replay support for compaction: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
-pub mod phrases;
+pub(crate) mod phrases;
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::compaction::{Call, CleanupPolicy, Compaction, Configure, Operation, State};
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::compaction::{Call, CleanupPolicy, Compaction, Configure, Operation, State};
 use fencepost_fixtures::trace::{Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable, differ, first_lacking, worded_by_phrases};
+use crate::protocols::playable::{Difference, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
-impl Replayable for Compaction {
+impl Playable for Compaction {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let deletes = configure.cleanup_policy.as_ref().is_some_and(|policy| policy.contains(&CleanupPolicy::Delete));
         let needs = [

@@ -4,12 +4,12 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::compaction::functions::MarkerFate;
-use fencepost_fixtures::compaction::{
+use fencepost_fixtures::names::{ProducerName, RecordName};
+use fencepost_fixtures::open::compaction::functions::MarkerFate;
+use fencepost_fixtures::open::compaction::{
     AbortedTransaction, Alter, Answer, Append, Batch, BytesOrigin, Call, Crash, Given, Isolation, LogRecord, NewRecord,
     Operation, Outcome, ProducerState, State, SwapStep, TransactionResult,
 };
-use fencepost_fixtures::names::{ProducerName, RecordName};
 
 pub(super) use self::operation as setup;
 use crate::protocols::formatting::{self, option, word};
@@ -84,8 +84,7 @@ fn alter(alter: &Alter) -> String {
 }
 
 /// Formats an operation, as in `the log is truncated to 3`.
-#[must_use]
-pub fn operation(operation: &Operation) -> String {
+pub(crate) fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Append(asked) => append(asked),
         Operation::AppendBytes(asked) => {
@@ -127,8 +126,7 @@ pub fn operation(operation: &Operation) -> String {
 }
 
 /// Formats a response, as in `offsets 0 to 1`.
-#[must_use]
-pub fn answer(answer: &Answer) -> String {
+pub(crate) fn answer(answer: &Answer) -> String {
     let Answer { first, last, from, bound, cleaned_to, map_entries, records, next, timestamp_ms } = answer;
     let parts = [
         match (first, last) {
@@ -160,42 +158,36 @@ fn batch(batch: &Batch) -> String {
 }
 
 /// Formats a log's batches, as in `[0..1: 0 k=v, 1 l=w]`.
-#[must_use]
-pub fn log(log: &[Batch]) -> String {
+pub(crate) fn log(log: &[Batch]) -> String {
     joined(log, " ", batch)
 }
 
 /// Joins a log's hex-encoded batches with spaces.
-#[must_use]
-pub fn bytes(bytes: &[String]) -> String {
+pub(crate) fn bytes(bytes: &[String]) -> String {
     joined(bytes, " ", Clone::clone)
 }
 
 /// Joins offsets with spaces.
-#[must_use]
-pub fn offsets(offsets: &[i64]) -> String {
+pub(crate) fn offsets(offsets: &[i64]) -> String {
     joined(offsets, " ", ToString::to_string)
 }
 
 /// Formats transaction index entries, as in `p 0..1 (last stable offset 2)`.
-#[must_use]
-pub fn aborted(entries: &[AbortedTransaction]) -> String {
+pub(crate) fn aborted(entries: &[AbortedTransaction]) -> String {
     joined(entries, ", ", |AbortedTransaction { producer, first, last, last_stable }| {
         format!("{producer} {first}..{last} (last stable offset {last_stable})")
     })
 }
 
 /// Formats each producer's epoch, last data offset and last sequence number.
-#[must_use]
-pub fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
+pub(crate) fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> String {
     joined(producers, ", ", |(name, ProducerState { epoch, last_data, last_sequence })| {
         format!("{name}: epoch {epoch}, last data {last_data}, last sequence {last_sequence}")
     })
 }
 
 /// Formats a state, one line per field that is present.
-#[must_use]
-pub fn state(state: &State) -> Vec<String> {
+pub(crate) fn state(state: &State) -> Vec<String> {
     let parts = [
         state.log.as_deref().map(|batches| format!("log: {}", log(batches))),
         state.bytes.as_deref().map(|written| format!("bytes: {}", bytes(written))),
@@ -211,8 +203,7 @@ pub fn state(state: &State) -> Vec<String> {
 }
 
 /// Formats the state that a function call reads, one line per field that is present.
-#[must_use]
-pub fn given(given: &Given) -> Vec<String> {
+pub(crate) fn given(given: &Given) -> Vec<String> {
     let Given { now_ms, delete_retention_ms, map, mapped_to, log_start, log_end, last_stable, segments } = given;
     let map = map.as_ref().map(|map| joined(map, ", ", |(key, offset)| format!("{key} at {offset}")));
     let parts = [
@@ -229,8 +220,7 @@ pub fn given(given: &Given) -> Vec<String> {
 }
 
 /// Formats the call of a function trace.
-#[must_use]
-pub fn call(call: &Call) -> String {
+pub(crate) fn call(call: &Call) -> String {
     match call {
         Call::RetainRecord { offset, key, tombstone, horizon_ms } => {
             let kind = if *tombstone { "tombstone" } else { "record" };
@@ -261,8 +251,7 @@ pub fn call(call: &Call) -> String {
 }
 
 /// Formats the result of a function call.
-#[must_use]
-pub fn outcome(outcome: &Outcome) -> String {
+pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Retained(true) => "stays".to_owned(),
         Outcome::Retained(false) => "goes".to_owned(),

@@ -10,8 +10,10 @@ use fencepost_fixtures::consumer::{
 };
 use fencepost_fixtures::names::BrokerName;
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking, worded_by_phrases};
-use crate::targets::{Feature, Unseen};
+use crate::protocols::playable::{differ, first_lacking, worded_by_phrases};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable};
+use crate::targets::Unseen;
+use crate::targets::v0::Feature;
 
 impl Replayable for Consumer {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {

@@ -1,24 +1,25 @@
 //! Replay support for fencing: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
-pub mod phrases;
+pub(crate) mod phrases;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::fencing::{
-    Call, Configure, Fencing, Heartbeat, MemberState, Operation, Outcome, Replication, State, Timer,
-};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
+use fencepost_fixtures::open::Shift as _;
+use fencepost_fixtures::open::fencing::{
+    Call, Configure, Fencing, Heartbeat, MemberState, Operation, Outcome, Replication, State, Timer,
+};
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
-use crate::protocols::replayable::{Difference, Replayable, first_lacking, worded_by_phrases};
+use crate::protocols::playable::{Difference, Playable, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
 /// Partitions with their assignment epochs.
 type Partitions = BTreeMap<TopicPartition, Epoch>;
 
-impl Replayable for Fencing {
+impl Playable for Fencing {
     fn shift(behaviour: &Behaviour<Self>, by: i32) -> Behaviour<Self> {
         behaviour.shifted(by)
     }
@@ -208,7 +209,7 @@ fn visible(member: &MemberState, unseen: &BTreeSet<Unseen>) -> MemberState {
         hide_epochs(&mut member.assigned, &mut member.pending_revocation);
     }
     if unseen.contains(&Unseen::MemberStates) {
-        member.state = fencepost_fixtures::fencing::MemberPhase::Stable;
+        member.state = fencepost_fixtures::open::fencing::MemberPhase::Stable;
     }
     member
 }

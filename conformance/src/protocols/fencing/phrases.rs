@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::fencing::{
+use fencepost_fixtures::names::{InstanceName, MemberName, MessageName, ProducerName, TopicPartition};
+use fencepost_fixtures::open::fencing::{
     Answer, Call, ClassicRequest, Completion, Given, GivenMember, GroupPhase, GroupState, MemberPhase, MemberState,
     Offset, Operation, Outcome, State, Timer, TransactionResult,
 };
-use fencepost_fixtures::names::{InstanceName, MemberName, MessageName, ProducerName, TopicPartition};
 
 pub(super) use self::operation as setup;
 use super::Partitions;
@@ -66,8 +66,7 @@ fn classic(what: &str, asked: &ClassicRequest) -> String {
 }
 
 /// An operation, as in `commit from a, epoch 2: t-1 = 50`.
-#[must_use]
-pub fn operation(operation: &Operation) -> String {
+pub(crate) fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Target(target) => {
             let moves = target.iter().map(|(name, gets)| format!("{name} gets {}", partitions(gets)));
@@ -159,8 +158,7 @@ pub fn operation(operation: &Operation) -> String {
 }
 
 /// Formats a response, as in `committed t-1`.
-#[must_use]
-pub fn answer(answer: &Answer) -> String {
+pub(crate) fn answer(answer: &Answer) -> String {
     let fetched =
         |(partition, at): (_, &Option<_>)| format!("{partition} = {}", at.as_ref().map_or("none".into(), offset));
     let refused = answer.refused.iter().map(|(partition, error)| format!("{partition}: {error}"));
@@ -180,8 +178,7 @@ pub fn answer(answer: &Answer) -> String {
 }
 
 /// Formats the delayed response or error of an earlier request.
-#[must_use]
-pub fn completion(completion: &Completion) -> String {
+pub(crate) fn completion(completion: &Completion) -> String {
     match (&completion.answer, completion.error) {
         (_, Some(error)) => format!("error {error}"),
         (Some(given), None) => answer(given),
@@ -201,8 +198,7 @@ fn assignment(phase: MemberPhase, assigned: &Partitions, pending_revocation: &Pa
 }
 
 /// Formats a member's state, as in `epoch 4, stable, owns t-1@4`. `None` is a member that is not in the group.
-#[must_use]
-pub fn member_state(state: Option<&MemberState>) -> String {
+pub(crate) fn member_state(state: Option<&MemberState>) -> String {
     let Some(state) = state else {
         return "not in the group".to_owned();
     };
@@ -210,8 +206,7 @@ pub fn member_state(state: Option<&MemberState>) -> String {
 }
 
 /// Formats the group's epoch, target assignment epoch and state.
-#[must_use]
-pub fn group_state(state: Option<&GroupState>) -> String {
+pub(crate) fn group_state(state: Option<&GroupState>) -> String {
     let Some(state) = state else {
         return "not reported".to_owned();
     };
@@ -225,14 +220,12 @@ pub fn group_state(state: Option<&GroupState>) -> String {
 }
 
 /// Formats the committed offsets, as in `t-1 = 50`.
-#[must_use]
-pub fn committed(state: Option<&BTreeMap<TopicPartition, Offset>>) -> String {
+pub(crate) fn committed(state: Option<&BTreeMap<TopicPartition, Offset>>) -> String {
     state.map_or_else(|| "not reported".to_owned(), offsets)
 }
 
 /// Formats each producer's pending transactional offsets, as in `p: t-1 = 50`.
-#[must_use]
-pub fn staged(state: Option<&BTreeMap<ProducerName, BTreeMap<TopicPartition, Offset>>>) -> String {
+pub(crate) fn staged(state: Option<&BTreeMap<ProducerName, BTreeMap<TopicPartition, Offset>>>) -> String {
     match state {
         None => "not reported".to_owned(),
         Some(staged) => {
@@ -243,8 +236,7 @@ pub fn staged(state: Option<&BTreeMap<ProducerName, BTreeMap<TopicPartition, Off
 }
 
 /// Formats a state: one line each for the group, every member, the committed offsets and the staged offsets.
-#[must_use]
-pub fn state(state: &State) -> Vec<String> {
+pub(crate) fn state(state: &State) -> Vec<String> {
     let mut lines = Vec::new();
     if state.group.is_some() {
         lines.push(format!("group: {}", group_state(state.group.as_ref())));
@@ -268,14 +260,12 @@ fn given_member(state: &GivenMember) -> String {
 }
 
 /// Formats the state that a function call reads, one line per member.
-#[must_use]
-pub fn given(given: &Given) -> Vec<String> {
+pub(crate) fn given(given: &Given) -> Vec<String> {
     given.members.iter().map(|(name, state)| format!("{name}: {}", given_member(state))).collect()
 }
 
 /// Formats the call of a function trace.
-#[must_use]
-pub fn call(call: &Call) -> String {
+pub(crate) fn call(call: &Call) -> String {
     match call {
         Call::EpochCheck { member: name, epoch, owned } => {
             format!("is a heartbeat from {} with epoch {epoch}{} accepted?", member(name), reported(owned.as_ref()))
@@ -311,8 +301,7 @@ pub fn call(call: &Call) -> String {
 }
 
 /// Formats the result of a function call.
-#[must_use]
-pub fn outcome(outcome: &Outcome) -> String {
+pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Accepted(accepted) if accepted.is_empty() => "accepted".to_owned(),
         Outcome::Accepted(accepted) => format!("accepted for {}", partitions(accepted)),

@@ -2,19 +2,19 @@
 //! states.
 
 pub(crate) mod adapter;
-pub mod phrases;
+pub(crate) mod phrases;
 
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::replication::{
+use fencepost_fixtures::open::replication::{
     Answer, BrokerState, CONTROLLER, Completion, Configure, Content, Message, Operation, Replication, Setup, State,
 };
 
-use crate::protocols::replayable::{Difference, MessageUse, Replayable, differ, first_lacking, worded_by_phrases};
+use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
 
-impl Replayable for Replication {
+impl Playable for Replication {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let needs = [
             (!configure.rules.is_empty(), Feature::MixedVersions),

@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::replication::functions::Remote;
-use fencepost_fixtures::replication::messages::PartitionState;
-use fencepost_fixtures::replication::observed::TruncatedBelow;
-use fencepost_fixtures::replication::{
+use fencepost_fixtures::open::replication::functions::Remote;
+use fencepost_fixtures::open::replication::messages::PartitionState;
+use fencepost_fixtures::open::replication::observed::TruncatedBelow;
+use fencepost_fixtures::open::replication::{
     Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerState, Fetch, FetchReply, Given,
     LogRecord, Message, Operation, Outcome, PartitionChange, Record, Setup, State,
 };
@@ -63,8 +63,7 @@ fn known(epoch: Option<i32>) -> String {
 }
 
 /// Formats an operation, as in `checks the ISR for lagging replicas`.
-#[must_use]
-pub fn operation(operation: &Operation) -> String {
+pub(crate) fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Metadata(applied) => format!("applies metadata: {}", records(applied)),
         Operation::Produce(produce) => {
@@ -120,8 +119,7 @@ pub fn operation(operation: &Operation) -> String {
 }
 
 /// Formats a setup operation, as in `replicate to B, C from A until caught up`.
-#[must_use]
-pub fn setup(setup: &Setup) -> String {
+pub(crate) fn setup(setup: &Setup) -> String {
     match setup {
         Setup::Do { at, operation: done } => format!("at {}: {}", list(at), operation(done)),
         Setup::Replicate(replicate) => {
@@ -131,8 +129,7 @@ pub fn setup(setup: &Setup) -> String {
 }
 
 /// Formats the immediate result of an operation, as in `offset 3, epoch 1`.
-#[must_use]
-pub fn answer(answer: &Answer) -> String {
+pub(crate) fn answer(answer: &Answer) -> String {
     let Answer { offset, epoch, end_offset, records: read, high_watermark, appended, truncated_below_high_watermark } =
         answer;
     let below = truncated_below_high_watermark.as_deref().map(|cuts| {
@@ -171,8 +168,7 @@ fn partition_state(state: &PartitionState) -> String {
 }
 
 /// Formats a request or response with its receiver, as in `to A: fetch at 2, last epoch 1, leader epoch 2`.
-#[must_use]
-pub fn message(message: &Message) -> String {
+pub(crate) fn message(message: &Message) -> String {
     let to = &message.to;
     let content = match &message.content {
         Content::Fetch(Fetch { offset, last_fetched_epoch, current_leader_epoch, broker_epoch }) => {
@@ -207,8 +203,7 @@ pub fn message(message: &Message) -> String {
 }
 
 /// Formats the delayed response to a produce or fetch request, as in `acknowledged at 3`.
-#[must_use]
-pub fn completion(completion: &Completion) -> String {
+pub(crate) fn completion(completion: &Completion) -> String {
     match completion {
         Completion::Acknowledged { offset } => format!("acknowledged at {offset}"),
         Completion::Refused { error: refused } => error(*refused),
@@ -217,8 +212,7 @@ pub fn completion(completion: &Completion) -> String {
 }
 
 /// Formats a replica's role, leader epoch, log and high watermark, and any optional fields that are present.
-#[must_use]
-pub fn replica(state: &BrokerState) -> String {
+pub(crate) fn replica(state: &BrokerState) -> String {
     let role = role(state.role);
     let parts = [
         Some(format!("{role} epoch {}", state.leader_epoch)),
@@ -241,8 +235,7 @@ pub fn replica(state: &BrokerState) -> String {
 }
 
 /// Formats the controller's partition state, as in `A leads epoch 1, ISR {A, B}, partition epoch 4`.
-#[must_use]
-pub fn controller(state: &ControllerState) -> String {
+pub(crate) fn controller(state: &ControllerState) -> String {
     let ControllerState { leader, leader_epoch, partition_epoch, isr, elr, recovering } = state;
     partition_change(&PartitionChange {
         leader: leader.clone(),
@@ -255,8 +248,7 @@ pub fn controller(state: &ControllerState) -> String {
 }
 
 /// Formats a state: one line per broker, and one for the controller.
-#[must_use]
-pub fn state(state: &State) -> Vec<String> {
+pub(crate) fn state(state: &State) -> Vec<String> {
     let brokers = state.brokers.iter().map(|(broker, state)| match state {
         Some(state) => format!("{broker} {}", replica(state)),
         None => format!("{broker} is down"),
@@ -272,8 +264,7 @@ fn remote(remote: &Remote) -> String {
 }
 
 /// Formats the state that a function call reads, one line per field that is present.
-#[must_use]
-pub fn given(given: &Given) -> Vec<String> {
+pub(crate) fn given(given: &Given) -> Vec<String> {
     let parts = [
         given.role.map(|role| format!("role {}", word(&role))),
         given.leader_epoch.map(|epoch| format!("leader epoch {epoch}")),
@@ -307,8 +298,7 @@ pub fn given(given: &Given) -> Vec<String> {
 }
 
 /// Formats the call of a function trace.
-#[must_use]
-pub fn call(call: &Call) -> String {
+pub(crate) fn call(call: &Call) -> String {
     match call {
         Call::EndOffsetForEpoch { epoch } => format!("where does epoch {epoch} end?"),
         Call::AssignEpoch { epoch, offset } => format!("epoch {epoch} starts at {offset}"),
@@ -352,8 +342,7 @@ pub fn call(call: &Call) -> String {
 }
 
 /// Formats the result of a function call.
-#[must_use]
-pub fn outcome(outcome: &Outcome) -> String {
+pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::EpochEnd(found) => end(*found),
         Outcome::Epochs(cache) => format!("epochs {}", epochs(cache)),

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::corpus;
+use fencepost_fixtures::open::corpus;
 use serde::{Deserialize, Serialize};
 
 use crate::replay::pattern;

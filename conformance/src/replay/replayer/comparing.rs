@@ -4,14 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
-use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::trace::Step;
 
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::playable::{Difference, Playable};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Answered, Feature, Reply};
 
-pub(super) fn compare_wire<V: Replayable>(
+pub(super) fn compare_wire<V: Playable>(
     step: &Step<V>,
     reply: &Reply<V>,
     has: &BTreeSet<Feature>,
@@ -24,7 +23,7 @@ pub(super) fn compare_wire<V: Replayable>(
     };
     let equal = match (&expected, step.error, &got) {
         (Some(expected), None, Answered::Answer(got)) => expected == got,
-        (None, Some(expected), Answered::Error(got)) => expected.name() == got,
+        (None, Some(expected), Answered::Error(got)) => expected.to_string() == *got,
         (None, None, Answered::Nothing) => true,
         _ => false,
     };
@@ -63,12 +62,12 @@ pub(super) fn compare_named<K: Ord + Display, T: PartialEq>(
     }
 }
 
-pub(super) fn error_phrase(error: KafkaError) -> String {
+pub(super) fn error_phrase(error: impl Display) -> String {
     format!("error {error}")
 }
 
 /// Formats the response or error that a step expects.
-pub(crate) fn expected_phrase<V: Replayable>(step: &Step<V>) -> String {
+pub(crate) fn expected_phrase<V: Playable>(step: &Step<V>) -> String {
     match (&step.answer, step.error) {
         (Some(answer), _) => V::answer_phrase(answer),
         (None, Some(error)) => error_phrase(error),
@@ -76,7 +75,7 @@ pub(crate) fn expected_phrase<V: Replayable>(step: &Step<V>) -> String {
     }
 }
 
-pub(super) fn answered_phrase<V: Replayable>(answered: &Answered<V>) -> String {
+pub(super) fn answered_phrase<V: Playable>(answered: &Answered<V>) -> String {
     match answered {
         Answered::Nothing => "no answer".to_owned(),
         Answered::Answer(answer) => V::answer_phrase(answer),

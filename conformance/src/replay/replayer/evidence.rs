@@ -5,10 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::trace::{Body, Origin, Step, Vocabulary};
-use fencepost_fixtures::{Trace, corpus, yaml};
+use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::open::corpus;
+use fencepost_fixtures::trace::{Body, Origin, Step};
+use fencepost_fixtures::{Trace, yaml};
 
-use crate::protocols::replayable::Replayable;
+use crate::protocols::playable::Playable;
 use crate::targets::{Hello, Kind, Unseen};
 
 /// What a matching step showed of the target.
@@ -26,7 +28,7 @@ pub(super) enum Observation {
 
 impl Observation {
     /// What a match with `expected` shows. `previous` is the last state that the target reported.
-    pub(super) fn of_state<V: Replayable>(
+    pub(super) fn of_state<V: Playable>(
         expected: &V::State,
         previous: Option<&V::State>,
         unseen: &BTreeSet<Unseen>,
@@ -66,7 +68,7 @@ impl Evidence {
         }
     }
 
-    pub(super) fn is_sufficient<V: Replayable>(&self, trace: &Trace<V>, hello: &Hello) -> bool {
+    pub(super) fn is_sufficient<V: Playable>(&self, trace: &Trace<V>, hello: &Hello) -> bool {
         match self.at_decisive_step {
             Observation::NotCompared => false,
             // The target cannot show the state at the step under test, but a later step's output shows that step's
@@ -82,10 +84,10 @@ impl Evidence {
 
 /// True if a built-in counterexample has the same inputs as `trace`, and has output at step `number`. A target with no
 /// output at that step then does not have the bug.
-fn bug_has_output<V: Replayable>(trace: &Trace<V>, number: usize, hello: &Hello) -> bool {
+fn bug_has_output<V: Playable>(trace: &Trace<V>, number: usize, hello: &Hello) -> bool {
     let Origin::Twin { of, .. } = &trace.header.origin else { return false };
-    let file = corpus::ids().zip(corpus::FILES).find(|(id, _)| *id == of.as_str());
-    let Some(Ok(counterexample)) = file.map(|(_, (_, text))| yaml::from_checked_str(text)) else { return false };
+    let file = corpus::files().iter().find(|file| file.id == of.as_str());
+    let Some(Ok(counterexample)) = file.map(|file| yaml::from_checked_str(file.text)) else { return false };
     step(trace, number).zip(step::<V>(&counterexample, number)).is_some_and(|(fixed, buggy)| {
         let answer = buggy.answer.as_ref().and_then(|answer| V::visible_answer(answer, &hello.features));
         hello.kinds.contains(&Kind::Wire)
@@ -94,7 +96,7 @@ fn bug_has_output<V: Replayable>(trace: &Trace<V>, number: usize, hello: &Hello)
     })
 }
 
-fn step<V: Vocabulary>(trace: &Trace<V>, number: usize) -> Option<&Step<V>> {
+fn step<V: Terms>(trace: &Trace<V>, number: usize) -> Option<&Step<V>> {
     match &trace.body {
         Body::Behaviour(behaviour) => behaviour.steps.get(number.checked_sub(1)?),
         Body::Function(_) => None,

@@ -3,10 +3,10 @@
 use fencepost_fixtures::trace::Function;
 
 use super::{End, Failure, Run};
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::playable::{Difference, Playable};
 use crate::targets::{Decision, Kind, Place, Question};
 
-impl<V: Replayable> Run<'_, V> {
+impl<V: Playable> Run<'_, V> {
     pub(super) fn function(&mut self, function: &Function<V>) -> Result<(), End> {
         if !self.has(Kind::Function) {
             return Err(End::Inconclusive("the target has no functions to call".to_owned()));
@@ -28,7 +28,7 @@ impl<V: Replayable> Run<'_, V> {
                 (expected.as_ref().is_ok_and(|expected| visible(expected) == visible(got)), V::outcome_phrase(got))
             }
             (Decision::Error(got), expected) => {
-                (expected.as_ref().is_err_and(|expected| expected.name() == got), format!("error {got}"))
+                (expected.as_ref().is_err_and(|expected| expected.to_string() == *got), format!("error {got}"))
             }
         };
         self.compared.functions += 1;

@@ -28,13 +28,14 @@ use std::fmt::Display;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::Released as _;
 use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
 
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::playable::{Difference, Playable, step_lacks};
 use crate::replay::relay::Relay;
 use crate::targets::{
     Action, Answered, Fault, Feature, Hello, Input, Kind, Place, Prepared, Ready, Reply, Reset, Settings, Target,
-    Unseen,
+    Unseen, v0,
 };
 
 use comparing::compare_wire;
@@ -43,18 +44,18 @@ use evidence::{Evidence, Observation};
 pub use verdict::{Breakdown, Counts, Failure, PastStep, Replay, Verdict};
 
 /// Replays `trace` on `target` with `settings`. `hello` is the target's description of itself.
-pub fn replay<V: Replayable>(
+pub fn replay<V: Playable>(
     trace: &Trace<V>,
-    hello: &Hello,
+    hello: &v0::Hello,
     target: &mut dyn Target<V>,
     settings: Settings<'_>,
 ) -> Replay {
-    replay_without(None, trace, hello, target, settings).0
+    replay_without(None, trace, &hello.widen(), target, settings).0
 }
 
 /// As [`replay`], but does not send the steps of the node `undriven` to the target, and takes its messages from the
 /// trace. Also returns the amount that was added to the trace's epochs.
-pub(crate) fn replay_without<V: Replayable>(
+pub(crate) fn replay_without<V: Playable>(
     undriven: Option<&str>,
     trace: &Trace<V>,
     hello: &Hello,
@@ -120,7 +121,7 @@ fn unseen(hello: &Hello) -> BTreeSet<Unseen> {
 
 /// Counts the expectations in a trace.
 #[must_use]
-pub fn planned<V: Replayable>(trace: &Trace<V>) -> Counts {
+pub fn planned<V: Playable>(trace: &Trace<V>) -> Counts {
     match &trace.body {
         Body::Function(_) => Counts { functions: 1, ..Counts::default() },
         Body::Behaviour(behaviour) => {
@@ -144,7 +145,7 @@ enum End {
 
 impl End {
     /// The end of a trace at its first wrong step. The first `agreed` steps gave the responses that the trace has.
-    fn wrong<V: Replayable>(
+    fn wrong<V: Playable>(
         behaviour: &Behaviour<V>,
         at: Place,
         agreed: usize,
@@ -171,7 +172,7 @@ impl End {
     }
 }
 
-struct Run<'a, V: Replayable> {
+struct Run<'a, V: Playable> {
     id: &'a TraceId,
     hello: &'a Hello,
     target: &'a mut dyn Target<V>,
@@ -183,7 +184,7 @@ struct Run<'a, V: Replayable> {
     operations: usize,
 }
 
-impl<V: Replayable> Run<'_, V> {
+impl<V: Playable> Run<'_, V> {
     fn has(&self, kind: Kind) -> bool {
         self.hello.kinds.contains(&kind)
     }
@@ -208,6 +209,9 @@ impl<V: Replayable> Run<'_, V> {
         }
         if let Some(feature) = V::configure_lacks(&behaviour.configure, &self.hello.features) {
             return Err(lacks(feature, "the configuration"));
+        }
+        if let Some(feature) = V::state_lacks(&behaviour.start, &self.hello.features) {
+            return Err(lacks(feature, "the setup"));
         }
         let brokers = V::brokers(&behaviour.configure);
         if brokers > 1 && self.settings.only.is_none() && !self.has_feature(Feature::Cluster) {
@@ -238,8 +242,7 @@ impl<V: Replayable> Run<'_, V> {
                 self.relay.note(place, step, None);
                 continue;
             }
-            let missing = V::operation_lacks(&step.operation, &behaviour.configure, &self.hello.features);
-            if let Some(feature) = missing {
+            if let Some(feature) = step_lacks(step, &behaviour.configure, &self.hello.features) {
                 return if evidence.is_sufficient(trace, self.hello) {
                     Ok(())
                 } else {

@@ -7,11 +7,11 @@ use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
 use super::comparing::{answered_phrase, compare_named, error_phrase};
 use super::{End, Run, no_state};
-use crate::protocols::replayable::{Difference, Replayable};
+use crate::protocols::playable::{Difference, Playable};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Action, Answered, Place};
 
-impl<V: Replayable> Run<'_, V> {
+impl<V: Playable> Run<'_, V> {
     /// Sends the step's refusals, then checks that the state is unchanged. Returns false if all of them were skipped.
     pub(super) fn refusals(
         &mut self,
@@ -36,7 +36,7 @@ impl<V: Replayable> Run<'_, V> {
             asked = true;
             self.compared.refusals += 1;
             let mut differences = Vec::new();
-            if !matches!(&reply.answered, Answered::Error(got) if got == error.name()) {
+            if !matches!(&reply.answered, Answered::Error(got) if *got == error.to_string()) {
                 differences.push(Difference {
                     part: "answer".to_owned(),
                     expected: error_phrase(*error),

@@ -5,7 +5,7 @@ use std::ops::AddAssign;
 
 use serde::Serialize;
 
-use crate::protocols::replayable::Difference;
+use crate::protocols::playable::Difference;
 use crate::targets::{Fault, Place};
 
 /// The number of expectations of each kind.

@@ -4,11 +4,11 @@ mod diagram;
 
 use std::fmt::{self, Write as _};
 
+use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::trace::{Behaviour, Body, Function, Header, Trace};
 use fencepost_fixtures::yaml::YamlError;
-use fencepost_fixtures::{Document, reader};
 
-use crate::protocols::replayable::Replayable;
+use crate::protocols::playable::Playable;
 use crate::protocols::with_trace;
 use crate::replay::replayer::expected_phrase;
 use crate::report::printable_lines;
@@ -28,17 +28,21 @@ pub enum Form {
 }
 
 /// Renders a trace in the given format. Only YAML output can fail.
-pub fn show(document: &Document, form: Form) -> Result<String, YamlError> {
+pub fn show(document: &fencepost_fixtures::Document, form: Form) -> Result<String, YamlError> {
+    render(&document.widen(), form)
+}
+
+pub(crate) fn render(document: &Document, form: Form) -> Result<String, YamlError> {
     match form {
         Form::Text => Ok(with_trace!(document, |trace| text(trace))),
         Form::Mermaid => Ok(with_trace!(document, |trace| mermaid(trace))),
-        Form::Yaml => reader::to_yaml(document),
+        Form::Yaml => document.to_yaml(),
     }
 }
 
 /// Renders a trace as numbered steps, and marks the decisive step.
 #[must_use]
-pub fn text<V: Replayable>(trace: &Trace<V>) -> String {
+pub fn text<V: Playable>(trace: &Trace<V>) -> String {
     let mut out = String::new();
     // Writing to a string does not fail.
     let _ = write_header(&mut out, &trace.header).and_then(|()| match &trace.body {
@@ -65,7 +69,7 @@ fn write_header(out: &mut String, header: &Header) -> fmt::Result {
     writeln!(out)
 }
 
-fn write_behaviour<V: Replayable>(out: &mut String, behaviour: &Behaviour<V>, decisive: Option<usize>) -> fmt::Result {
+fn write_behaviour<V: Playable>(out: &mut String, behaviour: &Behaviour<V>, decisive: Option<usize>) -> fmt::Result {
     if !behaviour.setup.is_empty() {
         writeln!(out, "setup")?;
         for (operation, number) in behaviour.setup.iter().zip(1..) {
@@ -104,7 +108,7 @@ fn write_behaviour<V: Replayable>(out: &mut String, behaviour: &Behaviour<V>, de
     Ok(())
 }
 
-fn write_function<V: Replayable>(out: &mut String, function: &Function<V>) -> fmt::Result {
+fn write_function<V: Playable>(out: &mut String, function: &Function<V>) -> fmt::Result {
     writeln!(out, "given")?;
     for line in V::given_phrases(&function.given) {
         writeln!(out, "         {line}")?;

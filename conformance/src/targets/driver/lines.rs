@@ -8,18 +8,19 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::{BrokerName, MessageName};
-use fencepost_fixtures::trace::Vocabulary;
+use fencepost_fixtures::open::Terms;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::targets::{Hello, Place, Unseen};
+use crate::targets::v0::Hello;
+use crate::targets::{Place, Unseen};
 
 /// A command from the replayer to a driver.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(tag = "cmd", rename_all = "snake_case", bound = "")]
 #[schemars(bound = "", rename = "Command_{V}")]
 #[expect(clippy::exhaustive_enums, reason = "released")]
-pub enum Command<'a, V: Vocabulary> {
+pub enum Command<'a, V: Terms> {
     /// Requests the driver's name and capabilities. It is sent once, as the first command.
     Hello {
         /// The replayer's version of the driver protocol.
@@ -79,7 +80,7 @@ pub enum Command<'a, V: Vocabulary> {
 #[serde(bound = "")]
 #[schemars(bound = "", rename = "Delivery_{V}")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct MessageLine<'a, V: Vocabulary> {
+pub struct MessageLine<'a, V: Terms> {
     /// The message's sender.
     pub from: &'a BrokerName,
     /// The driver's name for the message, from `sends`. Absent if the driver did not run the sender's step, and for the
@@ -98,7 +99,7 @@ pub struct MessageLine<'a, V: Vocabulary> {
 #[serde(untagged, bound = "")]
 #[schemars(bound = "", rename = "Doing_{V}")]
 #[expect(clippy::exhaustive_enums, reason = "released")]
-pub enum Doing<'a, V: Vocabulary> {
+pub enum Doing<'a, V: Terms> {
     /// The operation of a step or a refusal.
     Operation(&'a V::Operation),
     /// A setup operation.
@@ -119,7 +120,7 @@ pub struct HelloLine {
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Answer_{V}")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct AnswerLine<V: Vocabulary> {
+pub struct AnswerLine<V: Terms> {
     /// The command's `trace`, repeated.
     pub trace: String,
     /// The command's `at`, repeated. Absent in the response to `reset`.
@@ -150,7 +151,7 @@ pub struct AnswerLine<V: Vocabulary> {
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Ok_{V}")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Ok<V: Vocabulary> {
+pub struct Ok<V: Terms> {
     /// The operation's immediate response, if it has one.
     #[serde(default)]
     pub answer: Option<V::Answer>,

@@ -15,17 +15,19 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
+use fencepost_fixtures::open;
+use fencepost_fixtures::open::Terms;
 use fencepost_fixtures::replication::Replication;
-use fencepost_fixtures::trace::Vocabulary;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 
-use crate::targets::driver::lines::{AnswerLine, Command, Doing, HelloLine, MessageLine, Ok as OkAnswer};
+use crate::targets::driver::lines::{AnswerLine, Command, Doing, MessageLine, Ok as OkAnswer};
 use crate::targets::driver::process::{NoLine, Process};
-use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::implementation::{Implementation, Launcher, OpenTarget};
+use crate::targets::versions::Borrowed;
 use crate::targets::{
     Action, Answered, Decision, Delivery, Fault, FaultKind, Hello, Input, PROTOCOL_VERSION, Place, Prepared, Question,
-    Ready, Reply, Reset, Settings, Target,
+    Ready, Reply, Reset, Settings, Target, v0,
 };
 
 /// A driver's command line and time limits.
@@ -68,6 +70,13 @@ pub struct Driver {
     hello: Hello,
 }
 
+/// [`lines::HelloLine`], with the features of format version 1.
+#[derive(Deserialize, schemars::JsonSchema)]
+#[serde(deny_unknown_fields)]
+struct HelloLine {
+    hello: Hello,
+}
+
 impl Driver {
     /// Starts the driver, sends `hello`, and checks its protocol version.
     pub fn start(command: DriverCommand) -> Result<Self, Fault> {
@@ -91,7 +100,7 @@ impl Driver {
         Ok(Self { command, process, hello })
     }
 
-    fn ask<V: Vocabulary>(
+    fn ask<V: Terms>(
         &mut self,
         command: &Command<'_, V>,
         trace: &TraceId,
@@ -173,9 +182,9 @@ fn parse<T: DeserializeOwned>(process: &mut Process, line: &str, what: &str) -> 
     })
 }
 
-impl<V: Vocabulary> Target<V> for Driver {
-    fn hello(&mut self) -> Result<Hello, Fault> {
-        Ok(self.hello.clone())
+impl<V: Terms> Target<V> for Driver {
+    fn hello(&mut self) -> Result<v0::Hello, Fault> {
+        Ok(self.hello.released())
     }
 
     fn reset(&mut self, reset: &Reset<'_, V>) -> Result<Ready, Fault> {
@@ -264,8 +273,8 @@ impl<V: Vocabulary> Target<V> for Driver {
 }
 
 impl Implementation for Driver {
-    fn hello(&mut self) -> Result<Hello, Fault> {
-        Ok(self.hello.clone())
+    fn hello(&mut self) -> Result<v0::Hello, Fault> {
+        Ok(self.hello.released())
     }
 
     fn fencing(&mut self) -> Option<&mut dyn Target<Fencing>> {
@@ -286,5 +295,21 @@ impl Implementation for Driver {
 
     fn bye(&mut self) -> Result<(), Fault> {
         <Self as Target<Fencing>>::bye(self)
+    }
+
+    fn open_hello(&mut self) -> Result<Hello, Fault> {
+        Ok(self.hello.clone())
+    }
+
+    fn open_fencing(&mut self) -> OpenTarget<'_, open::fencing::Fencing> {
+        Some(Box::new(Borrowed(self)))
+    }
+
+    fn open_compaction(&mut self) -> OpenTarget<'_, open::compaction::Compaction> {
+        Some(Box::new(Borrowed(self)))
+    }
+
+    fn open_replication(&mut self) -> OpenTarget<'_, open::replication::Replication> {
+        Some(Box::new(Borrowed(self)))
     }
 }

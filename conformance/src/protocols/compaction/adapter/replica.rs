@@ -4,10 +4,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use fencepost_fixtures::compaction::{
+use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::open::compaction::{
     Alter, Answer, CleanupPolicy, Compression, Configure, Crash, Isolation, LogRecord, Read, TimestampType,
 };
-use fencepost_fixtures::names::RecordName;
 use fencepost_reference::storage::batch as reference;
 use fencepost_reference::storage::batch_reader::BatchReader;
 use fencepost_reference::storage::checkpoint::{CheckpointKind, TopicPartition};

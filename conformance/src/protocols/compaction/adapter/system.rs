@@ -1,10 +1,10 @@
 //! Runs the steps of a compaction trace on the reference's replicas, and acts as their producers.
 
-use fencepost_fixtures::compaction::{
+use fencepost_fixtures::names::{BrokerName, ProducerName};
+use fencepost_fixtures::open::compaction::{
     AbortedTransaction, Answer, Append, AppendBytes, Batch, BytesOrigin, Compaction, Configure, EndTransaction,
     NoFields, Operation, ProducerState, State, TransactionResult,
 };
-use fencepost_fixtures::names::{BrokerName, ProducerName};
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::log_append::Appended;
@@ -181,7 +181,7 @@ impl System {
         let partition = self.replica(place)?.partition()?;
         let mut header = BatchHeader {
             transactional: append.transactional,
-            compression: codec(append.compression.unwrap_or(fencepost_fixtures::compaction::Compression::None)),
+            compression: codec(append.compression.unwrap_or(fencepost_fixtures::open::compaction::Compression::None)),
             ..BatchHeader::plain(Offset(0))
         };
         if let Some(producer) = producer {

@@ -7,8 +7,8 @@ mod rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::fencing::{Completion, Configure, Fencing, Operation, Replication, State};
 use fencepost_fixtures::names::{BrokerName, MessageName, TopicName};
+use fencepost_fixtures::open::fencing::{Completion, Configure, Fencing, Operation, Replication, State};
 use fencepost_reference::coordinator as reference;
 use fencepost_reference::coordinator::records::Uuid;
 use fencepost_reference::coordinator::{Coordinator, Rules, Survives, Ticket};
@@ -178,8 +178,8 @@ impl System {
         }
     }
 
-    fn expire(&mut self, expire: &fencepost_fixtures::fencing::Expire) -> Answered<Fencing> {
-        use fencepost_fixtures::fencing::Timer;
+    fn expire(&mut self, expire: &fencepost_fixtures::open::fencing::Expire) -> Answered<Fencing> {
+        use fencepost_fixtures::open::fencing::Timer;
         use reference::timers::TimerKind;
 
         let kind = match expire.timer {

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
-use fencepost_fixtures::replication::{
+use fencepost_fixtures::open::replication::{
     Acks, Answer, CONTROLLER, Completion, Configure, ElectionKind, EpochCheckpoint, Message as Told, Operation, Record,
     Replicate, Replication, Setup, Start, State, observed,
 };

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::{BrokerName, RecordName};
-use fencepost_fixtures::replication as trace;
-use fencepost_fixtures::replication::messages as sent;
+use fencepost_fixtures::open::replication as trace;
+use fencepost_fixtures::open::replication::messages as sent;
 use fencepost_reference::replica::election::PartitionState;
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::{

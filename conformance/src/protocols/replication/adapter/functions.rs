@@ -1,9 +1,9 @@
 //! Runs replication function traces: each one calls a single decision of the reference's broker or controller.
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::replication::functions::{Reaction, Truncation};
-use fencepost_fixtures::replication::messages::PartitionState as ToldPartition;
-use fencepost_fixtures::replication::{self as trace, Call, Given, Outcome, Replication, Role};
+use fencepost_fixtures::open::replication::functions::{Reaction, Truncation};
+use fencepost_fixtures::open::replication::messages::PartitionState as ToldPartition;
+use fencepost_fixtures::open::replication::{self as trace, Call, Given, Outcome, Replication, Role};
 use fencepost_reference::replica::alter_partition::validate_alter_partition;
 use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
 use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};

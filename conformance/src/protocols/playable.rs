@@ -1,0 +1,249 @@
+//! What the replayer needs of a protocol, and helpers for the protocols that supply it.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::{Released, Terms};
+use fencepost_fixtures::trace::{Behaviour, Function, Step};
+
+use super::replayable::Replayable;
+pub(crate) use super::replayable::{Difference, MessageUse};
+use crate::targets::{Feature, Unseen, v0};
+
+/// [`Replayable`] for an open vocabulary. The replayer needs only this trait.
+pub trait Playable: Terms {
+    fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Behaviour<Self> {
+        behaviour.clone()
+    }
+
+    fn configure_lacks(configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature>;
+
+    fn setup_lacks(operation: &Self::Setup, configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature>;
+
+    fn operation_lacks(
+        operation: &Self::Operation,
+        configure: &Self::Configure,
+        has: &BTreeSet<Feature>,
+    ) -> Option<Feature>;
+
+    fn call_lacks(_function: &Function<Self>, _has: &BTreeSet<Feature>) -> Option<Feature> {
+        None
+    }
+
+    /// Returns the first feature that a target needs to report `state`, and that `has` does not contain.
+    fn state_lacks(_state: &Self::State, _has: &BTreeSet<Feature>) -> Option<Feature> {
+        None
+    }
+
+    fn differences(expected: &Self::State, got: &Self::State, unseen: &BTreeSet<Unseen>) -> Vec<Difference>;
+
+    fn visible_outcome(outcome: &Self::Outcome, _unseen: &BTreeSet<Unseen>) -> Self::Outcome {
+        outcome.clone()
+    }
+
+    fn visible_answer(answer: &Self::Answer, _has: &BTreeSet<Feature>) -> Option<Self::Answer> {
+        Some(answer.clone())
+    }
+
+    fn state_at(state: &Self::State, _is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
+        state.clone()
+    }
+
+    #[must_use]
+    fn place_needs(_at: &BrokerName) -> Option<Feature> {
+        None
+    }
+
+    fn brokers(_configure: &Self::Configure) -> usize {
+        1
+    }
+
+    fn message_use(_operation: &Self::Operation) -> Option<MessageUse<'_>> {
+        None
+    }
+
+    fn receiver(message: &Self::Message) -> &BrokerName;
+
+    fn is_reply(message: &Self::Message) -> bool;
+
+    fn completed_message(_completion: &Self::Completion) -> Option<Self::Message> {
+        None
+    }
+
+    fn place() -> &'static str;
+
+    fn sender(operation: &Self::Operation) -> Option<String>;
+
+    fn operation_phrase(operation: &Self::Operation) -> String;
+    fn setup_phrase(operation: &Self::Setup) -> String;
+    fn answer_phrase(answer: &Self::Answer) -> String;
+    fn completion_phrase(completion: &Self::Completion) -> String;
+    fn message_phrase(message: &Self::Message) -> String;
+    fn state_phrases(state: &Self::State) -> Vec<String>;
+    fn given_phrases(given: &Self::Given) -> Vec<String>;
+    fn call_phrase(call: &Self::Call) -> String;
+    fn outcome_phrase(outcome: &Self::Outcome) -> String;
+}
+
+impl<V: Replayable> Playable for V {
+    fn shift(behaviour: &Behaviour<Self>, by: i32) -> Behaviour<Self> {
+        <V as Replayable>::shift(behaviour, by)
+    }
+
+    fn configure_lacks(configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
+        <V as Replayable>::configure_lacks(configure, &released_features(has)).widen()
+    }
+
+    fn setup_lacks(operation: &Self::Setup, configure: &Self::Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
+        <V as Replayable>::setup_lacks(operation, configure, &released_features(has)).widen()
+    }
+
+    fn operation_lacks(
+        operation: &Self::Operation,
+        configure: &Self::Configure,
+        has: &BTreeSet<Feature>,
+    ) -> Option<Feature> {
+        <V as Replayable>::operation_lacks(operation, configure, &released_features(has)).widen()
+    }
+
+    fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature> {
+        <V as Replayable>::call_lacks(function, &released_features(has)).widen()
+    }
+
+    fn differences(expected: &Self::State, got: &Self::State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
+        <V as Replayable>::differences(expected, got, unseen)
+    }
+
+    fn visible_outcome(outcome: &Self::Outcome, unseen: &BTreeSet<Unseen>) -> Self::Outcome {
+        <V as Replayable>::visible_outcome(outcome, unseen)
+    }
+
+    fn visible_answer(answer: &Self::Answer, has: &BTreeSet<Feature>) -> Option<Self::Answer> {
+        <V as Replayable>::visible_answer(answer, &released_features(has))
+    }
+
+    fn state_at(state: &Self::State, is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
+        <V as Replayable>::state_at(state, is_driven)
+    }
+
+    fn place_needs(at: &BrokerName) -> Option<Feature> {
+        <V as Replayable>::place_needs(at).widen()
+    }
+
+    fn brokers(configure: &Self::Configure) -> usize {
+        <V as Replayable>::brokers(configure)
+    }
+
+    fn message_use(operation: &Self::Operation) -> Option<MessageUse<'_>> {
+        <V as Replayable>::message_use(operation)
+    }
+
+    fn receiver(message: &Self::Message) -> &BrokerName {
+        <V as Replayable>::receiver(message)
+    }
+
+    fn is_reply(message: &Self::Message) -> bool {
+        <V as Replayable>::is_reply(message)
+    }
+
+    fn completed_message(completion: &Self::Completion) -> Option<Self::Message> {
+        <V as Replayable>::completed_message(completion)
+    }
+
+    fn place() -> &'static str {
+        <V as Replayable>::place()
+    }
+
+    fn sender(operation: &Self::Operation) -> Option<String> {
+        <V as Replayable>::sender(operation)
+    }
+
+    fn operation_phrase(operation: &Self::Operation) -> String {
+        <V as Replayable>::operation_phrase(operation)
+    }
+
+    fn setup_phrase(operation: &Self::Setup) -> String {
+        <V as Replayable>::setup_phrase(operation)
+    }
+
+    fn answer_phrase(answer: &Self::Answer) -> String {
+        <V as Replayable>::answer_phrase(answer)
+    }
+
+    fn completion_phrase(completion: &Self::Completion) -> String {
+        <V as Replayable>::completion_phrase(completion)
+    }
+
+    fn message_phrase(message: &Self::Message) -> String {
+        <V as Replayable>::message_phrase(message)
+    }
+
+    fn state_phrases(state: &Self::State) -> Vec<String> {
+        <V as Replayable>::state_phrases(state)
+    }
+
+    fn given_phrases(given: &Self::Given) -> Vec<String> {
+        <V as Replayable>::given_phrases(given)
+    }
+
+    fn call_phrase(call: &Self::Call) -> String {
+        <V as Replayable>::call_phrase(call)
+    }
+
+    fn outcome_phrase(outcome: &Self::Outcome) -> String {
+        <V as Replayable>::outcome_phrase(outcome)
+    }
+}
+
+fn released_features(has: &BTreeSet<Feature>) -> BTreeSet<v0::Feature> {
+    has.iter().filter_map(v0::Feature::narrow).collect()
+}
+
+/// Returns the first feature that a step's operation or expected state needs and `has` does not contain.
+pub(crate) fn step_lacks<V: Playable>(
+    step: &Step<V>,
+    configure: &V::Configure,
+    has: &BTreeSet<Feature>,
+) -> Option<Feature> {
+    V::operation_lacks(&step.operation, configure, has).or_else(|| V::state_lacks(step.state.as_ref()?, has))
+}
+
+/// Implements the wording methods of [`Playable`] with the functions of the `phrases` module in scope.
+macro_rules! worded_by_phrases {
+    () => {
+        worded_by_phrases! {
+            operation_phrase(Operation) -> String = operation;
+            setup_phrase(Setup) -> String = setup;
+            answer_phrase(Answer) -> String = answer;
+            completion_phrase(Completion) -> String = completion;
+            message_phrase(Message) -> String = message;
+            state_phrases(State) -> Vec<String> = state;
+            given_phrases(Given) -> Vec<String> = given;
+            call_phrase(Call) -> String = call;
+            outcome_phrase(Outcome) -> String = outcome;
+        }
+    };
+    ($($method:ident($part:ident) -> $text:ty = $function:ident;)+) => {
+        $(fn $method(part: &Self::$part) -> $text {
+            phrases::$function(part)
+        })+
+    };
+}
+pub(super) use worded_by_phrases;
+
+/// The first feature that is needed and is not in `has`.
+pub(super) fn first_lacking<F: Copy + Ord>(needs: &[(bool, F)], has: &BTreeSet<F>) -> Option<F> {
+    needs.iter().find(|(needed, feature)| *needed && !has.contains(feature)).map(|(_, feature)| *feature)
+}
+
+/// Compares one part of a state by value. A part that the trace leaves out is not compared.
+pub(super) fn differ<T: PartialEq + ?Sized>(
+    part: &str,
+    expected: Option<&T>,
+    got: Option<&T>,
+    phrase: fn(&T) -> String,
+) -> Option<Difference> {
+    let expected = expected.filter(|_| expected != got)?;
+    let got = got.map_or_else(|| "nothing".to_owned(), phrase);
+    Some(Difference { part: part.to_owned(), expected: phrase(expected), got })
+}
