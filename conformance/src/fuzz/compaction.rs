@@ -1,11 +1,13 @@
-//! A workload for one log and its cleaner: three keys, two transactional producers, restarts and truncations.
+//! A workload for one log and its cleaner: three keys, two transactional producers, restarts and truncations. Any
+//! operation can happen between the steps of a cleaning round.
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::open::compaction::{Compaction, State};
+use fencepost_fixtures::open::compaction::{Answer, Compaction, Operation, State};
 use serde_json::{Value, json};
 
 use super::dice::Dice;
+use super::round::Round;
 use super::workload::Workload;
 use crate::protocols::reference::Reference;
 use crate::targets::{Feature, Target};
@@ -23,6 +25,10 @@ pub(super) struct Log {
     policies: &'static [&'static [&'static str]],
     policy: &'static [&'static str],
     in_transaction: BTreeSet<&'static str>,
+    segment_bytes: usize,
+    /// True if rounds also run in steps.
+    has_steps: bool,
+    round: Round,
 }
 
 impl Workload for Log {
@@ -48,17 +54,29 @@ impl Workload for Log {
                 configure[limit] = json!(LIMIT_MS);
             }
         }
-        if dice.one_in(5) {
-            configure["segment_bytes"] = json!(300);
+        let mut segment_bytes = usize::MAX;
+        if dice.one_in(4) {
+            segment_bytes = dice.pick(&[300, 150]);
+            configure["segment_bytes"] = json!(segment_bytes);
         }
+        let has_steps = dice.one_in(2) && features.contains(&Feature::RoundsInSteps);
         let policies = if can_delete { &POLICIES[..] } else { &POLICIES[..1] };
-        (Self { now_ms: START_MS, policies, policy, in_transaction: BTreeSet::new() }, configure)
+        let (in_transaction, round) = (BTreeSet::new(), Round::Idle);
+        (Self { now_ms: START_MS, policies, policy, in_transaction, segment_bytes, has_steps, round }, configure)
     }
 
     fn operations(&mut self, dice: &mut Dice<'_>, state: &State, _: i32) -> Vec<Value> {
         let (start, end) = (state.log_start.unwrap_or(0), state.log_end.unwrap_or(0));
         let replicate = json!({ "high_watermark": end });
-        let (kind, producer) = (dice.below(100), dice.pick(&PRODUCERS));
+        let (mut kind, producer) = (dice.below(100), dice.pick(&PRODUCERS));
+        if self.round != Round::Idle {
+            match dice.below(4) {
+                0 | 1 => return vec![self.round.step(dice)],
+                // Favour the operations that are not appends, because they affect a round more.
+                2 => kind = 68 + dice.below(32),
+                _ => {}
+            }
+        }
         vec![match kind {
             0..16 => json!({ "append": { "records": records(dice) } }),
             16..38 if self.in_transaction.remove(producer) => {
@@ -70,6 +88,9 @@ impl Workload for Log {
             }
             42..48 => json!({ "roll": {} }),
             48..52 => replicate,
+            52..64 if self.has_steps && self.round == Round::Idle => {
+                return vec![json!({ "roll": {} }), replicate, self.round.step(dice)];
+            }
             52..58 => json!({ "clean": {} }),
             58..68 => return vec![json!({ "roll": {} }), replicate, json!({ "clean": {} })],
             68..76 => {
@@ -89,12 +110,17 @@ impl Workload for Log {
             }
             90..95 => json!({ "delete_segments": {} }),
             95..97 => json!({ "expire_producers": {} }),
-            97 => json!({ "lose_checkpoint": {} }),
+            97 if self.round == Round::Idle => json!({ "lose_checkpoint": {} }),
+            97 => json!({ "alter": { "delete_retention_ms": dice.pick(&[LIMIT_MS / 2, 2 * LIMIT_MS]) } }),
             _ => {
                 self.policy = dice.pick(self.policies);
                 json!({ "alter": { "cleanup_policy": self.policy } })
             }
         }]
+    }
+
+    fn record(&mut self, operation: &Operation, answer: Option<&Answer>, before: &State) {
+        self.round = self.round.after(operation, answer, before, self.segment_bytes);
     }
 
     fn last_operation(state: &State) -> Value {

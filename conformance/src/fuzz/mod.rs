@@ -7,6 +7,7 @@
 mod compaction;
 mod dice;
 mod fencing;
+mod round;
 mod workload;
 
 use std::collections::BTreeMap;

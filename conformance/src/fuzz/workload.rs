@@ -23,6 +23,14 @@ pub(super) trait Workload: Sized {
     fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value);
     /// `first_epoch` is the epoch of a new group's first member.
     fn operations(&mut self, dice: &mut Dice<'_>, state: &StateOf<Self>, first_epoch: i32) -> Vec<Value>;
+    /// Receives each operation that the reference ran, with its response and the state before it.
+    fn record(
+        &mut self,
+        _operation: &<Self::Protocol as Terms>::Operation,
+        _answer: Option<&<Self::Protocol as Terms>::Answer>,
+        _before: &StateOf<Self>,
+    ) {
+    }
     /// A read that shows the result of the sequence on a target that cannot show its state.
     fn last_operation(state: &StateOf<Self>) -> Value;
     /// What the trace expects of the reference's `state`.
@@ -73,6 +81,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
                 Answered::Nothing => (None, None),
                 Answered::Skipped(_) => continue,
             };
+            workload.record(&operation, answer.as_ref(), &state);
             state = reply.state.expect("the reference shows its state");
             let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
             steps.push(Step {

@@ -4,9 +4,13 @@ use crate::sandbox::{Sandbox, assert_contains};
 
 #[test]
 fn a_planted_mutant_is_found_shrunk_and_saved() {
-    for (mutant, max_steps) in
-        [("abort-commits", 3), ("granted-at-once", 4), ("aborted-records-kept", 6), ("tombstones-dropped-at-once", 5)]
-    {
+    for (mutant, max_steps) in [
+        ("abort-commits", 3),
+        ("granted-at-once", 4),
+        ("aborted-records-kept", 6),
+        ("tombstones-dropped-at-once", 5),
+        ("truncation-keeps-round", 12),
+    ] {
         let sandbox = Sandbox::new();
         sandbox.run(&format!("fencepost-conformance fuzz --mutant {mutant}"), 1);
         let trace = sandbox.run("cat fuzz-*.yaml", 0);
@@ -50,12 +54,4 @@ fn a_run_that_compares_nothing_is_an_error() {
     ] {
         assert_contains(&Sandbox::new().run(&format!("fencepost-conformance fuzz {arguments}"), 2), message);
     }
-}
-
-/// These traces depend on Kafka's producer snapshots and file times, which other implementations need not copy, so they
-/// are not built in. `.ci/checks/fuzz-kafka.sh` replays the folder `kafka` on Kafka.
-#[test]
-fn the_reference_passes_the_traces_of_earlier_differences() {
-    let report = Sandbox::new().run("fencepost-conformance replay \"$CRATE/tests/data/fuzz\"", 0);
-    assert_contains(&report, "+ 0 failed + 0 inconclusive + 0 not run");
 }

@@ -93,6 +93,7 @@ pub fn clean_group(
     map: &dyn OffsetMap,
     hook: &mut dyn CleaningHook,
 ) -> Result<bool, CleaningError> {
+    round.set_log_start(log.log_start());
     on_files(log, now, hook, |storage| round.clean_group(storage, map))
 }
 

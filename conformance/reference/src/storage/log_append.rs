@@ -47,7 +47,7 @@ impl Log {
             let LogBatch::V2(batch) = batch else {
                 return Err(AppendError::InvalidRecord("a producer of this log sends format 2").into());
             };
-            let records = self.validate(&batch, origin)?;
+            let records = self.check_batch(&batch, origin)?;
             if let Some(duplicate) = self.duplicate(&batch, origin) {
                 return Ok(duplicate);
             }
@@ -87,7 +87,7 @@ impl Log {
         self.append_as_leader(&batch, AppendOrigin::Coordinator(protocol), epoch, now)
     }
 
-    fn validate(&self, batch: &RecordBatch<'_>, origin: AppendOrigin) -> Result<Vec<Record>, AppendError> {
+    fn check_batch(&self, batch: &RecordBatch<'_>, origin: AppendOrigin) -> Result<Vec<Record>, AppendError> {
         batch.check_crc()?;
         if batch.size() > self.config.max_message_bytes {
             return Err(AppendError::MessageTooLarge { size: batch.size(), limit: self.config.max_message_bytes });

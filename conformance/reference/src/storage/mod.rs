@@ -36,6 +36,7 @@
 //! | a log with its cleaner and checkpoints | [`partition`] |
 //! | 3.5 reading committed data | [`reader`] |
 //! | 4.4 checkpointed cleaning times, a rejected design | [`clean_times`] |
+//! | invariants | `log_invariants` |
 //! | configuration, rules and errors | [`log_rules`], [`log_error`] |
 //!
 //! These modules use no clock, randomness or threads. Callers pass in the current time.
@@ -75,6 +76,7 @@ pub mod log;
 pub mod log_append;
 mod log_bounds;
 pub mod log_error;
+mod log_invariants;
 pub mod log_lookup;
 pub mod log_read;
 pub mod log_rules;

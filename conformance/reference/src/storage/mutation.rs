@@ -126,6 +126,11 @@ pub enum Mutation {
     UncleanableNotMarked,
     /// `max.compaction.lag.ms` is ignored, so a log with a low dirty ratio is never cleaned (KIP-354, KAFKA-7321).
     MaxCompactionLagIgnored,
+    /// A round continues after a truncation below the active segment, with an offset map of removed records (Redpanda
+    /// #5991).
+    TruncationKeepsRound,
+    /// A round continues after `compact` was removed from the cleanup policy.
+    PolicyChangeKeepsRound,
     // Mutants that affect several rules, or the files on disk
     /// The last batch of the log is removed when it loses all its records (KAFKA-17076).
     LastBatchNotKept,

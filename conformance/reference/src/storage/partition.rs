@@ -16,7 +16,7 @@ use super::batch_builder::{BatchBuilder, BatchHeader};
 use super::batch_reader::{BatchReader, LogBatch};
 use super::checkpoint::{CheckpointFile, CheckpointKind, TopicPartition};
 use super::cleaner::{self, CleaningError, CleaningHook, NoHook};
-use super::cleaner_manager::{CleanerManager, LogToClean};
+use super::cleaner_manager::{CleanerManager, CleaningState, LogToClean};
 use super::control::Marker;
 use super::error::BatchError;
 use super::fs::{self, SharedFs};
@@ -223,8 +223,12 @@ impl Partition {
         self.leader_epoch = epoch;
     }
 
-    /// Changes the topic's configuration.
+    /// Changes the topic's configuration. Removing `compact` from the cleanup policy aborts a running round
+    /// (`LogManager#updateTopicConfig`).
     pub fn set_config(&mut self, config: LogConfig) {
+        if !config.compact && !self.setup.rules.cleaner.slips(Mutation::PolicyChangeKeepsRound) {
+            self.abort_round();
+        }
         self.setup.config = config.clone();
         self.log.set_config(config);
     }
@@ -333,6 +337,7 @@ impl Partition {
     /// Builds the round's offset map. A second call rebuilds it.
     pub fn build_map(&mut self, round: &mut OpenRound) -> Result<RoundOutcome, CleaningError> {
         let OpenRound { chosen, now, map, mapped } = round;
+        self.manager.check_not_aborted(&chosen.partition)?;
         let built = cleaner::build_map(&mut self.log, chosen, *now, self.setup.chunk_bytes, map, &mut NoHook)?;
         let outcome = *built.outcome();
         // Mutant: advances the cleaner's checkpoint before any cleaned segment is swapped in.
@@ -346,20 +351,35 @@ impl Partition {
 
     /// Cleans the round's next group of segments and swaps it in. Returns false if no group is left.
     pub fn clean_group(&mut self, round: &mut OpenRound) -> Result<bool, CleaningError> {
+        self.manager.check_not_aborted(&round.chosen.partition)?;
         match &mut round.mapped {
             None => Ok(false),
             Some(mapped) => cleaner::clean_group(&mut self.log, mapped, self.now, &round.map, &mut NoHook),
         }
     }
 
+    /// Aborts the running round, if there is one. Its later steps fail, and [`Self::finish_round`] then leaves the
+    /// checkpoint unchanged.
+    #[doc(hidden)]
+    pub fn abort_round(&mut self) {
+        if self.manager.state(self.log.partition()) == Some(CleaningState::InProgress) {
+            self.manager.abort_and_pause(self.log.partition());
+        }
+    }
+
     /// Ends the cleaning round. The first dirty offset advances past the last offset that the offset map covers, unless
     /// the round was aborted or built no map.
     pub fn finish_round(&mut self, round: OpenRound, aborted: bool) -> Result<(), LogError> {
+        let partition = &round.chosen.partition;
+        let was_aborted = self.manager.check_not_aborted(partition).is_err();
         let outcome = match round.mapped {
-            Some(mapped) if !aborted => Ok(*mapped.outcome()),
+            Some(mapped) if !aborted && !was_aborted => Ok(*mapped.outcome()),
             _ => Err(CleaningError::Storage(LogError::CleaningAborted)),
         };
-        cleaner::done(&mut self.manager, &self.log, &round.chosen, round.now, &outcome)
+        cleaner::done(&mut self.manager, &self.log, &round.chosen, round.now, &outcome)?;
+        // An aborted round pauses the partition for the operation that aborted it, and that operation is complete.
+        self.manager.resume(partition);
+        Ok(())
     }
 
     /// Applies retention, and returns the number of deleted segments. Does nothing while the partition is being
@@ -380,20 +400,22 @@ impl Partition {
         self.log.flush_epochs()
     }
 
-    /// Truncates the log as a follower does. This aborts any running round, and lowers the first dirty offset so that
-    /// the records appended next are dirty, subject to [`CheckpointClamp`].
+    /// Truncates the log as a follower does (`LogManager#truncateTo`). A truncation below the active segment aborts any
+    /// running round. The first dirty offset falls so that the records appended next are dirty, subject to
+    /// [`CheckpointClamp`].
     pub fn truncate(&mut self, offset: Offset) -> Result<(), LogError> {
-        let partition = self.log.partition().clone();
-        self.manager.abort_and_pause(&partition);
-        // Kafka leaves the checkpoint alone if only the active segment is truncated (`LogManager#truncateTo`).
-        let clamps =
-            offset < self.log.active_base() || self.setup.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always;
-        let cut = self.log.truncate_to(offset, self.now).and_then(|()| self.log.flush_epochs());
-        let clamped = cut.and_then(|()| {
-            if clamps { self.manager.truncate_checkpoint(&self.log, self.log.active_base()) } else { Ok(()) }
-        });
-        self.manager.resume(&partition);
-        clamped
+        let rules = self.setup.rules.cleaner;
+        // A round never reads the active segment's records, so it can continue if only those are removed.
+        let reaches_closed_segments = offset < self.log.active_base();
+        if reaches_closed_segments && !rules.slips(Mutation::TruncationKeepsRound) {
+            self.abort_round();
+        }
+        self.log.truncate_to(offset, self.now)?;
+        self.log.flush_epochs()?;
+        if reaches_closed_segments || rules.checkpoint_clamp == CheckpointClamp::Always {
+            self.manager.truncate_checkpoint(&self.log, self.log.active_base())?;
+        }
+        Ok(())
     }
 
     /// The checkpointed first dirty offset, or `None` if there is no checkpoint yet.

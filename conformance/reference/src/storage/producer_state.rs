@@ -97,6 +97,11 @@ impl ProducerState {
         self.unreplicated.get(&first).or(self.ongoing.get(&first)).is_some_and(|transaction| transaction.reloaded)
     }
 
+    /// The first offset and the producer of each open transaction.
+    pub(super) fn open_transactions(&self) -> impl Iterator<Item = (Offset, ProducerId)> {
+        self.ongoing.iter().map(|(first, transaction)| (*first, transaction.producer))
+    }
+
     /// True if there is no producer and no unreplicated transaction.
     pub(super) fn is_empty(&self) -> bool {
         self.producers.is_empty() && self.unreplicated.is_empty()

@@ -234,7 +234,6 @@ pub struct MappedRound {
     outcome: RoundOutcome,
     mapped: Offset,
     legacy_horizon: Millis,
-    all: Vec<SourceSegment>,
     groups: VecDeque<Vec<SourceSegment>>,
     clean_times: CleanTimes,
     /// All groups of segments share one transaction tracker, because a transaction can span groups (KAFKA-8351).
@@ -283,7 +282,6 @@ impl MappedRound {
             outcome,
             mapped: mapped.unwrap_or(Offset(-1)),
             legacy_horizon,
-            all,
             groups: groups.into(),
             clean_times: storage.clean_times()?,
             tracker: TransactionTracker::within(input.max_decompressed_bytes),
@@ -294,6 +292,11 @@ impl MappedRound {
     #[must_use]
     pub const fn outcome(&self) -> &RoundOutcome {
         &self.outcome
+    }
+
+    /// Updates the log start offset, which `DeleteRecords` can raise between groups.
+    pub(super) const fn set_log_start(&mut self, log_start: Offset) {
+        self.input.log_start = log_start;
     }
 
     /// Cleans the next group of segments and replaces it. Returns false if no group is left. `map` must be the one
@@ -311,6 +314,8 @@ impl MappedRound {
             self.tracker = TransactionTracker::within(self.input.max_decompressed_bytes);
         }
         let producers = storage.producers();
+        // Segments can be added during a round, and their transaction indexes can describe this group's data.
+        let all = storage.segments();
         storage.begin(first.base)?;
         let mut recopy = Recopy {
             storage,
@@ -318,7 +323,7 @@ impl MappedRound {
             map,
             mapped: self.mapped,
             legacy_horizon: self.legacy_horizon,
-            all: &self.all,
+            all: &all,
             clean_times: &self.clean_times,
             tracker: &mut self.tracker,
         };

@@ -29,7 +29,7 @@ const OF_THE_DISK_SIDE: &[Mutation] = &[
     Mutation::OldFilesDeletedLastFirst,
 ];
 
-/// The mutants that are caught by the model's traces of the same name.
+/// The mutants that are caught by traces (`conformance/tests/mutants.rs`).
 const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::LastBatchNotKept,
     Mutation::ProducerNotKept,
@@ -41,6 +41,8 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::CheckpointBelowStartFails,
     Mutation::EmptyRangeCleaned,
     Mutation::ExpiresByData,
+    Mutation::TruncationKeepsRound,
+    Mutation::PolicyChangeKeepsRound,
 ];
 
 #[test]

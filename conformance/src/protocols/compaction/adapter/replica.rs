@@ -12,6 +12,7 @@ use fencepost_reference::storage::batch as reference;
 use fencepost_reference::storage::batch_reader::BatchReader;
 use fencepost_reference::storage::checkpoint::{CheckpointKind, TopicPartition};
 use fencepost_reference::storage::clean_times::CleanTimes;
+use fencepost_reference::storage::cleaner_manager::CleaningState;
 use fencepost_reference::storage::compression::Compression as Codec;
 use fencepost_reference::storage::fs::{FileSystem, remove_if_exists};
 use fencepost_reference::storage::log_error::{AppendError, LogError};
@@ -138,7 +139,7 @@ impl Replica {
         }
         self.setup.config = config.clone();
         self.partition()?.set_config(config);
-        Ok(())
+        self.end_aborted_round()
     }
 
     /// Runs a whole cleaning round. There is no response if the round fails or the log does not need cleaning.
@@ -199,9 +200,30 @@ impl Replica {
         }
     }
 
+    pub(super) fn abort_round(&mut self) -> Result<(), Refused> {
+        self.partition()?.abort_round();
+        self.end_aborted_round()
+    }
+
+    /// Ends the round if the last operation aborted it. On a broker, that operation waits for the cleaner's thread.
+    fn end_aborted_round(&mut self) -> Result<(), Refused> {
+        let partition = self.partition()?;
+        match partition.manager().state(partition.log().partition()) {
+            Some(CleaningState::Aborted) => self.end_round(true),
+            _ => Ok(()),
+        }
+    }
+
+    /// Panics if the log breaks an invariant. A mutant may do so.
+    pub(super) fn validate(&self) {
+        if let Some(partition) = self.partition.as_ref().filter(|_| self.setup.rules.cleaner.mutation.is_none()) {
+            partition.validate(self.round.is_some());
+        }
+    }
+
     pub(super) fn restart(&mut self) -> Result<(), Refused> {
         let now = self.partition()?.now();
-        self.round = None;
+        self.end_round(true)?;
         if let Some(partition) = self.partition.take() {
             partition.close()?;
         }
@@ -266,8 +288,8 @@ impl Replica {
     }
 
     pub(super) fn truncate(&mut self, offset: i64) -> Result<(), Refused> {
-        self.round = None;
-        Ok(self.partition()?.truncate(Offset(offset))?)
+        self.partition()?.truncate(Offset(offset))?;
+        self.end_aborted_round()
     }
 
     pub(super) fn read(&mut self, read: &Read) -> Done {

@@ -72,6 +72,9 @@ impl System {
             Operation::EndTransaction(end) => self.end_transaction(place, end),
             _ => self.at(place, operation),
         };
+        if !matches!(done, Err(Refused::Fault(_))) {
+            self.replicas.iter().for_each(|(_, replica)| replica.validate());
+        }
         match done {
             Ok(Some(answer)) => Ok(Reply::new(Answered::Answer(answer))),
             Ok(None) => Ok(Reply::new(Answered::Nothing)),
@@ -132,7 +135,7 @@ impl System {
                 replica.group()?;
             }
             Operation::FinishRound(_) => replica.end_round(false)?,
-            Operation::AbortRound(_) => replica.end_round(true)?,
+            Operation::AbortRound(_) => replica.abort_round()?,
             Operation::Roll(_) => replica.partition()?.roll()?,
             Operation::HighWatermark(offset) => replica.partition()?.set_high_watermark(Offset(*offset)),
             Operation::Crash(crash) => replica.crash(crash)?,

@@ -143,7 +143,7 @@ public final class CompactionTrace implements Trace {
             case "delete_records":
                 return deleteRecords(body.asLong(), log);
             case "delete_segments":
-                log.deleteOldSegments();
+                replica.deleteSegments();
                 return Outcome.NOTHING;
             case "alter":
                 settings.alter(body);

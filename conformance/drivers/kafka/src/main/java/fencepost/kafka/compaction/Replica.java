@@ -13,12 +13,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
+import org.apache.kafka.storage.internals.log.LogCleaningAbortedException;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogSegment;
@@ -26,7 +28,6 @@ import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.SkimpyOffsetMap;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
-import org.apache.kafka.storage.internals.utils.Throttler;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
 /**
@@ -38,16 +39,12 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 final class Replica {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final int BYTES_PER_MAP_ENTRY = 24;
-    /** Small, so that a trace of readable size can have a batch that makes the cleaner grow its buffers. */
-    private static final int COPY_BUFFER_BYTES = 2 * 1024;
-    private static final int LARGEST_COPY_BUFFER_BYTES = 4 * 1024 * 1024;
     private static final int TRANSACTION_TIMEOUT_MS = 15 * 60 * 1000;
     private static final int EXPIRY_CHECK_MS = 10 * 60 * 1000;
+    private static final long ABORT_POLL_NANOS = 100_000;
     private static final int RECENT_MS = 10 * 60 * 1000;
     /** Metrics are kept by the process; one of each will do. */
     private static final BrokerTopicStats STATISTICS = new BrokerTopicStats();
-    private static final Throttler NO_THROTTLE =
-        new Throttler(Double.MAX_VALUE, Long.MAX_VALUE, "cleaner-io", "bytes", Time.SYSTEM);
 
     private final ManualClock clock;
     private final int producerExpirationMs;
@@ -120,7 +117,30 @@ final class Replica {
         checkpointAndForget(round.cleanedTo());
     }
 
+    /** {@code LogCleaner#abortCleaning}. It blocks until the round has stopped, so it needs a thread of its own. */
     void abortRound() {
+        if (round == null) {
+            manager.abortCleaning(PARTITION);
+            return;
+        }
+        CompletableFuture<Void> abort = CompletableFuture.runAsync(() -> manager.abortCleaning(PARTITION));
+        while (!isAborted() && !abort.isDone()) {
+            LockSupport.parkNanos(ABORT_POLL_NANOS);
+        }
+        stopRound();
+        abort.join();
+    }
+
+    private boolean isAborted() {
+        try {
+            manager.checkCleaningAborted(PARTITION);
+            return false;
+        } catch (LogCleaningAbortedException aborted) {
+            return true;
+        }
+    }
+
+    private void stopRound() {
         if (round != null) {
             round.abort();
             checkpointAndForget(round.from());
@@ -147,8 +167,20 @@ final class Replica {
         }
     }
 
+    /** {@code LogCleaner} does this for a compacted log, and {@code LogManager} for another. Both skip a log in a round. */
+    void deleteSegments() throws IOException {
+        for (UnifiedLog compacted : manager.deletableLogs().values()) {
+            compacted.deleteOldSegments();
+            manager.doneDeleting(List.of(PARTITION));
+        }
+        for (var other : manager.pauseCleaningForNonCompactedPartitions()) {
+            other.getValue().deleteOldSegments();
+            StorageRelease.resumeCleaning(manager, PARTITION);
+        }
+    }
+
     void restart() {
-        abortRound();
+        stopRound();
         StorageRelease.close(log);
         forgetLog();
         open(log.config(), log.logStartOffset(), log.logEndOffset(), true);
@@ -253,8 +285,7 @@ final class Replica {
     private Cleaner newCleaner(int mapEntries) {
         var map = newMap(mapEntries);
         double loadFactor = (mapEntries + 0.5) / map.slots();
-        return new Cleaner(0, map, COPY_BUFFER_BYTES, LARGEST_COPY_BUFFER_BYTES, loadFactor, NO_THROTTLE, clock,
-            partition -> round.hook());
+        return new PausingCleaner(map, loadFactor, clock, () -> round);
     }
 
     Cleaner cleaner() {

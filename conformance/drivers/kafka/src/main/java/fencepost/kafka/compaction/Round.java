@@ -16,13 +16,10 @@ import org.apache.kafka.storage.internals.log.LogToClean;
 /**
  * One round of Kafka's {@code Cleaner}, whole or held between its steps.
  *
- * <p>A round in steps runs in a thread of its own, one call of {@code Cleaner#clean}. The cleaner asks a hook now and then
- * whether it may go on: before each segment and chunk that it maps, and before each chunk that it copies. There the thread
- * waits, so that one of the two threads runs at a time. Which part of the round it is in is read from its stack; that a
- * group was swapped in shows in the log's segments.
+ * <p>A round in steps runs in a thread of its own, one call of {@code Cleaner#clean}. That thread waits wherever the {@link
+ * PausingCleaner} reports, so only one of the two threads runs at a time.
  */
 final class Round {
-    private static final StackWalker STACK = StackWalker.getInstance();
     private static final int LOWERED_MESSAGE_BYTES = 4 * 1024;
 
     private enum Part { MAPS, COPIES, ENDED }
@@ -72,9 +69,7 @@ final class Round {
         if (part != Part.MAPS) {
             throw new Skipped("the round has built its map");
         }
-        while (part == Part.MAPS) {
-            goOn();
-        }
+        goOn();
     }
 
     /** Copies a group of segments and swaps it in, and stops before the next one is copied. */
@@ -85,10 +80,7 @@ final class Round {
         if (part == Part.ENDED) {
             throw new Skipped("the round has no further group of segments");
         }
-        List<LogSegment> before = chosen.log().logSegments();
-        while (part == Part.COPIES && before.equals(chosen.log().logSegments())) {
-            goOn();
-        }
+        goOn();
     }
 
     /** Comes to the end, of which only the checkpoint is missing. */
@@ -125,18 +117,28 @@ final class Round {
         return cleaner.offsetMap().size();
     }
 
-    /** The cleaner's hook. */
-    void hook() {
-        if (!inSteps) {
-            return;
+    void beforeMap() {
+        pause(Part.MAPS);
+    }
+
+    void beforeGroup(List<LogSegment> group) {
+        pause(Part.COPIES);
+        // The cleaner calls its hook per chunk, so it would swap in a group of empty segments even after an abort.
+        if (group.stream().allMatch(segment -> segment.size() == 0)) {
+            stopIfEnded();
         }
-        part = STACK.walk(frames -> frames
-            .filter(frame -> frame.getClassName().equals(Cleaner.class.getName()))
-            .findFirst()
-            .map(frame -> frame.getMethodName().startsWith("buildOffsetMap") ? Part.MAPS : Part.COPIES)
-            .orElseThrow());
-        waits.release();
-        mayGoOn.acquireUninterruptibly();
+    }
+
+    private void pause(Part next) {
+        part = next;
+        if (inSteps && end == null) {
+            waits.release();
+            mayGoOn.acquireUninterruptibly();
+        }
+    }
+
+    /** The cleaner's hook. */
+    void stopIfEnded() {
         if (end instanceof Error died) {
             throw died;
         }

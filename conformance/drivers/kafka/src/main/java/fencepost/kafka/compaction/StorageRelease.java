@@ -5,7 +5,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
@@ -43,6 +46,7 @@ public final class StorageRelease {
     private static final Method RETAIN = KafkaRelease.method(Cleaner.class, "shouldRetainRecord", 6);
     /** Public until 4.2. */
     private static final Method OFFSETS_TO_CLEAN = KafkaRelease.method(LogCleanerManager.class, "cleanableOffsets", 3);
+    private static final Method RESUME = KafkaRelease.method(LogCleanerManager.class, "resumeCleaning", 1);
     private static final Class<?> RETAINED_OFFSETS = KafkaRelease.firstOf(
         KafkaRelease.find("fencepost.kafka.compaction.since43.RetainedOffsets"),
         KafkaRelease.find("fencepost.kafka.compaction.until42.RetainedOffsets"));
@@ -70,6 +74,12 @@ public final class StorageRelease {
         }
         log.flush(true);
         log.close();
+    }
+
+    /** The method takes a list in older releases, and a set in newer ones. */
+    static void resumeCleaning(LogCleanerManager manager, TopicPartition partition) {
+        boolean takesSet = RESUME.getParameterTypes()[0] == Set.class;
+        KafkaRelease.call(RESUME, manager, takesSet ? Set.of(partition) : List.of(partition));
     }
 
     static int lastSequence(ProducerStateEntry producer) {
