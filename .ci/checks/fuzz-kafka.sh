@@ -5,6 +5,8 @@ driver=conformance/drivers/kafka
 jar=$driver/target-4.4.0/fencepost-kafka-driver.jar
 [ -f "$jar" ] || mvn -q -B -f "$driver" package -Dkafka.version=4.4.0 -Dmaven.test.skip
 target="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"
-"$FENCEPOST_CONFORMANCE" replay --step-timeout 60 --target "$target" --hold-against all conformance/tests/data/fuzz/kafka
+# The traces of Kafka's own bugs must still show them. An ordinary replay checks only their fixed twins.
+mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name '*-repaired.yaml')
+"$FENCEPOST_CONFORMANCE" replay --step-timeout 60 --target "$target" --hold-against all "${bugs[@]}"
 exec "$FENCEPOST_CONFORMANCE" fuzz --seed 0 --count "${1:-200}" --out "$(dirname "$jar")" --step-timeout 60 \
   --target "$target"
