@@ -23,7 +23,6 @@ const OUT_OF_REACH: &[(&str, &str)] = &[
     ("session-not-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
     ("producer-epoch-not-checked", "a fencing trace cannot set a producer's epoch"),
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
-    ("oversized-batch-fails", "a trace sets no `max.message.bytes`"),
     ("inner-magic-ignored", "no trace has a compressed old-format batch with another one inside"),
     ("empty-value-is-tombstone", "values in traces are names, and a name cannot be empty"),
     (
@@ -31,7 +30,6 @@ const OUT_OF_REACH: &[(&str, &str)] = &[
         "a trace cannot distinguish an empty range from one that ends before it starts: neither gives a round",
     ),
     ("old-files-deleted-last-first", "only its own counterexamples distinguish it from the fixed variant"),
-    ("uncleanable-not-marked", "a trace has no round that fails"),
 ];
 
 /// A mutant: a bug planted in one rule of the reference.

@@ -3,13 +3,14 @@
 //! A client cannot start the cleaner. For `clean`, it writes a sentinel key twice and waits until the older record is
 //! gone. The trace sees neither the sentinels nor the offsets that they take up.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
     Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
-    TransactionResult,
+    TransactionResult, Verification,
 };
 use fencepost_fixtures::trace::Behaviour;
 use fencepost_reference::storage::log_read;
@@ -18,10 +19,12 @@ use fencepost_reference::storage::reader::{Handed, hand_out};
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::BrokerId;
 use kafka_protocol::messages::fetch_response::PartitionData;
+use kafka_protocol::messages::produce_response::PartitionProduceResponse;
+use kafka_protocol::messages::{ApiVersionsRequest, BrokerId};
 
 use super::client::error::{Error, Result, check, check_except, compared, until};
+use super::client::text;
 use super::partition::{Partition, Reader, now_ms, record_name};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
@@ -43,6 +46,7 @@ pub(super) struct CompactedTopic {
     resources: Resources,
     partition: Partition,
     clean_timeout: Duration,
+    uses_protocol_1: bool,
     /// The trace's clock.
     clock_ms: i64,
     /// The offsets of the sentinels, in ascending order. A sentinel is an extra record, written to detect that the
@@ -62,11 +66,19 @@ impl CompactedTopic {
             ..
         } = configure
         else {
-            return Err(Error::unsupported("--bootstrap sets only delete_retention_ms"));
+            return Err(Error::unsupported("--bootstrap sets only delete_retention_ms and max_message_bytes"));
         };
         let mut resources = Resources::new(namespace);
-        let partition = create(&mut resources, &[], configure.delete_retention_ms)?;
-        Ok(Self { resources, partition, clean_timeout, clock_ms: configure.now_ms, sentinels: Vec::new() })
+        let partition = create(&mut resources, &[], configure.delete_retention_ms, configure.max_message_bytes)?;
+        let uses_protocol_1 = configure.transaction_protocol == 1;
+        Ok(Self {
+            resources,
+            partition,
+            clean_timeout,
+            uses_protocol_1,
+            clock_ms: configure.now_ms,
+            sentinels: Vec::new(),
+        })
     }
 
     fn trace_offset(&self, on_broker: i64) -> i64 {
@@ -78,9 +90,10 @@ impl CompactedTopic {
     }
 
     fn append(&mut self, append: &Append) -> Result<Answer> {
-        let is_plain = append.epoch.is_none() && append.sequence.is_none() && append.compression.is_none();
-        if !is_plain || append.producer.is_some() != append.transactional {
-            return Err(Error::unsupported("--bootstrap writes only plain and transactional batches"));
+        if append.compression.is_some() || (append.transactional && append.producer.is_none()) {
+            return Err(Error::unsupported(
+                "--bootstrap writes no compressed batch, and no transaction without a producer",
+            ));
         }
         let now = now_ms();
         let records = append.records.iter().map(|record| {
@@ -89,8 +102,11 @@ impl CompactedTopic {
                 [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
             Record::new(Offset(0), Millis(now.saturating_sub(age)), key, value)
         });
-        let producer = append.producer.as_ref().map(|name| self.resources.producer(name)).transpose()?;
-        let response = self.partition.produce(records.collect(), producer)?;
+        let records = records.collect();
+        let response = match &append.producer {
+            Some(name) => self.produce_for(name, append, records)?,
+            None => self.partition.produce(records, None)?,
+        };
         compared(response.error_code)?;
         let first = self.trace_offset(response.base_offset);
         Ok(Answer {
@@ -100,9 +116,44 @@ impl CompactedTopic {
         })
     }
 
+    /// Writes a producer's batch, with the epoch and sequence number that the trace gives.
+    fn produce_for(
+        &mut self,
+        name: &ProducerName,
+        append: &Append,
+        records: Vec<Record>,
+    ) -> Result<PartitionProduceResponse> {
+        let producer = self.resources.producer(name)?;
+        producer.uses_protocol_1 = self.uses_protocol_1;
+        let header = producer.header(append.transactional, append.epoch, append.sequence);
+        let is_numbered = append.epoch.is_some() || append.sequence.is_some();
+        if append.transactional {
+            // An ordinary batch gets the same response under both protocols.
+            if is_numbered && !self.uses_protocol_1 {
+                require_protocol_2(&self.partition)?;
+            }
+            match (append.verification, header.producer_epoch.0.cmp(&producer.epoch)) {
+                (None, Ordering::Equal) => producer.add_topic(&self.partition.topic)?,
+                (None, Ordering::Less) => {}
+                (Some(Verification::Refused), Ordering::Equal) if self.uses_protocol_1 && !producer.in_transaction => {
+                    producer.await_markers()?;
+                }
+                _ => return Err(Error::unsupported("a client cannot make the coordinator verify a batch this way")),
+            }
+        }
+        let end = if is_numbered { self.partition.high_watermark()? } else { 0 };
+        let response = self.partition.produce_as(header, records, append.transactional.then_some(producer))?;
+        // A retry gets the offsets of its first attempt, and does not advance the producer.
+        if response.error_code == 0 && response.base_offset >= end {
+            producer.advance(&header, append.records.len());
+        }
+        Ok(response)
+    }
+
     fn end_transaction(&mut self, end: &EndTransaction) -> Result<Answer> {
         let before = self.partition.high_watermark()?;
         let producer = self.resources.producer(&end.producer)?;
+        producer.uses_protocol_1 = self.uses_protocol_1;
         producer.add_topic(&self.partition.topic)?;
         producer.end(end.result == TransactionResult::Commit)?;
         let after = self.partition.client.retry(|| {
@@ -142,7 +193,7 @@ impl CompactedTopic {
         // this topic too.
         self.partition.client.wait(FIRST_POLL)?;
         self.sentinels.push(write_sentinel(&self.partition, "roll")?);
-        let witness = create(&mut self.resources, &self.partition.replicas, 0)?;
+        let witness = create(&mut self.resources, &self.partition.replicas, 0, None)?;
         (0..2).try_for_each(|_| await_cleaning(&witness, self.clean_timeout, &mut Vec::new()))
     }
 
@@ -179,9 +230,28 @@ impl Session<Compaction> for CompactedTopic {
     }
 }
 
-fn create(resources: &mut Resources, replicas: &[BrokerId], delete_retention_ms: i64) -> Result<Partition> {
-    let retention = delete_retention_ms.to_string();
-    let required = [("cleanup.policy", "compact"), ("delete.retention.ms", retention.as_str())];
+fn require_protocol_2(partition: &Partition) -> Result<()> {
+    let client = &partition.client;
+    let request = ApiVersionsRequest::default()
+        .with_client_software_name(text("fencepost"))
+        .with_client_software_version(text(env!("CARGO_PKG_VERSION")));
+    let features = client.send(client.bootstrap(), &request, 0..=3)?.finalized_features;
+    if features.iter().any(|feature| feature.name.as_str() == "transaction.version" && feature.max_version_level >= 2) {
+        Ok(())
+    } else {
+        Err(Error::unsupported("the cluster does not have transaction.version 2"))
+    }
+}
+
+fn create(
+    resources: &mut Resources,
+    replicas: &[BrokerId],
+    delete_retention_ms: i64,
+    max_message_bytes: Option<u32>,
+) -> Result<Partition> {
+    let (retention, limit) = (delete_retention_ms.to_string(), max_message_bytes.map(|limit| limit.to_string()));
+    let mut required = vec![("cleanup.policy", "compact"), ("delete.retention.ms", retention.as_str())];
+    required.extend(limit.as_deref().map(|limit| ("max.message.bytes", limit)));
     let eager = [("segment.ms", SEGMENT_MS), ("min.cleanable.dirty.ratio", "0"), ("min.compaction.lag.ms", "0")];
     match resources.topic(replicas, &[&required[..], &eager].concat()) {
         // The broker may reject the segment settings because it has no segments. It may still compact in time without

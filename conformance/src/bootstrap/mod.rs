@@ -37,7 +37,7 @@ use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 use target::BrokerTarget;
 
-const FEATURES: [Feature; 7] = [
+const FEATURES: [Feature; 9] = [
     Feature::RequestValidation,
     Feature::Targets,
     Feature::Timers,
@@ -45,6 +45,8 @@ const FEATURES: [Feature; 7] = [
     Feature::Transactions,
     Feature::LeaderEpochs,
     Feature::ConsumerBrokers,
+    Feature::MaxMessageBytes,
+    Feature::TransactionVerification,
 ];
 const NEEDS_DRIVER: &str = "the trace needs a driver";
 

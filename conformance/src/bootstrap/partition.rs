@@ -77,30 +77,39 @@ impl Partition {
     pub(super) fn produce(
         &self,
         records: Vec<Record>,
-        mut producer: Option<&mut Producer>,
+        producer: Option<&mut Producer>,
     ) -> Result<PartitionProduceResponse> {
-        let count = records.len();
-        let header = match &mut producer {
-            Some(producer) => producer.start_batch(&self.topic)?,
-            None => BatchHeader::plain(Offset(0)),
-        };
+        let Some(producer) = producer else { return self.produce_as(BatchHeader::plain(Offset(0)), records, None) };
+        producer.add_topic(&self.topic)?;
+        let (header, count) = (producer.header(true, None, None), records.len());
+        let response = self.produce_as(header, records, Some(producer))?;
+        if response.error_code == 0 {
+            producer.advance(&header, count);
+        }
+        Ok(response)
+    }
+
+    /// Writes one batch with exactly this header. A transactional batch needs its `producer`.
+    pub(super) fn produce_as(
+        &self,
+        header: BatchHeader,
+        records: Vec<Record>,
+        producer: Option<&Producer>,
+    ) -> Result<PartitionProduceResponse> {
         let records = (0..).zip(records).map(|(offset, record)| Record { offset: Offset(offset), ..record });
         let batch = BatchBuilder::new(header).records(records).build();
         let batch = batch.map_err(|error| Error::Unsupported(format!("cannot encode the batch: {error}")))?;
         let data = PartitionProduceData::default().with_records(Some(batch.into()));
         let request = ProduceRequest::default()
-            .with_transactional_id(producer.as_ref().map(|producer| text(&producer.transactional_id)))
+            .with_transactional_id(producer.map(|producer| text(&producer.transactional_id)))
             .with_acks(-1)
             .with_timeout_ms(self.client.timeout_ms())
             .with_topic_data(vec![
                 TopicProduceData::default().with_name(text(&self.topic)).with_partition_data(vec![data]),
             ]);
-        let response =
-            single(single(self.client.send(&self.broker, &request, 3..=12)?.responses)?.partition_responses)?;
-        if let Some(producer) = producer.filter(|_| response.error_code == 0) {
-            producer.advance_sequence(count);
-        }
-        Ok(response)
+        // Version 12 selects transaction protocol 2, and version 11 replaces INVALID_TXN_STATE with a newer error.
+        let newest = if producer.is_some_and(|producer| producer.uses_protocol_1) { 10 } else { 12 };
+        single(single(self.client.send(&self.broker, &request, 3..=newest)?.responses)?.partition_responses)
     }
 
     pub(super) fn fetch(&self, offset: i64, reader: Reader) -> Result<PartitionData> {

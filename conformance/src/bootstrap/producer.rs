@@ -1,4 +1,4 @@
-//! A transactional producer that writes to one partition or one group.
+//! A producer with a transactional id that writes to one partition or one group.
 
 use std::ops::RangeInclusive;
 
@@ -24,6 +24,10 @@ pub(super) struct Producer {
     pub(super) epoch: i16,
     sequence: i32,
     pub(super) in_transaction: bool,
+    /// The epoch that stands for a trace's epoch 0.
+    first_epoch: i16,
+    /// True to use only the request versions of transaction protocol 1. Otherwise the broker's newest protocol applies.
+    pub(super) uses_protocol_1: bool,
 }
 
 impl Producer {
@@ -31,13 +35,22 @@ impl Producer {
         let request = InitProducerIdRequest::default()
             .with_transactional_id(Some(text(&transactional_id)))
             .with_transaction_timeout_ms(TRANSACTION_TIMEOUT_MS);
-        let producer =
-            Self { client: client.clone(), transactional_id, id: -1, epoch: -1, sequence: 0, in_transaction: false };
+        let producer = Self {
+            client: client.clone(),
+            transactional_id,
+            id: -1,
+            epoch: -1,
+            sequence: 0,
+            in_transaction: false,
+            first_epoch: -1,
+            uses_protocol_1: false,
+        };
         let response = client.retry(|| {
             let response = producer.send(&request, 0..=5)?;
             check("InitProducerId", response.error_code).map(|()| response)
         })?;
-        Ok(Self { id: *response.producer_id, epoch: response.producer_epoch, ..producer })
+        let epoch = response.producer_epoch;
+        Ok(Self { id: *response.producer_id, epoch, first_epoch: epoch, ..producer })
     }
 
     fn send<R: Request>(&self, request: &R, versions: RangeInclusive<i16>) -> Result<R::Response> {
@@ -76,20 +89,22 @@ impl Producer {
         Ok(())
     }
 
-    /// Adds the topic to the transaction, and returns the header for the next batch.
-    pub(super) fn start_batch(&mut self, topic: &str) -> Result<BatchHeader> {
-        self.add_topic(topic)?;
-        Ok(BatchHeader {
-            transactional: true,
+    /// The header of a batch. `epoch` is a trace's, and both it and `sequence` default to the next expected ones.
+    pub(super) fn header(&self, transactional: bool, epoch: Option<i16>, sequence: Option<i32>) -> BatchHeader {
+        let epoch = epoch.map_or(self.epoch, |epoch| epoch.saturating_add(self.first_epoch));
+        BatchHeader {
+            transactional,
             producer_id: ProducerId(self.id),
-            producer_epoch: ProducerEpoch(self.epoch),
-            base_sequence: Sequence(self.sequence),
+            producer_epoch: ProducerEpoch(epoch),
+            base_sequence: Sequence(sequence.unwrap_or(if epoch == self.epoch { self.sequence } else { 0 })),
             ..BatchHeader::plain(Offset(0))
-        })
+        }
     }
 
-    pub(super) fn advance_sequence(&mut self, records: usize) {
-        self.sequence += i32::try_from(records).expect("a batch counts its records in 32 bits");
+    /// Continues after a batch that the broker has appended.
+    pub(super) fn advance(&mut self, header: &BatchHeader, records: usize) {
+        let records = i32::try_from(records).expect("a batch counts its records in 32 bits");
+        (self.epoch, self.sequence) = (header.producer_epoch.0, header.base_sequence.plus(records).0);
     }
 
     /// Ends the transaction. A trace's `end_transaction` is the writing of the markers, which this request only triggers.
@@ -100,7 +115,7 @@ impl Producer {
             .with_producer_epoch(self.epoch)
             .with_committed(commit);
         let response = self.client.retry(|| {
-            let response = self.send(&request, 0..=5)?;
+            let response = self.send(&request, 0..=if self.uses_protocol_1 { 3 } else { 5 })?;
             check("EndTxn", response.error_code).map(|()| response)
         })?;
         self.in_transaction = false;

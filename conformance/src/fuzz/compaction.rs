@@ -1,4 +1,4 @@
-//! A workload for one log and its cleaner: three keys, two transactional producers, restarts and truncations. Any
+//! A workload for one log and its cleaner: three keys, three producers, restarts and truncations. Any
 //! operation can happen between the steps of a cleaning round.
 
 use std::collections::BTreeSet;
@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use fencepost_fixtures::open::compaction::{Answer, Compaction, Operation, State};
 use serde_json::{Value, json};
 
+use super::admission::{idempotent_batch, transactional_request};
 use super::dice::Dice;
 use super::round::Round;
 use super::workload::Workload;
@@ -29,6 +30,10 @@ pub(super) struct Log {
     /// True if rounds also run in steps.
     has_steps: bool,
     round: Round,
+    transaction_protocol: u8,
+    /// True if producers also send requests that the log must reject.
+    has_retries: bool,
+    features: BTreeSet<Feature>,
 }
 
 impl Workload for Log {
@@ -41,13 +46,14 @@ impl Workload for Log {
     fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> (Self, Value) {
         let can_delete = features.contains(&Feature::SegmentDeletion);
         let policy = POLICIES[usize::from(dice.one_in(2) && can_delete)];
+        let transaction_protocol = dice.pick(&[2, 1]);
         let mut configure = json!({
             "now_ms": START_MS,
             "cleanup_policy": policy,
             "delete_retention_ms": dice.pick(&[LIMIT_MS, 0]),
             "map_entries": dice.pick(&[100, 3, 2, 1]),
             "index_interval_bytes": dice.pick(&[0, 0, 100]),
-            "transaction_protocol": dice.pick(&[2, 1]),
+            "transaction_protocol": transaction_protocol,
         });
         for limit in ["min_compaction_lag_ms", "retention_ms", "producer_expiration_ms"] {
             if dice.one_in(5) {
@@ -60,9 +66,25 @@ impl Workload for Log {
             configure["segment_bytes"] = json!(segment_bytes);
         }
         let has_steps = dice.one_in(2) && features.contains(&Feature::RoundsInSteps);
+        if dice.one_in(10) && features.contains(&Feature::MaxMessageBytes) {
+            // A marker and a batch with two records fit, but a batch with three does not.
+            configure["max_message_bytes"] = json!(80);
+        }
         let policies = if can_delete { &POLICIES[..] } else { &POLICIES[..1] };
-        let (in_transaction, round) = (BTreeSet::new(), Round::Idle);
-        (Self { now_ms: START_MS, policies, policy, in_transaction, segment_bytes, has_steps, round }, configure)
+        let log = Self {
+            now_ms: START_MS,
+            policies,
+            policy,
+            in_transaction: BTreeSet::new(),
+            segment_bytes,
+            has_steps,
+            round: Round::Idle,
+            transaction_protocol,
+            // Kafka rolls a full segment even for a batch that it then rejects, and other logs need not do so.
+            has_retries: dice.one_in(2) && segment_bytes == usize::MAX,
+            features: features.clone(),
+        };
+        (log, configure)
     }
 
     fn operations(&mut self, dice: &mut Dice<'_>, state: &State, _: i32) -> Vec<Value> {
@@ -78,6 +100,10 @@ impl Workload for Log {
             }
         }
         vec![match kind {
+            8..16 if self.has_retries => idempotent_batch(dice, state),
+            30..42 if self.has_retries && self.features.contains(&Feature::TransactionVerification) => {
+                transactional_request(dice, state, producer, self.transaction_protocol)
+            }
             0..16 => json!({ "append": { "records": records(dice) } }),
             16..38 if self.in_transaction.remove(producer) => {
                 json!({ "end_transaction": { "producer": producer, "result": dice.pick(&["commit", "abort"]) } })
@@ -103,9 +129,16 @@ impl Workload for Log {
             }
             80..83 => json!({ "look_up_ms": dice.pick(&[START_MS, START_MS + 1, self.now_ms, self.now_ms + 1]) }),
             83..85 => json!({ "restart": {} }),
-            85..87 => json!({ "crash": {} }),
+            86 if state.recovery_point < Some(end) => {
+                json!({ "crash": { "loses_from": dice.within(state.recovery_point.unwrap_or(end)..=end) } })
+            }
+            85..87 => {
+                // Kafka creates an empty segment's indexes lazily, and rebuilds other snapshots if they are missing.
+                let has_indexes = state.segments.iter().flatten().all(|base| *base < end);
+                json!({ "crash": { "loses_snapshots": dice.one_in(3) && has_indexes } })
+            }
             87..90 => json!({ "truncate": dice.within(start.max(end - 3)..=end) }),
-            90..93 if self.policy.contains(&"delete") => {
+            90..93 if self.policy.contains(&"delete") || dice.one_in(4) => {
                 return vec![replicate, json!({ "delete_records": dice.within(start..=end) })];
             }
             90..95 => json!({ "delete_segments": {} }),
@@ -127,9 +160,20 @@ impl Workload for Log {
         json!({ "read": { "isolation": "read_committed", "from": state.log_start.unwrap_or(0) } })
     }
 
-    fn expected(state: State) -> State {
+    fn expected(&self, state: State) -> State {
         // Do not compare the log's raw bytes. They contain producer ids, which each implementation may choose.
-        State { bytes: None, ..state }
+        let state = State { bytes: None, ..state };
+        if self.features.contains(&Feature::RecoveryState) {
+            return state;
+        }
+        State {
+            open_transactions: None,
+            recovery_point: None,
+            snapshots: None,
+            offset_index: None,
+            time_index: None,
+            ..state
+        }
     }
 }
 

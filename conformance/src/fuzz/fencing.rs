@@ -85,7 +85,7 @@ impl Workload for Group {
         json!({ "fetch": { "member": null, "epoch": -1, "partitions": PARTITIONS, "require_stable": false } })
     }
 
-    fn expected(mut state: State) -> State {
+    fn expected(&self, mut state: State) -> State {
         // The replayer compares only the members that the expected state lists, so list the absent ones too.
         for member in MEMBERS {
             state.members.entry(member.parse().expect("a valid name")).or_default();

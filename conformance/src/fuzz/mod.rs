@@ -4,6 +4,7 @@
 //! so a sequence stays meaningful when shrinking removes part of it. The reference's responses make the sequence a
 //! trace, and the ordinary replayer compares the target with that trace.
 
+mod admission;
 mod compaction;
 mod dice;
 mod fencing;

@@ -34,7 +34,7 @@ pub(super) trait Workload: Sized {
     /// A read that shows the result of the sequence on a target that cannot show its state.
     fn last_operation(state: &StateOf<Self>) -> Value;
     /// What the trace expects of the reference's `state`.
-    fn expected(state: StateOf<Self>) -> StateOf<Self>;
+    fn expected(&self, state: StateOf<Self>) -> StateOf<Self>;
 }
 
 pub(super) struct Recording<'a> {
@@ -61,7 +61,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
         target.step(&Input { trace: &header.id, at: Place::START, broker: None, action, message: None, observe: true })
     };
     let mut state = send(Action::Observe)?.state.expect("the reference shows its state");
-    let start = W::expected(state.clone());
+    let start = workload.expected(state.clone());
     let mut steps = Vec::new();
     for roll in rolls[1..].iter().map(Some).chain([None]) {
         let operations = match roll {
@@ -91,7 +91,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
                 error,
                 sends: BTreeMap::new(),
                 completes: reply.completes,
-                state: is_compared.then(|| W::expected(state.clone())),
+                state: is_compared.then(|| workload.expected(state.clone())),
                 refuse: Vec::new(),
                 note: None,
             });

@@ -13,7 +13,16 @@ use super::v0 as released;
 /// The version of the driver protocol. It changes only if a change would break an existing driver.
 pub const PROTOCOL_VERSION: u32 = 0;
 
-released::extend_feature! {}
+released::extend_feature! {
+    /// A compacted topic's `max.message.bytes` can be set.
+    MaxMessageBytes,
+    /// A transaction marker can have a given producer epoch and coordinator epoch.
+    MarkerEpochs,
+    /// The verification of a transactional batch can fail, or happen before the batch is appended (KIP-890).
+    TransactionVerification,
+    /// A log's state shows its open transactions, and Kafka's recovery point, producer snapshots and indexes.
+    RecoveryState,
+}
 released::extend_hello! {}
 unchanged!(Kind, Unseen);
 

@@ -1,4 +1,8 @@
 # Where Apache Kafka 4.3.2 differs from the fixed variants. `replay --update-expect` maintains everything except the reasons.
+- trace: compaction/admission/retry-blocks-the-next-batch-repaired
+  step: '4'
+  message: 'answer: expected offsets 2 to 2, got error OUT_OF_ORDER_SEQUENCE_NUMBER'
+  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/compaction-producers.md).
 - trace: compaction/another-replica-waits-for-a-follower
   step: '6'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2]'
@@ -127,10 +131,22 @@
   step: '6'
   message: 'aborted transactions: expected nothing, got p 0..1 (last stable offset 2)'
   reason: Before 4.4 the cleaner keeps the empty batch before its upper bound (KAFKA-20452), so recovery still finds the transaction.
+- trace: compaction/regression/checkpoint-list-forgets-truncated-rounds
+  step: '11'
+  message: 'log: expected [1..1: 1 k=(null)], got [1..1 horizon 5200: 1 k=(null)]'
+  reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
+- trace: compaction/regression/cleared-horizon-adds-no-byte
+  step: '3'
+  message: 'segments: expected 0, got 0 1'
+  reason: 'N6: Kafka keeps a client''s delete horizon, which makes the batch larger (docs/findings/horizon-of-a-client.md)'
 - trace: compaction/regression/empty-fetch-keeps-the-position
   step: '8'
   message: 'answer: expected nothing, next 0, got nothing, next 1'
   reason: Before 4.4 the cleaner keeps the empty batch before its upper bound (KAFKA-20452), so there is no gap.
+- trace: compaction/regression/kafka-15591-second-batch-arrives-first-repaired
+  step: '1'
+  message: 'answer: expected error OUT_OF_ORDER_SEQUENCE_NUMBER, got offsets 0 to 0'
+  reason: A log that never held a record accepts any first sequence number. Kafka 4.5 fixes this (KAFKA-15591).
 - trace: compaction/regression/last-stable-offset-after-a-truncation-repaired
   step: '7'
   message: 'last stable offset: expected 2, got 0'
@@ -147,6 +163,10 @@
   step: '7'
   message: 'last stable offset: expected 0, got 1'
   reason: A read moves the high watermark to the base of the next batch (UnifiedLog#fetchHighWatermarkMetadata).
+- trace: compaction/regression/record-header-waits-for-the-whole-batch
+  step: '10'
+  message: 'answer: expected 0 k=(null), 1 x=v, 2 y=v, got 1 x=v, 2 y=v'
+  reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
 - trace: compaction/row/2.4-a-gap-at-a-segments-end-is-skipped
   step: '7'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=v1] [3..3 of p transactional ABORT], got [0..0: 0 k=v] [1..1: 1 k=v1] [2..2 of p transactional] [3..3 of p transactional ABORT]'
@@ -167,29 +187,17 @@
   step: '7'
   message: 'log: expected [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [3..3 of p transactional ABORT], got [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [2..2 of p transactional] [3..3 of p transactional ABORT]'
   reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
-- trace: compaction/row/3.2-commit-at-its-horizon
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/4.1-the-age-of-the-file-keeps-it
   step: '4'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0 horizon 5050: 0 k=(null)]'
   reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
-- trace: compaction/row/a5-a-marker-before-its-horizon
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
-- trace: compaction/row/a6-a-marker-at-its-horizon-gone
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/a7-an-emptied-marker-gone
   step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
+  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
   reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/a7-an-emptied-marker-kept
   step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
+  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
   reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/b5-a-tombstone-without-a-horizon
   step: '4'

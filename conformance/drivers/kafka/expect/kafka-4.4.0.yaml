@@ -2,6 +2,10 @@
 # and messages are written by --update-expect. A reason is given to a whole class of deviations, told by its message. Each
 # trace here is also one whose `holds_for` leaves this version's variant out, but for those of a
 # segment that was rolled, and that of a seek.
+- trace: compaction/admission/retry-blocks-the-next-batch-repaired
+  step: '4'
+  message: 'answer: expected offsets 2 to 2, got error OUT_OF_ORDER_SEQUENCE_NUMBER'
+  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/compaction-producers.md).
 - trace: compaction/another-replica-waits-for-a-follower
   step: '6'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2]'
@@ -110,6 +114,18 @@
   step: '7'
   message: 'first dirty offset: expected 0, got 2'
   reason: 'N8: a truncation lowers the checkpoint only while the policy contains compact (LogCleanerManager#maybeTruncateCheckpoint; docs/findings/checkpoint-above-a-truncation.md)'
+- trace: compaction/regression/checkpoint-list-forgets-truncated-rounds
+  step: '11'
+  message: 'log: expected [1..1: 1 k=(null)], got [1..1 horizon 5200: 1 k=(null)]'
+  reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
+- trace: compaction/regression/cleared-horizon-adds-no-byte
+  step: '3'
+  message: 'segments: expected 0, got 0 1'
+  reason: 'N6: Kafka keeps a client''s delete horizon, which makes the batch larger (docs/findings/horizon-of-a-client.md)'
+- trace: compaction/regression/kafka-15591-second-batch-arrives-first-repaired
+  step: '1'
+  message: 'answer: expected error OUT_OF_ORDER_SEQUENCE_NUMBER, got offsets 0 to 0'
+  reason: A log that never held a record accepts any first sequence number. Kafka 4.5 fixes this (KAFKA-15591).
 - trace: compaction/regression/last-stable-offset-after-a-truncation-repaired
   step: '7'
   message: 'last stable offset: expected 2, got 0'
@@ -126,33 +142,25 @@
   step: '7'
   message: 'last stable offset: expected 0, got 1'
   reason: A read moves the high watermark to the base of the next batch (UnifiedLog#fetchHighWatermarkMetadata).
+- trace: compaction/regression/record-header-waits-for-the-whole-batch
+  step: '10'
+  message: 'answer: expected 0 k=(null), 1 x=v, 2 y=v, got 1 x=v, 2 y=v'
+  reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
 - trace: compaction/row/2.7-a-truncation-lowers-the-checkpoint
   step: '5'
   message: 'first dirty offset: expected 0, got 1'
   reason: 'N8: a start that has lost the end of the log lowers no checkpoint; one that is not above the end is taken as it stands (LogCleanerManager#cleanableOffsets; docs/findings/checkpoint-above-a-truncation.md)'
-- trace: compaction/row/3.2-commit-at-its-horizon
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/4.1-the-age-of-the-file-keeps-it
   step: '4'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0 horizon 5050: 0 k=(null)]'
   reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
-- trace: compaction/row/a5-a-marker-before-its-horizon
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
-- trace: compaction/row/a6-a-marker-at-its-horizon-gone
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/a7-an-emptied-marker-gone
   step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
+  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
   reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/a7-an-emptied-marker-kept
   step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1'
+  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
   reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/b5-a-tombstone-without-a-horizon
   step: '4'

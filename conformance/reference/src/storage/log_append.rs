@@ -16,6 +16,7 @@ use super::log::Log;
 use super::log_error::{AppendError, LogError};
 use super::mutation::Mutation;
 use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
+use super::producer_admission::Guard;
 use super::producer_append::{AppendOrigin, CompletedTransaction, TransactionProtocol};
 use super::record::Record;
 use super::rules::ClientHorizon;
@@ -33,11 +34,24 @@ pub struct Appended {
 }
 
 impl Log {
-    /// Appends v2 batches as the leader in `epoch`. A rejected append changes nothing.
+    /// Appends v2 batches as the leader in `epoch`. Transactional batches are not verified. A rejected append changes
+    /// nothing.
     pub fn append_as_leader(
         &mut self,
         batches: &[u8],
         origin: AppendOrigin,
+        epoch: LeaderEpoch,
+        now: Millis,
+    ) -> Result<Appended, LogError> {
+        self.append_guarded(batches, origin, None, epoch, now)
+    }
+
+    /// Like [`Self::append_as_leader`], but with transaction verification if there is a `guard`.
+    pub(super) fn append_guarded(
+        &mut self,
+        batches: &[u8],
+        origin: AppendOrigin,
+        guard: Option<Guard>,
         epoch: LeaderEpoch,
         now: Millis,
     ) -> Result<Appended, LogError> {
@@ -48,19 +62,21 @@ impl Log {
                 return Err(AppendError::InvalidRecord("a producer of this log sends format 2").into());
             };
             let records = self.check_batch(&batch, origin)?;
-            if let Some(duplicate) = self.duplicate(&batch, origin) {
+            if let Some(duplicate) = self.find_duplicate(&batch).filter(|_| origin == AppendOrigin::Client) {
                 return Ok(duplicate);
             }
             let mut bytes_of_batch = self.assign(&batch, records, origin, next, epoch, now)?;
+            // Recompression can make a batch larger.
+            self.check_size(bytes_of_batch.len())?;
             next = Offset(next.0.saturating_add(i64::from(batch.last_offset_delta()))).next();
             bytes.append(&mut bytes_of_batch);
         }
-        self.append(&bytes, origin, Some(epoch), now)
+        self.append(&bytes, origin, guard, Some(epoch), now)
     }
 
     /// Appends the leader's batches unchanged. Their offsets may have gaps, but must not be below the log end offset.
     pub fn append_as_follower(&mut self, batches: &[u8], now: Millis) -> Result<Appended, LogError> {
-        self.append(batches, AppendOrigin::Replication, None, now)
+        self.append(batches, AppendOrigin::Replication, None, None, now)
     }
 
     /// Appends records as the leader of a log in message format v1, whose batches have no leader epoch.
@@ -70,7 +86,7 @@ impl Log {
             numbered.map(|(offset, record)| Record { offset: Offset(offset), ..record.clone() }).collect();
         let mut bytes = Vec::new();
         legacy::write(&mut bytes, 1, Compression::Gzip, None, &records).map_err(AppendError::from)?;
-        self.append(&bytes, AppendOrigin::Replication, None, now)
+        self.append(&bytes, AppendOrigin::Replication, None, None, now)
     }
 
     /// Appends a transaction marker as the leader.
@@ -88,10 +104,8 @@ impl Log {
     }
 
     fn check_batch(&self, batch: &RecordBatch<'_>, origin: AppendOrigin) -> Result<Vec<Record>, AppendError> {
+        self.check_size(batch.size())?;
         batch.check_crc()?;
-        if batch.size() > self.config.max_message_bytes {
-            return Err(AppendError::MessageTooLarge { size: batch.size(), limit: self.config.max_message_bytes });
-        }
         let records = batch.records()?;
         if origin != AppendOrigin::Client {
             return Ok(records);
@@ -113,15 +127,9 @@ impl Log {
         }
     }
 
-    /// Returns the original offsets if `batch` repeats one of its producer's last five batches
-    /// (`ProducerStateEntry#findDuplicateBatch`).
-    fn duplicate(&self, batch: &RecordBatch<'_>, origin: AppendOrigin) -> Option<Appended> {
-        if origin != AppendOrigin::Client {
-            return None;
-        }
-        let entry = self.producers.producers().get(&batch.producer_id())?;
-        let found = entry.find_duplicate(batch.producer_epoch(), batch.base_sequence(), batch.last_sequence())?;
-        Some(Appended { first_offset: found.first_offset(), last_offset: found.last_offset, duplicate: true })
+    fn check_size(&self, size: usize) -> Result<(), AppendError> {
+        let limit = self.config.max_message_bytes;
+        if size > limit { Err(AppendError::MessageTooLarge { size, limit }) } else { Ok(()) }
     }
 
     fn assign(
@@ -155,6 +163,7 @@ impl Log {
         &mut self,
         bytes: &[u8],
         origin: AppendOrigin,
+        guard: Option<Guard>,
         leader: Option<LeaderEpoch>,
         now: Millis,
     ) -> Result<Appended, LogError> {
@@ -166,7 +175,7 @@ impl Log {
         };
         let undo = self.producers.undo_point(batches.iter().map(LogBatch::producer_id));
         let must_roll = self.must_roll(bytes.len() as u64, &appended, max_timestamp, now)?;
-        let mut folded = self.fold_producers(&batches, origin);
+        let mut folded = self.fold_producers(&batches, origin, guard);
         if must_roll || folded.is_err() {
             self.producers.undo(undo);
         }
@@ -174,7 +183,7 @@ impl Log {
             // Rolling a segment takes a producer snapshot, which must not include the batches being appended. Their
             // changes to the producer state were undone above for that reason.
             self.roll_at(appended.first_offset, now)?;
-            folded = self.fold_producers(&batches, origin);
+            folded = self.fold_producers(&batches, origin, guard);
         }
         let ended = folded?;
         let fs = self.fs.clone();
@@ -226,10 +235,14 @@ impl Log {
         &mut self,
         batches: &[LogBatch<'_>],
         origin: AppendOrigin,
+        guard: Option<Guard>,
     ) -> Result<Vec<(CompletedTransaction, Offset)>, AppendError> {
         let mut ended = Vec::new();
         for batch in batches {
             let LogBatch::V2(batch) = batch else { continue };
+            if origin == AppendOrigin::Client {
+                self.admit(batch, guard)?;
+            }
             // Mutant: a marker does not update its producer's timestamp, so the producer expires too early.
             let ignores_time = batch.is_control() && self.rules.cleaner.slips(Mutation::ExpiresByData);
             let completed = if ignores_time {

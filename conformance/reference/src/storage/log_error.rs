@@ -124,6 +124,12 @@ pub enum AppendError {
         /// The producer's id.
         producer: ProducerId,
     },
+    /// A transactional batch arrived after the end of its transaction, or before its start.
+    #[error("INVALID_TXN_STATE: producer {producer} has not added this partition to a transaction")]
+    Unverified {
+        /// The producer's id.
+        producer: ProducerId,
+    },
     /// A marker comes from a transaction coordinator that has been replaced.
     #[error("TRANSACTION_COORDINATOR_FENCED: producer {producer}: coordinator epoch {given} after {current}")]
     TransactionCoordinatorFenced {

@@ -128,7 +128,8 @@ impl LogRules {
     }
 
     /// True for the fixed variant, with or without a mutant. It also fixes the Kafka bugs that have no switch of their own:
-    /// in the look-up by time, the high watermark, the last stable offset and the rebuild of the producer state.
+    /// in the look-up by time, the high watermark, the last stable offset, the rebuild of the producer state and the
+    /// admission of a first batch.
     pub(super) fn is_fixed(&self) -> bool {
         Self { cleaner: Rules { mutation: None, ..self.cleaner }, ..*self } == Self::repaired()
     }

@@ -28,6 +28,7 @@
 //! | segment indexes | [`offset_index`], [`time_index`], [`transaction_index`] |
 //! | segments | [`segment`], [`segment_batches`], [`segment_recovery`] |
 //! | 3.4 producer state | [`producer_entry`], [`producer_append`], [`producer_state`], [`producer_snapshot`] |
+//! | duplicates, first sequences and transaction verification | `producer_admission` |
 //! | 2.7 checkpoints | [`checkpoint`], [`leader_epoch_checkpoint`], [`epoch_cache`] |
 //! | append, read, roll, truncate | [`log`], [`log_append`], [`log_read`], [`log_lookup`], [`log_truncate`] |
 //! | 2.7 segment swap, 2.8 crash recovery | [`swap`], [`recovery`] |
@@ -84,6 +85,8 @@ pub mod log_truncate;
 pub mod memory_fs;
 pub mod offset_index;
 pub mod partition;
+#[doc(hidden)]
+pub mod producer_admission;
 pub mod producer_append;
 pub mod producer_entry;
 mod producer_rebuild;

@@ -1,4 +1,4 @@
-//! The cleaner's mutants. Each is a planted bug that removes one check or reverts one fix, and a good test suite must
+//! The mutants of the log and its cleaner. Each is a planted bug that removes one check or reverts one fix, and a good test suite must
 //! catch it.
 //!
 //! Fixes that also distinguish Kafka releases (KIP-534, KAFKA-17076, KAFKA-20452) can be reverted with the older value
@@ -8,7 +8,7 @@
 
 use strum::{Display, IntoStaticStr, VariantArray};
 
-/// A mutant (a planted bug) of the cleaner.
+/// A mutant (a planted bug) of the log or its cleaner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
@@ -159,6 +159,35 @@ pub enum Mutation {
     EmptyRangeCleaned,
     /// KAFKA-9144: a marker does not delay its producer's expiration.
     ExpiresByData,
+    // Producer admission (docs/compaction-producers.md)
+    /// A retried batch is not recognised.
+    DuplicatesNotDetected,
+    /// Only a retry of the producer's last batch is recognised.
+    OnlyLastBatchRemembered,
+    /// A batch of another epoch counts as a retry if its sequence numbers match.
+    DuplicateIgnoresEpoch,
+    /// A batch may skip sequence numbers.
+    SequenceGapAccepted,
+    /// Sequence number 0 cannot follow the largest sequence number.
+    SequenceDoesNotWrap,
+    /// A new epoch can start at any sequence number.
+    NewEpochTakesAnySequence,
+    /// A log that never held a record accepts any first sequence number (KAFKA-15591).
+    NewLogTakesAnySequence,
+    /// Under transaction protocol 2, an unknown producer can start at any sequence number (KAFKA-18202).
+    NewTransactionTakesAnySequence,
+    /// A batch with an older producer epoch is accepted.
+    FencedProducerAccepted,
+    /// A transactional batch needs no valid verification, so a late one opens a hanging transaction (KIP-890).
+    LateWriteAccepted,
+    /// An unknown producer's batch can overtake an earlier one that is still being verified.
+    BatchOvertakesVerification,
+    /// Under transaction protocol 2, a marker with an unchanged epoch ends the open transaction (KIP-1228).
+    LateMarkerAccepted,
+    /// Under transaction protocol 2, a repeated marker is rejected (KAFKA-19999).
+    RepeatedMarkerRejected,
+    /// A marker from a replaced transaction coordinator is accepted.
+    CoordinatorEpochIgnored,
 }
 
 impl Mutation {

@@ -26,8 +26,9 @@ use super::log_error::{AppendError, LogError};
 use super::log_read::Isolation;
 use super::log_rules::{LogConfig, LogRules};
 use super::mutation::Mutation;
-use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId};
+use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::offset_map::ExactOffsetMap;
+use super::producer_admission::Guard;
 use super::producer_append::{AppendOrigin, TransactionProtocol};
 use super::reader::{Handed, hand_out};
 use super::record::Record;
@@ -251,6 +252,25 @@ impl Partition {
         self.log.append_as_leader(batches, origin, self.leader_epoch, self.now)
     }
 
+    /// Starts to verify a transactional batch with this epoch and first sequence number (KIP-890). Unless the result is
+    /// [`Guard::NONE`], the caller must get the coordinator's confirmation before it calls [`Self::append_verified`].
+    #[doc(hidden)]
+    pub fn start_verification(
+        &mut self,
+        producer: ProducerId,
+        epoch: ProducerEpoch,
+        sequence: Sequence,
+        protocol: TransactionProtocol,
+    ) -> Result<Guard, LogError> {
+        Ok(self.log.start_verification(producer, epoch, sequence, protocol, self.now)?)
+    }
+
+    /// Appends a client's batches as the leader. A batch that opens a transaction needs a valid `guard`.
+    #[doc(hidden)]
+    pub fn append_verified(&mut self, batches: &[u8], guard: Guard) -> Result<Appended, LogError> {
+        self.log.append_guarded(batches, AppendOrigin::Client, Some(guard), self.leader_epoch, self.now)
+    }
+
     /// Appends a leader's batches as a follower.
     pub fn append_as_follower(&mut self, batches: &[u8]) -> Result<Appended, LogError> {
         self.log.append_as_follower(batches, self.now)
@@ -380,6 +400,12 @@ impl Partition {
         // An aborted round pauses the partition for the operation that aborted it, and that operation is complete.
         self.manager.resume(partition);
         Ok(())
+    }
+
+    /// Ends a round whose step returned `error`. Unless that is an abort, the partition becomes uncleanable.
+    #[doc(hidden)]
+    pub fn fail_round(&mut self, round: &OpenRound, error: CleaningError) -> Result<(), LogError> {
+        cleaner::done(&mut self.manager, &self.log, &round.chosen, round.now, &Err(error))
     }
 
     /// Applies retention, and returns the number of deleted segments. Does nothing while the partition is being

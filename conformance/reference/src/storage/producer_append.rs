@@ -5,12 +5,14 @@
 //! | data | client | Its epoch is older, or its sequence is not the next one. A new epoch must start at 0, and an unknown producer can start anywhere. |
 //! | non-transactional data | any but a replay | A transaction is open. |
 //! | marker, protocol 1 | coordinator | Its producer epoch is older. |
-//! | marker, protocol 2 | coordinator | Its producer epoch is not newer. An equal epoch is accepted if no transaction is open (KAFKA-19999). |
+//! | marker, protocol 2 | coordinator | Its producer epoch is not newer. An equal epoch is accepted if no transaction is open (KAFKA-19999), or if it is the largest. |
 //! | marker | coordinator | Its coordinator epoch is older. |
 //!
 //! Replication and replay do not check epochs or sequences, because a leader has already accepted those batches.
+//! `producer_admission` has the checks that need more than the producer's entry.
 
 use super::log_error::AppendError;
+use super::mutation::Mutation;
 use super::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::producer_entry::{BatchMetadata, ProducerEntry};
 use super::transaction_tracker::AbortedTxn;
@@ -93,12 +95,21 @@ pub struct CompletedTransaction {
 impl ProducerEntry {
     /// Validates and applies a data batch. A rejected batch leaves the entry unchanged.
     pub fn append_data(&mut self, origin: AppendOrigin, batch: &DataBatch) -> Result<(), AppendError> {
+        self.append_data_with(origin, batch, None)
+    }
+
+    pub(super) fn append_data_with(
+        &mut self,
+        origin: AppendOrigin,
+        batch: &DataBatch,
+        mutation: Option<Mutation>,
+    ) -> Result<(), AppendError> {
         let checked = matches!(origin, AppendOrigin::Client | AppendOrigin::Coordinator(_));
-        if checked && batch.epoch < self.epoch {
+        if checked && batch.epoch < self.epoch && mutation != Some(Mutation::FencedProducerAccepted) {
             return Err(self.invalid_epoch(batch.epoch));
         }
         if origin == AppendOrigin::Client {
-            self.check_sequence(batch)?;
+            self.check_sequence(batch, mutation)?;
         }
         if self.transaction_start.is_some() && !batch.transactional && origin != AppendOrigin::Replay {
             return Err(AppendError::InvalidTxnState { producer: self.producer });
@@ -127,9 +138,19 @@ impl ProducerEntry {
         origin: AppendOrigin,
         marker: &EndMarker,
     ) -> Result<Option<CompletedTransaction>, AppendError> {
+        self.append_marker_with(origin, marker, None)
+    }
+
+    pub(super) fn append_marker_with(
+        &mut self,
+        origin: AppendOrigin,
+        marker: &EndMarker,
+        mutation: Option<Mutation>,
+    ) -> Result<Option<CompletedTransaction>, AppendError> {
         if let AppendOrigin::Coordinator(protocol) = origin {
-            self.check_marker_epoch(protocol, marker.epoch)?;
-            if self.coordinator_epoch > marker.coordinator_epoch {
+            self.check_marker_epoch(protocol, marker.epoch, mutation)?;
+            if self.coordinator_epoch > marker.coordinator_epoch && mutation != Some(Mutation::CoordinatorEpochIgnored)
+            {
                 let (given, current) = (marker.coordinator_epoch, self.coordinator_epoch);
                 return Err(AppendError::TransactionCoordinatorFenced { producer: self.producer, given, current });
             }
@@ -146,24 +167,39 @@ impl ProducerEntry {
         Ok(completed)
     }
 
-    fn check_marker_epoch(&self, protocol: TransactionProtocol, epoch: ProducerEpoch) -> Result<(), AppendError> {
-        let valid = match protocol {
-            TransactionProtocol::One => epoch >= self.epoch,
-            TransactionProtocol::Two => epoch > self.epoch || (epoch == self.epoch && self.transaction_start.is_none()),
+    fn check_marker_epoch(
+        &self,
+        protocol: TransactionProtocol,
+        epoch: ProducerEpoch,
+        mutation: Option<Mutation>,
+    ) -> Result<(), AppendError> {
+        let may_be_equal = match (protocol, self.transaction_start) {
+            (TransactionProtocol::One, _) => true,
+            // The coordinator repeats a marker if it got no response.
+            (TransactionProtocol::Two, None) => mutation != Some(Mutation::RepeatedMarkerRejected),
+            // The marker belongs to the previous transaction, unless the epoch cannot rise any further.
+            (TransactionProtocol::Two, Some(_)) => {
+                epoch.0 == i16::MAX || mutation == Some(Mutation::LateMarkerAccepted)
+            }
         };
-        if valid { Ok(()) } else { Err(self.invalid_epoch(epoch)) }
+        if epoch > self.epoch || (epoch == self.epoch && may_be_equal) {
+            Ok(())
+        } else {
+            Err(self.invalid_epoch(epoch))
+        }
     }
 
-    fn check_sequence(&self, batch: &DataBatch) -> Result<(), AppendError> {
-        let last = self.last_sequence();
+    fn check_sequence(&self, batch: &DataBatch, mutation: Option<Mutation>) -> Result<(), AppendError> {
+        let (first, last) = (batch.first_sequence, self.last_sequence());
         let follows = if self.epoch == ProducerEpoch::NONE {
             // The producer is unknown, for example because its records were removed, so accept any sequence.
             true
         } else if batch.epoch != self.epoch {
-            batch.first_sequence == Sequence(0)
+            first == Sequence(0) || mutation == Some(Mutation::NewEpochTakesAnySequence)
+        } else if last == Sequence(i32::MAX) {
+            first == Sequence(0) && mutation != Some(Mutation::SequenceDoesNotWrap)
         } else {
-            i64::from(batch.first_sequence.0) == i64::from(last.0) + 1
-                || (batch.first_sequence == Sequence(0) && last == Sequence(i32::MAX))
+            first.0 == last.0 + 1 || (first > last && mutation == Some(Mutation::SequenceGapAccepted))
         };
         if follows {
             Ok(())
@@ -172,7 +208,7 @@ impl ProducerEntry {
         }
     }
 
-    fn invalid_epoch(&self, given: ProducerEpoch) -> AppendError {
+    pub(super) fn invalid_epoch(&self, given: ProducerEpoch) -> AppendError {
         AppendError::InvalidProducerEpoch { producer: self.producer, given, current: self.epoch }
     }
 }

@@ -100,6 +100,11 @@ impl ProducerEntry {
         self.batches.iter().find(same).copied().filter(|_| epoch == self.epoch)
     }
 
+    /// True if the producer has an open transaction in this epoch.
+    pub(super) fn is_in_transaction(&self, epoch: ProducerEpoch) -> bool {
+        self.transaction_start.is_some() && self.epoch == epoch
+    }
+
     /// Sets the epoch. If it changes, the previous epoch's batches are cleared.
     pub(super) fn set_epoch(&mut self, epoch: ProducerEpoch) {
         if self.epoch != epoch {

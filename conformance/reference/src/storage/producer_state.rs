@@ -12,7 +12,9 @@ use super::control::Marker;
 use super::fs::FileSystem;
 use super::log_error::{AppendError, LogError};
 use super::log_rules::EmptyMarker;
+use super::mutation::Mutation;
 use super::names::{Millis, Offset, ProducerId, Sequence};
+use super::producer_admission::Verifications;
 use super::producer_append::{AppendOrigin, CompletedTransaction, DataBatch, EndMarker};
 use super::producer_entry::ProducerEntry;
 use super::producer_snapshot;
@@ -42,6 +44,8 @@ pub struct ProducerState {
     /// The state reflects all batches below this offset.
     map_end: Offset,
     last_snapshot: Offset,
+    pub(super) verifications: Verifications,
+    pub(super) mutation: Option<Mutation>,
 }
 
 /// The state before an append, for rolling it back.
@@ -50,6 +54,7 @@ pub(super) struct UndoPoint {
     producers: BTreeMap<ProducerId, Option<ProducerEntry>>,
     ongoing: BTreeMap<Offset, Transaction>,
     unreplicated: BTreeMap<Offset, Transaction>,
+    verifications: Verifications,
 }
 
 impl ProducerState {
@@ -65,6 +70,8 @@ impl ProducerState {
             unreplicated: BTreeMap::new(),
             map_end: Offset(0),
             last_snapshot: Offset(0),
+            verifications: Verifications::default(),
+            mutation: None,
         }
     }
 
@@ -137,7 +144,7 @@ impl ProducerState {
         let completed = if batch.is_control() {
             self.append_control(&mut entry, origin, batch)?
         } else {
-            entry.append_data(origin, &data_batch(batch))?;
+            entry.append_data_with(origin, &data_batch(batch), self.mutation)?;
             None
         };
         if let (None, Some(first)) = (open_before, entry.transaction_start) {
@@ -145,6 +152,9 @@ impl ProducerState {
             self.ongoing.insert(first, Transaction { producer, last_offset: None, reloaded });
         }
         self.producers.insert(producer, entry);
+        if batch.is_transactional() {
+            self.verifications.end(batch);
+        }
         Ok(completed)
     }
 
@@ -179,7 +189,7 @@ impl ProducerState {
             return Ok(None);
         };
         let Some(marker) = Marker::of(record)? else { return Ok(None) };
-        entry.append_marker(
+        entry.append_marker_with(
             origin,
             &EndMarker {
                 epoch: batch.producer_epoch(),
@@ -188,6 +198,7 @@ impl ProducerState {
                 offset: batch.base_offset(),
                 timestamp: record.timestamp,
             },
+            self.mutation,
         )
     }
 
@@ -213,6 +224,7 @@ impl ProducerState {
             producers: producers.map(|producer| (producer, self.producers.get(&producer).cloned())).collect(),
             ongoing: self.ongoing.clone(),
             unreplicated: self.unreplicated.clone(),
+            verifications: self.verifications.clone(),
         }
     }
 
@@ -226,6 +238,7 @@ impl ProducerState {
         }
         self.ongoing = point.ongoing;
         self.unreplicated = point.unreplicated;
+        self.verifications = point.verifications;
     }
 
     /// Completes a transaction. Call this after adding an aborted transaction to the transaction index.
@@ -239,6 +252,7 @@ impl ProducerState {
     /// Removes the producers that have been idle for `producer.id.expiration.ms`.
     pub fn remove_expired(&mut self, now: Millis) {
         self.producers.retain(|_, entry| !entry.is_expired(now, self.expiration));
+        self.verifications.remove_expired(now, self.expiration);
     }
 
     /// Removes all producers and snapshots, for a log that restarts at `offset`.

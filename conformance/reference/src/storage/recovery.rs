@@ -82,6 +82,7 @@ impl Log {
         }
         log.settle(open)?;
         log.producers = producers(open);
+        log.producers.mutation = open.rules.cleaner.mutation;
         log.load_producers(open.clean_shutdown, open.now)?;
         log.update_first_unstable();
         Ok(log)

@@ -18,6 +18,7 @@ impl Playable for Compaction {
         let needs = [
             (configure.replicas.as_ref().is_some_and(|replicas| replicas.len() > 1), Feature::Followers),
             (deletes, Feature::SegmentDeletion),
+            (configure.max_message_bytes.is_some(), Feature::MaxMessageBytes),
         ];
         first_lacking(&needs, has)
     }
@@ -32,9 +33,16 @@ impl Playable for Compaction {
                 (append.producer.is_some(), Feature::Transactions),
                 // A client can set a delete horizon only by writing the batch's bytes itself.
                 (append.horizon_ms.is_some(), Feature::Bytes),
+                (append.verification.is_some(), Feature::TransactionVerification),
             ],
             Operation::AppendBytes(_) => &[(true, Feature::Bytes)],
-            Operation::EndTransaction(_) => &[(true, Feature::Transactions)],
+            Operation::EndTransaction(end) => &[
+                (true, Feature::Transactions),
+                (end.epoch.is_some() || end.coordinator_epoch.is_some(), Feature::MarkerEpochs),
+            ],
+            Operation::StartVerification(_) => {
+                &[(true, Feature::Transactions), (true, Feature::TransactionVerification)]
+            }
             Operation::StartRound(_)
             | Operation::BuildMap(_)
             | Operation::CleanGroup(_)
@@ -46,8 +54,8 @@ impl Playable for Compaction {
             Operation::DeleteRecords(_) | Operation::DeleteSegments(_) => &[(true, Feature::SegmentDeletion)],
             Operation::ExpireProducers(_) => &[(true, Feature::ProducerExpiration)],
             Operation::LookUpMs(_) => &[(true, Feature::TimeLookUp)],
-            Operation::Alter(_)
-            | Operation::Roll(_)
+            Operation::Alter(alter) => &[(alter.max_message_bytes.is_some(), Feature::MaxMessageBytes)],
+            Operation::Roll(_)
             | Operation::HighWatermark(_)
             | Operation::ClockMs(_)
             | Operation::Clean(_)
@@ -60,8 +68,32 @@ impl Playable for Compaction {
         first_lacking(&[(matches!(function.call, Call::Rebuild { .. }), Feature::Bytes)], has)
     }
 
+    fn state_lacks(state: &State, has: &BTreeSet<Feature>) -> Option<Feature> {
+        let shows_recovery = state.open_transactions.is_some()
+            || state.recovery_point.is_some()
+            || state.snapshots.is_some()
+            || state.offset_index.is_some()
+            || state.time_index.is_some();
+        first_lacking(&[(shows_recovery, Feature::RecoveryState)], has)
+    }
+
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
-        let State { log, bytes, segments, aborted, producers, log_start, log_end, last_stable, first_dirty } = expected;
+        let State {
+            log,
+            bytes,
+            segments,
+            aborted,
+            producers,
+            log_start,
+            log_end,
+            last_stable,
+            first_dirty,
+            open_transactions,
+            recovery_point,
+            snapshots,
+            offset_index,
+            time_index,
+        } = expected;
         let seen = |part, difference: Option<Difference>| difference.filter(|_| !unseen.contains(&part));
         let offset = |name, expected: &Option<i64>, got: Option<i64>| {
             differ(name, expected.as_ref(), got.as_ref(), i64::to_string)
@@ -82,6 +114,11 @@ impl Playable for Compaction {
             offset("log end offset", log_end, got.log_end),
             seen(Unseen::LastStable, offset("last stable offset", last_stable, got.last_stable)),
             seen(Unseen::FirstDirty, offset("first dirty offset", first_dirty, got.first_dirty)),
+            differ("open transactions", open_transactions.as_ref(), got.open_transactions.as_ref(), phrases::open),
+            offset("recovery point", recovery_point, got.recovery_point),
+            differ("producer snapshots", snapshots.as_deref(), got.snapshots.as_deref(), phrases::offsets),
+            differ("offset index", offset_index.as_deref(), got.offset_index.as_deref(), phrases::offsets),
+            differ("time index", time_index.as_deref(), got.time_index.as_deref(), phrases::times),
         ];
         found.into_iter().flatten().collect()
     }
@@ -105,6 +142,7 @@ impl Playable for Compaction {
             }
             Operation::AppendBytes(_) => Some("client".to_owned()),
             Operation::EndTransaction(end) => Some(end.producer.to_string()),
+            Operation::StartVerification(start) => Some(start.producer.to_string()),
             Operation::Read(_) | Operation::LookUpMs(_) => Some("consumer".to_owned()),
             Operation::Clean(_)
             | Operation::StartRound(_)
@@ -133,7 +171,8 @@ mod tests {
             "marker":"abort","records":[[0,"k",null]]}],"bytes":["00"],"segments":[0],
             "aborted":[{"producer":"p","first":0,"last":1,"last_stable":2}],
             "producers":{"p":{"epoch":1,"last_data":0,"last_sequence":3}},
-            "log_start":0,"log_end":2,"last_stable":2,"first_dirty":1}"#;
+            "log_start":0,"log_end":2,"last_stable":2,"first_dirty":1,"open_transactions":{"p":4},
+            "recovery_point":5,"snapshots":[6],"offset_index":[7],"time_index":[[8,9]]}"#;
         let none = BTreeSet::new();
         assert!(Compaction::differences(&state(whole), &state(whole), &none).is_empty());
         for (written, changed) in [
@@ -157,6 +196,11 @@ mod tests {
             (r#""log_end":2"#, r#""log_end":3"#),
             (r#""last_stable":2,"first_dirty""#, r#""last_stable":3,"first_dirty""#),
             (r#""first_dirty":1"#, r#""first_dirty":2"#),
+            (r#""p":4"#, r#""p":5"#),
+            (r#""recovery_point":5"#, r#""recovery_point":6"#),
+            ("[6]", "[]"),
+            ("[7]", "[8]"),
+            ("[8,9]", "[9,9]"),
         ] {
             assert!(whole.contains(written), "{written}");
             let other = state(&whole.replacen(written, changed, 1));

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::functions::MarkerFate;
 use fencepost_fixtures::open::compaction::{
-    AbortedTransaction, Alter, Answer, Append, Batch, BytesOrigin, Call, Crash, Given, Isolation, LogRecord, NewRecord,
-    Operation, Outcome, ProducerState, State, SwapStep, TransactionResult,
+    AbortedTransaction, Alter, Answer, Append, Batch, BytesOrigin, Call, Crash, EndTransaction, Given, Isolation,
+    LogRecord, NewRecord, Operation, Outcome, ProducerState, State, SwapStep, TransactionResult, Verification,
 };
 
 pub(super) use self::operation as setup;
@@ -44,7 +44,7 @@ fn result(result: TransactionResult) -> &'static str {
 }
 
 fn append(append: &Append) -> String {
-    let Append { producer, epoch, sequence, transactional, horizon_ms, compression, records } = append;
+    let Append { producer, epoch, sequence, transactional, horizon_ms, compression, records, verification } = append;
     let kind = if *transactional { "transactional append" } else { "append" };
     let producer = option(" of ", producer.as_ref());
     let records = joined(records, ", ", new_record);
@@ -52,7 +52,17 @@ fn append(append: &Append) -> String {
     let sequence = option(", sequence ", *sequence);
     let horizon = option(", horizon set by the client to ", *horizon_ms);
     let codec = option(", compressed with ", compression.as_ref().map(word));
-    format!("{kind}{producer}: {records}{epoch}{sequence}{horizon}{codec}")
+    let verification = match verification {
+        None => "",
+        Some(Verification::Refused) => ", outside the coordinator's transaction",
+        Some(Verification::Earlier) => ", verified earlier",
+    };
+    format!("{kind}{producer}: {records}{epoch}{sequence}{horizon}{codec}{verification}")
+}
+
+fn marker(end: &EndTransaction) -> String {
+    let (epoch, coordinator) = (option(", epoch ", end.epoch), option(", coordinator epoch ", end.coordinator_epoch));
+    format!("{} marker for {}{epoch}{coordinator}", result(end.result), end.producer)
 }
 
 fn crash(crash: &Crash) -> String {
@@ -69,8 +79,14 @@ fn crash(crash: &Crash) -> String {
 }
 
 fn alter(alter: &Alter) -> String {
-    let Alter { delete_retention_ms, cleanup_policy, min_compaction_lag_ms, max_compaction_lag_ms, retention_ms } =
-        alter;
+    let Alter {
+        delete_retention_ms,
+        cleanup_policy,
+        min_compaction_lag_ms,
+        max_compaction_lag_ms,
+        retention_ms,
+        max_message_bytes,
+    } = alter;
     let policy = cleanup_policy.as_deref().map(|policy| joined(policy, ",", word));
     let parts = [
         option("delete.retention.ms=", *delete_retention_ms),
@@ -78,6 +94,7 @@ fn alter(alter: &Alter) -> String {
         option("min.compaction.lag.ms=", *min_compaction_lag_ms),
         option("max.compaction.lag.ms=", *max_compaction_lag_ms),
         option("retention.ms=", *retention_ms),
+        option("max.message.bytes=", *max_message_bytes),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     format!("the topic's configuration changes: {}", joined(&parts, ", ", Clone::clone))
@@ -94,7 +111,11 @@ pub(crate) fn operation(operation: &Operation) -> String {
             };
             format!("append of {} bytes from {who}", asked.bytes.len() / 2)
         }
-        Operation::EndTransaction(end) => format!("{} marker for {}", result(end.result), end.producer),
+        Operation::EndTransaction(end) => marker(end),
+        Operation::StartVerification(start) => {
+            let (epoch, sequence) = (option(", epoch ", start.epoch), option(", sequence ", start.sequence));
+            format!("the coordinator confirms a batch of {}{epoch}{sequence}", start.producer)
+        }
         Operation::Roll(_) => "the segment is rolled".to_owned(),
         Operation::HighWatermark(offset) => format!("the high watermark moves to {offset}"),
         Operation::ClockMs(now) => format!("the clock moves to {now} ms"),
@@ -186,6 +207,16 @@ pub(crate) fn producers(producers: &BTreeMap<ProducerName, ProducerState>) -> St
     })
 }
 
+/// Formats open transactions, as in `p from 3`.
+pub(super) fn open(transactions: &BTreeMap<ProducerName, i64>) -> String {
+    joined(transactions, ", ", |(producer, first)| format!("{producer} from {first}"))
+}
+
+/// Formats time index entries, as in `5000 ms at 3`.
+pub(super) fn times(entries: &[(i64, i64)]) -> String {
+    joined(entries, ", ", |(timestamp, offset)| format!("{timestamp} ms at {offset}"))
+}
+
 /// Formats a state, one line per field that is present.
 pub(crate) fn state(state: &State) -> Vec<String> {
     let parts = [
@@ -198,6 +229,11 @@ pub(crate) fn state(state: &State) -> Vec<String> {
         state.log_end.map(|offset| format!("log end offset {offset}")),
         state.last_stable.map(|offset| format!("last stable offset {offset}")),
         state.first_dirty.map(|offset| format!("first dirty offset {offset}")),
+        state.open_transactions.as_ref().map(|transactions| format!("open transactions: {}", open(transactions))),
+        state.recovery_point.map(|offset| format!("recovery point {offset}")),
+        state.snapshots.as_deref().map(|snapshots| format!("producer snapshots: {}", offsets(snapshots))),
+        state.offset_index.as_deref().map(|entries| format!("offset index: {}", offsets(entries))),
+        state.time_index.as_deref().map(|entries| format!("time index: {}", times(entries))),
     ];
     parts.into_iter().flatten().collect()
 }

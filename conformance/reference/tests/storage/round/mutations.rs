@@ -43,6 +43,20 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::ExpiresByData,
     Mutation::TruncationKeepsRound,
     Mutation::PolicyChangeKeepsRound,
+    Mutation::DuplicatesNotDetected,
+    Mutation::OnlyLastBatchRemembered,
+    Mutation::DuplicateIgnoresEpoch,
+    Mutation::SequenceGapAccepted,
+    Mutation::SequenceDoesNotWrap,
+    Mutation::NewEpochTakesAnySequence,
+    Mutation::NewLogTakesAnySequence,
+    Mutation::NewTransactionTakesAnySequence,
+    Mutation::FencedProducerAccepted,
+    Mutation::LateWriteAccepted,
+    Mutation::BatchOvertakesVerification,
+    Mutation::LateMarkerAccepted,
+    Mutation::RepeatedMarkerRejected,
+    Mutation::CoordinatorEpochIgnored,
 ];
 
 #[test]

@@ -1,6 +1,7 @@
 //! Runs compaction traces on the reference's log.
 
 mod functions;
+mod producers;
 mod replica;
 mod rules;
 mod stopping_fs;

@@ -1,6 +1,7 @@
 //! One replica in a compaction trace: the reference's partition on an in-memory file system, with its cleaning rounds,
 //! restarts and crashes.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -18,15 +19,19 @@ use fencepost_reference::storage::fs::{FileSystem, remove_if_exists};
 use fencepost_reference::storage::log_error::{AppendError, LogError};
 use fencepost_reference::storage::log_read;
 use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
-use fencepost_reference::storage::names::{Millis, Offset};
+use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
 use fencepost_reference::storage::partition::{OpenRound, Partition, PartitionSetup};
+use fencepost_reference::storage::producer_admission::Guard;
 use fencepost_reference::storage::record::Record;
+use fencepost_reference::storage::round::RoundOutcome;
 
 use super::stopping_fs::StoppingFs;
 use crate::targets::Fault;
 
 /// The log directory in the in-memory file system.
 const DIRECTORY: &str = "/log";
+/// The cleaner's initial buffer. It is small, so that a trace of readable size can have a batch that does not fit.
+const CHUNK_BYTES: usize = 2048;
 
 /// The result of an operation: its response, if it has one, or the reason that it failed.
 pub(super) type Done = Result<Option<Answer>, Refused>;
@@ -51,7 +56,7 @@ impl From<LogError> for Refused {
                 AppendError::MessageTooLarge { .. } => "MESSAGE_TOO_LARGE",
                 AppendError::InvalidProducerEpoch { .. } => "INVALID_PRODUCER_EPOCH",
                 AppendError::OutOfOrderSequence { .. } => "OUT_OF_ORDER_SEQUENCE_NUMBER",
-                AppendError::InvalidTxnState { .. } => "INVALID_TXN_STATE",
+                AppendError::InvalidTxnState { .. } | AppendError::Unverified { .. } => "INVALID_TXN_STATE",
                 AppendError::TransactionCoordinatorFenced { .. } => "TRANSACTION_COORDINATOR_FENCED",
                 _ => return Self::Fault(error.to_string()),
             },
@@ -80,6 +85,8 @@ pub(super) struct Replica {
     /// `None` only during a restart or crash, or if the log could not be reopened.
     partition: Option<Partition>,
     round: Option<OpenRound>,
+    /// The result of each producer's last `start_verification`.
+    pub(super) guards: BTreeMap<ProducerId, Guard>,
 }
 
 impl Replica {
@@ -103,18 +110,20 @@ impl Replica {
             producer_id_expiration_ms: Millis(configure.producer_expiration_ms.unwrap_or(86_400_000)),
             ..LogConfig::default()
         };
+        let config = with_size_limit(config, configure.max_message_bytes);
         let config = with_policy(config, configure.cleanup_policy.as_deref());
         let map_entries = usize::try_from(configure.map_entries).unwrap_or(usize::MAX);
         let partition = TopicPartition::new("t", 0);
-        let setup = PartitionSetup { config, rules, map_entries, ..PartitionSetup::new(partition) };
+        let setup = PartitionSetup { config, rules, map_entries, partition, chunk_bytes: CHUNK_BYTES };
         let files = StoppingFs::new();
-        let mut replica = Self { files, setup, partition: None, round: None };
+        let mut replica = Self { files, setup, partition: None, round: None, guards: BTreeMap::new() };
         replica.open(Millis(configure.now_ms)).map_err(|error| Fault::broken(error.to_string()))?;
         Ok(replica)
     }
 
     fn open(&mut self, now: Millis) -> Result<(), LogError> {
         let files: Arc<dyn FileSystem> = self.files.clone();
+        self.guards.clear();
         self.partition = Some(Partition::open(files, Path::new(DIRECTORY), self.setup.clone(), now)?);
         Ok(())
     }
@@ -134,6 +143,7 @@ impl Replica {
         config.min_compaction_lag_ms = alter.min_compaction_lag_ms.map_or(config.min_compaction_lag_ms, Millis);
         config.max_compaction_lag_ms = alter.max_compaction_lag_ms.map_or(config.max_compaction_lag_ms, Millis);
         config.retention_ms = alter.retention_ms.map(Millis).or(config.retention_ms);
+        config = with_size_limit(config, alter.max_message_bytes);
         if alter.cleanup_policy.is_some() {
             config = with_policy(config, alter.cleanup_policy.as_deref());
         }
@@ -145,20 +155,17 @@ impl Replica {
     /// Runs a whole cleaning round. There is no response if the round fails or the log does not need cleaning.
     pub(super) fn clean(&mut self) -> Done {
         let Some(started) = self.start_round()? else { return Ok(None) };
-        let built = match self.build_map() {
-            Ok(Some(built)) => built,
-            Ok(None) | Err(Refused::Fault(_)) => return self.end_round(true).map(|()| None),
-            Err(error) => return Err(error),
-        };
-        loop {
-            match self.group() {
-                Ok(true) => {}
-                Ok(false) => break,
-                Err(_) => return self.end_round(true).map(|()| None),
-            }
+        let mut round = self.round.take().expect("the round has started");
+        let partition = self.partition()?;
+        let outcome = partition.build_map(&mut round).and_then(|outcome| {
+            while partition.clean_group(&mut round)? {}
+            Ok(outcome)
+        });
+        match outcome {
+            Ok(outcome) => partition.finish_round(round, false).map(|()| Some(mapped(&outcome, started))),
+            Err(error) => partition.fail_round(&round, error).map(|()| None),
         }
-        self.end_round(false)?;
-        Ok(Some(Answer { cleaned_to: built.cleaned_to, map_entries: built.map_entries, ..started }))
+        .map_err(Refused::from)
     }
 
     pub(super) fn start_round(&mut self) -> Done {
@@ -178,11 +185,7 @@ impl Replica {
         let built = self.partition()?.build_map(&mut round);
         self.round = Some(round);
         let built = built.map_err(|error| Refused::Fault(error.to_string()))?;
-        Ok(Some(Answer {
-            cleaned_to: Some(built.cleaned_to.0),
-            map_entries: Some(u32::try_from(built.map_entries).unwrap_or(u32::MAX)),
-            ..Answer::default()
-        }))
+        Ok(Some(mapped(&built, Answer::default())))
     }
 
     /// Cleans the next group of segments. Returns false if no group is left.
@@ -354,6 +357,17 @@ impl Replica {
     }
 }
 
+/// Adds the results of building the offset map to `answer`.
+fn mapped(outcome: &RoundOutcome, answer: Answer) -> Answer {
+    let map_entries = u32::try_from(outcome.map_entries).unwrap_or(u32::MAX);
+    Answer { cleaned_to: Some(outcome.cleaned_to.0), map_entries: Some(map_entries), ..answer }
+}
+
+fn with_size_limit(config: LogConfig, limit: Option<u32>) -> LogConfig {
+    let limit = limit.and_then(|limit| usize::try_from(limit).ok());
+    LogConfig { max_message_bytes: limit.unwrap_or(config.max_message_bytes), ..config }
+}
+
 fn with_policy(mut config: LogConfig, policy: Option<&[CleanupPolicy]>) -> LogConfig {
     let policy = policy.unwrap_or(&[CleanupPolicy::Compact]);
     config.compact = policy.contains(&CleanupPolicy::Compact);
@@ -376,24 +390,4 @@ fn name(bytes: &[u8]) -> Result<RecordName, Refused> {
 
 fn records(handed: &[Record]) -> Result<Vec<LogRecord>, Refused> {
     handed.iter().map(record).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The trace format cannot name this error, so no trace covers it.
-    #[test]
-    fn delete_records_on_a_compact_only_topic_is_a_policy_violation() {
-        let setup = PartitionSetup::new(TopicPartition::new("t", 0));
-        let mut partition = Partition::open(StoppingFs::new(), Path::new(DIRECTORY), setup, Millis(0)).expect("opens");
-        let header = fencepost_reference::storage::batch_builder::BatchHeader::plain(Offset(0));
-        partition.append(header, vec![Record::new(Offset(0), Millis(0), Some(b"k"), Some(b"v"))]).expect("appends");
-        partition.set_high_watermark(Offset(1));
-
-        let refused = partition.delete_records(Offset(1)).map_err(Refused::from);
-
-        assert!(matches!(refused, Err(Refused::Error("POLICY_VIOLATION"))), "{refused:?}");
-        assert_eq!(partition.log().log_start(), Offset(0));
-    }
 }

@@ -90,6 +90,22 @@ pub(super) fn waits_for_replicas(variant: Option<&str>) -> bool {
 mod tests {
     use super::*;
 
+    /// The reference has no switches for these rules, and applies them with the fixed variant's others.
+    #[test]
+    fn exactly_the_fixed_variant_has_the_added_rules() {
+        use variants::added::{CompactionRules, FirstSequence, OutdatedSnapshot, SnapshotReplay};
+        for variant in variants::of(Protocol::Compaction) {
+            let added = CompactionRules::of(variant.name);
+            let fixes = [
+                added.first_sequence == FirstSequence::ZeroInNewLog,
+                added.snapshot_replay == SnapshotReplay::Always,
+                added.outdated_snapshot == OutdatedSnapshot::Deleted,
+            ];
+            let is_fixed = of(Some(variant.name), None).unwrap() == LogRules::repaired();
+            assert_eq!(fixes, [is_fixed; 3], "{}", variant.name);
+        }
+    }
+
     #[test]
     fn the_references_named_rules_match_the_variant_table() {
         use reference::Rules;

@@ -1,38 +1,27 @@
-//! Runs the steps of a compaction trace on the reference's replicas, and acts as their producers.
+//! Runs the steps of a compaction trace on the reference's replicas.
 
 use fencepost_fixtures::names::{BrokerName, ProducerName};
 use fencepost_fixtures::open::compaction::{
-    AbortedTransaction, Answer, Append, AppendBytes, Batch, BytesOrigin, Compaction, Configure, EndTransaction,
-    NoFields, Operation, ProducerState, State, TransactionResult,
+    AbortedTransaction, Batch, Compaction, Configure, NoFields, Operation, ProducerState, State, TransactionResult,
 };
-use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::control::Marker;
-use fencepost_reference::storage::log_append::Appended;
-
 use fencepost_reference::storage::log_rules::LogRules;
-use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
-use fencepost_reference::storage::partition::{DumpedBatch, Partition};
-use fencepost_reference::storage::producer_append::{AppendOrigin, TransactionProtocol};
-use fencepost_reference::storage::producer_entry::ProducerEntry;
-use fencepost_reference::storage::record::Record;
+use fencepost_reference::storage::names::{Offset, ProducerId};
+use fencepost_reference::storage::partition::DumpedBatch;
 
-use super::replica::{Done, Refused, Replica, codec, record};
+use super::producers::Producers;
+use super::replica::{Done, Refused, Replica, record};
 use crate::protocols::hex;
 use crate::targets::{Answered, Fault, Reply};
-
-/// The id of the first producer whose name is not a number.
-const FIRST_PRODUCER: i64 = 1000;
 
 /// The replicas and producers of one partition.
 #[derive(Debug)]
 pub(crate) struct System {
     /// The replicas with their names, leader first. If there is only one, its name may be `None`.
     replicas: Vec<(Option<BrokerName>, Replica)>,
-    protocol: TransactionProtocol,
     /// True if tombstones and markers are removed only after every replica has them.
     waits_for_replicas: bool,
-    /// The producers whose names are not numbers, in order of first use.
-    producers: Vec<ProducerName>,
+    producers: Producers,
 }
 
 impl System {
@@ -44,13 +33,8 @@ impl System {
         let replicas = names.into_iter().map(|name| Ok((name, Replica::new(configure, rules)?)));
         Ok(Self {
             replicas: replicas.collect::<Result<_, Fault>>()?,
-            protocol: if configure.transaction_protocol == 1 {
-                TransactionProtocol::One
-            } else {
-                TransactionProtocol::Two
-            },
             waits_for_replicas,
-            producers: Vec::new(),
+            producers: Producers::new(configure.transaction_protocol),
         })
     }
 
@@ -68,8 +52,6 @@ impl System {
                 self.replicas.iter_mut().try_for_each(|(_, replica)| replica.alter(alter)).map(|()| None)
             }
             Operation::Fetch(NoFields {}) => self.fetch(place),
-            Operation::Append(append) => self.append(place, append),
-            Operation::EndTransaction(end) => self.end_transaction(place, end),
             _ => self.at(place, operation),
         };
         if !matches!(done, Err(Refused::Fault(_))) {
@@ -116,16 +98,12 @@ impl System {
     }
 
     fn at(&mut self, place: usize, operation: &Operation) -> Done {
-        let replica = self.replica(place)?;
+        let (replica, producers) = (&mut self.replicas[place].1, &mut self.producers);
         match operation {
-            Operation::AppendBytes(AppendBytes { bytes, origin }) => {
-                let bytes = hex::decode(bytes).map_err(Refused::Fault)?;
-                let partition = replica.partition()?;
-                return Ok(Some(appended(match origin {
-                    BytesOrigin::Client => partition.append_batches(&bytes, AppendOrigin::Client)?,
-                    BytesOrigin::Leader => partition.append_as_follower(&bytes)?,
-                })));
-            }
+            Operation::Append(append) => return producers.append(replica, append),
+            Operation::AppendBytes(append) => return producers.append_bytes(replica, append),
+            Operation::EndTransaction(end) => return producers.end_transaction(replica, end),
+            Operation::StartVerification(start) => producers.start_verification(replica, start)?,
             Operation::Clean(_) => return replica.clean(),
             Operation::StartRound(_) => return replica.start_round(),
             Operation::BuildMap(_) => return replica.build_map(),
@@ -147,11 +125,7 @@ impl System {
                 replica.partition()?.retain()?;
             }
             Operation::ExpireProducers(_) => replica.partition()?.expire_producers(),
-            Operation::Append(_)
-            | Operation::EndTransaction(_)
-            | Operation::ClockMs(_)
-            | Operation::Alter(_)
-            | Operation::Fetch(_) => {}
+            Operation::ClockMs(_) | Operation::Alter(_) | Operation::Fetch(_) => {}
         }
         Ok(None)
     }
@@ -167,61 +141,6 @@ impl System {
         self.replica(place)?.follow(&batches, start)
     }
 
-    /// Returns a producer's id. A numeric name is used as the id.
-    fn producer_id(&mut self, name: &ProducerName) -> ProducerId {
-        if let Ok(id) = name.as_str().parse::<i64>() {
-            return ProducerId(id);
-        }
-        let place = self.producers.iter().position(|known| known == name).unwrap_or_else(|| {
-            self.producers.push(name.clone());
-            self.producers.len() - 1
-        });
-        ProducerId(FIRST_PRODUCER.saturating_add(i64::try_from(place).unwrap_or(i64::MAX)))
-    }
-
-    fn append(&mut self, place: usize, append: &Append) -> Done {
-        let producer = append.producer.as_ref().map(|name| self.producer_id(name));
-        let partition = self.replica(place)?.partition()?;
-        let mut header = BatchHeader {
-            transactional: append.transactional,
-            compression: codec(append.compression.unwrap_or(fencepost_fixtures::open::compaction::Compression::None)),
-            ..BatchHeader::plain(Offset(0))
-        };
-        if let Some(producer) = producer {
-            let known = known_epoch(partition, producer);
-            let epoch = append.epoch.map_or(known, ProducerEpoch);
-            let entry = partition.log().producers().producers().get(&producer).filter(|entry| entry.epoch == epoch);
-            let next = match entry.map(ProducerEntry::last_sequence) {
-                None | Some(Sequence::NONE) => Sequence(0),
-                Some(last) => last.plus(1),
-            };
-            header.producer_id = producer;
-            header.producer_epoch = epoch;
-            header.base_sequence = append.sequence.map_or(next, Sequence);
-        }
-        let now = partition.now();
-        let numbered = (0..).zip(&append.records).map(|(offset, record)| {
-            let [key, value] = [&record.key, &record.value].map(|name| Some(name.as_ref()?.as_str().as_bytes()));
-            Record::new(Offset(offset), record.timestamp_ms.map_or(now, Millis), key, value)
-        });
-        let batch = BatchBuilder::new(header).delete_horizon(append.horizon_ms.map(Millis)).records(numbered).build();
-        let batch = batch.map_err(|error| Refused::Fault(format!("cannot build the trace's batch: {error}")))?;
-        Ok(Some(appended(partition.append_batches(&batch, AppendOrigin::Client)?)))
-    }
-
-    fn end_transaction(&mut self, place: usize, end: &EndTransaction) -> Done {
-        let producer = self.producer_id(&end.producer);
-        let protocol = self.protocol;
-        let partition = self.replica(place)?.partition()?;
-        let known = known_epoch(partition, producer);
-        let epoch = match protocol {
-            TransactionProtocol::One => known,
-            TransactionProtocol::Two => ProducerEpoch(known.0.saturating_add(1)),
-        };
-        let marker = Marker { commit: end.result == TransactionResult::Commit, coordinator_epoch: 0 };
-        Ok(Some(appended(partition.end_transaction(producer, epoch, marker, protocol)?)))
-    }
-
     /// Returns the whole state of the replica `at`.
     pub(super) fn state(&mut self, at: Option<&BrokerName>) -> Result<State, Fault> {
         let place = self.place(at)?;
@@ -229,9 +148,8 @@ impl System {
     }
 
     fn observe(&mut self, place: usize) -> Result<State, Refused> {
-        let names = self.producers.clone();
-        let producer = |id: ProducerId| named(&names, id);
-        let partition = self.replica(place)?.partition()?;
+        let producer = |id: ProducerId| self.producers.name(id);
+        let partition = self.replicas[place].1.partition()?;
         let log = partition.log();
         let producers = log.producers().producers().values().map(|entry| {
             let state = ProducerState {
@@ -242,6 +160,15 @@ impl System {
             Ok((producer(entry.producer)?, state))
         });
         let producers = producers.collect::<Result<_, Refused>>()?;
+        let open = log
+            .producers()
+            .producers()
+            .values()
+            .filter_map(|entry| entry.transaction_start.map(|first| Ok((producer(entry.producer)?, first.0))));
+        let open_transactions = open.collect::<Result<_, Refused>>()?;
+        let snapshots = log.producers().snapshots(&**log.fs())?;
+        let offset_index = log.segments().flat_map(|segment| segment.offset_index().entries());
+        let time_index = log.segments().flat_map(|segment| segment.time_index().entries());
         let (log_start, log_end) = (log.log_start().0, log.end_offset().0);
         let last_stable = log.last_stable_offset().0;
         let first_dirty = partition.first_dirty()?.map_or(log_start, |offset| offset.0);
@@ -271,6 +198,12 @@ impl System {
             log_end: Some(log_end),
             last_stable: Some(last_stable),
             first_dirty: Some(first_dirty),
+            open_transactions: Some(open_transactions),
+            // Deleted records need no recovery.
+            recovery_point: Some(log.recovery_point().0.max(log_start)),
+            snapshots: Some(snapshots.iter().map(|offset| offset.0).collect()),
+            offset_index: Some(offset_index.map(|entry| entry.offset.0).collect()),
+            time_index: Some(time_index.map(|entry| (entry.timestamp.0, entry.offset.0)).collect()),
         })
     }
 }
@@ -281,24 +214,6 @@ fn fault(refused: Refused) -> Fault {
         Refused::Error(name) => Fault::broken(name.to_owned()),
         Refused::Fault(message) => Fault::broken(message),
     }
-}
-
-/// The producer's latest epoch in the log's producer state, or 0 for a new producer.
-fn known_epoch(partition: &Partition, producer: ProducerId) -> ProducerEpoch {
-    let entry = partition.log().producers().producers().get(&producer);
-    entry.map_or(ProducerEpoch(0), |entry| entry.epoch.max(ProducerEpoch(0)))
-}
-
-fn named(names: &[ProducerName], id: ProducerId) -> Result<ProducerName, Refused> {
-    let place = usize::try_from(id.0.saturating_sub(FIRST_PRODUCER)).ok();
-    match place.and_then(|place| names.get(place)) {
-        Some(name) => Ok(name.clone()),
-        None => id.0.to_string().parse().map_err(Refused::Fault),
-    }
-}
-
-fn appended(appended: Appended) -> Answer {
-    Answer { first: Some(appended.first_offset.0), last: Some(appended.last_offset.0), ..Answer::default() }
 }
 
 fn batch(

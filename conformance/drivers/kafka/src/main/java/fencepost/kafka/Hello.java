@@ -26,6 +26,7 @@ final class Hello {
             "time_look_up", "segment_deletion", "producer_expiration", "cluster", "checkpoint_on_demand", "power_loss",
             "checkpoint_damage", "request_timeouts", "truncation_effects", "old_message_formats", "mixed_versions",
             "offsets_retention", "future_replica").forEach(features::add);
+        List.of("max_message_bytes", "marker_epochs", "transaction_verification", "recovery_state").forEach(features::add);
         if (KafkaRelease.hasAssignmentInterval()) {
             features.add("assignment_interval");
         }

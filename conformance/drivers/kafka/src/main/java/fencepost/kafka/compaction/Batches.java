@@ -27,8 +27,8 @@ final class Batches {
         short epoch = RecordBatch.NO_PRODUCER_EPOCH;
         int sequence = RecordBatch.NO_SEQUENCE;
         if (producerId != RecordBatch.NO_PRODUCER_ID) {
-            epoch = body.hasNonNull("epoch") ? (short) body.get("epoch").asInt() : epoch(known, producerId);
-            sequence = body.hasNonNull("sequence") ? body.get("sequence").asInt() : sequence(known, producerId, epoch);
+            epoch = epoch(body, known, producerId);
+            sequence = sequence(body, known, producerId, epoch);
         }
         boolean transactional = body.path("transactional").asBoolean();
         Compression compression = Compression.of(body.path("compression").asText("none")).build();
@@ -55,11 +55,12 @@ final class Batches {
     }
 
     /** A marker; with transaction protocol 2 the coordinator raises the epoch before it writes one (KIP-890). */
-    static MemoryRecords marker(String result, int protocol, long producerId, ProducerStateManager known, long nowMs) {
-        int epoch = epoch(known, producerId) + (protocol == 2 ? 1 : 0);
-        ControlRecordType type = result.equals("commit") ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
-        return MemoryRecords.withEndTransactionMarker(
-            nowMs, producerId, (short) epoch, new EndTransactionMarker(type, COORDINATOR_EPOCH));
+    static MemoryRecords marker(JsonNode body, int protocol, long producerId, ProducerStateManager known, long nowMs) {
+        int epoch = body.path("epoch").asInt(Math.min(Short.MAX_VALUE, epoch(known, producerId) + (protocol == 2 ? 1 : 0)));
+        boolean commits = body.path("result").asText().equals("commit");
+        ControlRecordType type = commits ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
+        return MemoryRecords.withEndTransactionMarker(nowMs, producerId, (short) epoch,
+            new EndTransactionMarker(type, body.path("coordinator_epoch").asInt(COORDINATOR_EPOCH)));
     }
 
     static MemoryRecords ofHex(String digits) {
@@ -78,6 +79,16 @@ final class Batches {
 
     static byte[] bytes(JsonNode text) {
         return text.isNull() || text.isMissingNode() ? null : text.asText().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The epoch that the trace gives, or else the producer's current one. */
+    static short epoch(JsonNode body, ProducerStateManager known, long producerId) {
+        return (short) body.path("epoch").asInt(epoch(known, producerId));
+    }
+
+    /** The sequence number that the trace gives, or else the next one. */
+    static int sequence(JsonNode body, ProducerStateManager known, long producerId, short epoch) {
+        return body.path("sequence").asInt(sequence(known, producerId, epoch));
     }
 
     /** The newest epoch that the log knows; 0 for a producer of which it knows none. */

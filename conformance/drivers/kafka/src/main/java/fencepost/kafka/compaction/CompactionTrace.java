@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
@@ -25,6 +26,7 @@ import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.apache.kafka.storage.internals.log.VerificationGuard;
 
 /**
  * One trace of the protocol {@code compaction} on Kafka's log: what each operation does.
@@ -93,9 +95,11 @@ public final class CompactionTrace implements Trace {
         UnifiedLog log = replica.log();
         switch (name) {
             case "append":
-                return append(body, log);
+                return append(body, replica);
             case "append_bytes":
-                return appendBytes(body, log);
+                return appendBytes(body, replica);
+            case "start_verification":
+                return startVerification(body, replica);
             case "end_transaction":
                 return endTransaction(body, log);
             case "roll":
@@ -163,25 +167,56 @@ public final class CompactionTrace implements Trace {
         }
     }
 
-    private Outcome append(JsonNode body, UnifiedLog log) {
+    private Outcome append(JsonNode body, Replica replica) {
         long producer = body.hasNonNull("producer")
             ? producers.id(body.get("producer").asText()) : RecordBatch.NO_PRODUCER_ID;
-        MemoryRecords batch = Batches.append(body, producer, log.producerStateManager(), clock.milliseconds());
-        return appended(() -> log.appendAsLeader(batch, leaderEpoch(log), AppendOrigin.CLIENT));
+        MemoryRecords batch = Batches.append(body, producer, replica.log().producerStateManager(), clock.milliseconds());
+        return appended(() -> produce(batch, body.path("verification").asText(), replica));
     }
 
-    private Outcome appendBytes(JsonNode body, UnifiedLog log) {
+    private Outcome appendBytes(JsonNode body, Replica replica) {
         MemoryRecords batches = Batches.ofHex(body.path("bytes").asText());
         return appended(body.path("origin").asText().equals("leader")
-            ? () -> log.appendAsFollower(batches, ANY_LEADER_EPOCH)
-            : () -> log.appendAsLeader(batches, leaderEpoch(log), AppendOrigin.CLIENT));
+            ? () -> replica.log().appendAsFollower(batches, ANY_LEADER_EPOCH)
+            : () -> produce(batches, "", replica));
+    }
+
+    /** As {@code ReplicaManager#handleProduceAppend}. The trace gives the transaction coordinator's response. */
+    private LogAppendInfo produce(MemoryRecords batches, String verification, Replica replica) {
+        UnifiedLog log = replica.log();
+        RecordBatch first = batches.firstBatch();
+        VerificationGuard guard = VerificationGuard.SENTINEL;
+        if (verification.equals("earlier")) {
+            guard = replica.guards().getOrDefault(first.producerId(), guard);
+        } else if (first != null && first.isTransactional()) {
+            guard = log.maybeStartTransactionVerification(
+                first.producerId(), first.baseSequence(), first.producerEpoch(), transactionProtocol == 2);
+        }
+        if (verification.equals("refused") && guard != VerificationGuard.SENTINEL) {
+            throw new InvalidTxnStateException("the partition is in no transaction of this producer");
+        }
+        return StorageRelease.appendAsLeader(log, batches, leaderEpoch(log), AppendOrigin.CLIENT, guard, transactionProtocol);
+    }
+
+    private Outcome startVerification(JsonNode body, Replica replica) {
+        long producer = producers.id(body.path("producer").asText());
+        short epoch = Batches.epoch(body, replica.log().producerStateManager(), producer);
+        int sequence = Batches.sequence(body, replica.log().producerStateManager(), producer, epoch);
+        try {
+            replica.guards().put(producer,
+                replica.log().maybeStartTransactionVerification(producer, sequence, epoch, transactionProtocol == 2));
+            return Outcome.NOTHING;
+        } catch (RuntimeException refused) {
+            return refusal(refused);
+        }
     }
 
     private Outcome endTransaction(JsonNode body, UnifiedLog log) {
         long producer = producers.id(body.path("producer").asText());
-        MemoryRecords marker = Batches.marker(
-            body.path("result").asText(), transactionProtocol, producer, log.producerStateManager(), clock.milliseconds());
-        return appended(() -> StorageRelease.appendMarker(log, marker, leaderEpoch(log), transactionProtocol));
+        MemoryRecords marker =
+            Batches.marker(body, transactionProtocol, producer, log.producerStateManager(), clock.milliseconds());
+        return appended(() -> StorageRelease.appendAsLeader(
+            log, marker, leaderEpoch(log), AppendOrigin.COORDINATOR, VerificationGuard.SENTINEL, transactionProtocol));
     }
 
     private interface Append {

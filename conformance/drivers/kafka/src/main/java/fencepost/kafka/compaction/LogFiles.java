@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -93,6 +94,11 @@ public final class LogFiles {
                 cut(directory.resolve(name), offset);
             }
         }
+    }
+
+    /** The offsets of the producer snapshots, in order. */
+    List<Long> snapshots() {
+        return names().stream().filter(name -> name.endsWith(SNAPSHOT)).map(name -> Long.valueOf(base(name))).sorted().toList();
     }
 
     void loseSnapshots() {

@@ -3,6 +3,8 @@ package fencepost.kafka.compaction;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
@@ -47,11 +49,40 @@ final class LogView {
             .put("epoch", producer.producerEpoch())
             .put("last_data", producer.lastDataOffset())
             .put("last_sequence", StorageRelease.lastSequence(producer)));
+        putRecoveryState(state, log, producers);
         return state
             .put("log_start", log.logStartOffset())
             .put("log_end", log.logEndOffset())
             .put("last_stable", log.lastStableOffset())
             .put("first_dirty", checkpoint);
+    }
+
+    private static void putRecoveryState(ObjectNode state, UnifiedLog log, Producers producers) {
+        ObjectNode open = state.put("recovery_point", log.recoveryPoint()).putObject("open_transactions");
+        log.producerStateManager().activeProducers().forEach((id, producer) ->
+            producer.currentTxnFirstOffset().ifPresent(first -> open.put(producers.name(id), first)));
+        new LogFiles(log.dir().toPath()).snapshots().forEach(state.putArray("snapshots")::add);
+        ArrayNode offsets = state.putArray("offset_index");
+        ArrayNode times = state.putArray("time_index");
+        try {
+            for (LogSegment segment : log.logSegments()) {
+                // Opening an index would create its file, and that changes how Kafka recovers the log.
+                if (!segment.offsetIndexFile().exists()) {
+                    continue;
+                }
+                for (int entry = 0; entry < segment.offsetIndex().entries(); entry++) {
+                    offsets.add(StorageRelease.indexField(segment.offsetIndex().entry(entry), "offset"));
+                }
+                for (int entry = 0; segment.timeIndexFile().exists() && entry < segment.timeIndex().entries(); entry++) {
+                    Object indexed = segment.timeIndex().entry(entry);
+                    times.addArray()
+                        .add(StorageRelease.indexField(indexed, "timestamp"))
+                        .add(StorageRelease.indexField(indexed, "offset"));
+                }
+            }
+        } catch (IOException problem) {
+            throw new UncheckedIOException(problem);
+        }
     }
 
     /** Which marker a batch is; null where it is none, or was emptied. */

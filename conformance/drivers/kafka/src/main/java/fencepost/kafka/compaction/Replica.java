@@ -10,13 +10,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
@@ -28,6 +31,7 @@ import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.SkimpyOffsetMap;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
 /**
@@ -53,6 +57,8 @@ final class Replica {
     private final InlineScheduler scheduler = new InlineScheduler();
     private final ConcurrentMap<TopicPartition, UnifiedLog> logs = new ConcurrentHashMap<>();
     private final Cleaner cleaner;
+    /** The result of each producer's last {@code start_verification}. */
+    private final Map<Long, VerificationGuard> guards = new HashMap<>();
     private UnifiedLog log;
     private LogCleanerManager manager;
     /** The round that is going on; null between rounds. */
@@ -79,18 +85,32 @@ final class Replica {
         return log;
     }
 
+    Map<Long, VerificationGuard> guards() {
+        return guards;
+    }
+
     long checkpoint() {
         return manager.allCleanerCheckpoints().getOrDefault(PARTITION, log.logStartOffset());
     }
 
-    /** A whole round; nothing where the log is not worth one. */
+    /** Runs a whole round. Returns nothing if the log is not eligible, or has a batch that the cleaner cannot parse. */
     Optional<Round> clean() {
         Optional<Round> chosen = choose();
-        chosen.ifPresent(whole -> {
-            round = whole;
-            whole.run();
-            checkpointAndForget(whole.cleanedTo());
-        });
+        if (chosen.isPresent()) {
+            round = chosen.get();
+            try {
+                round.run();
+                checkpointAndForget(round.cleanedTo());
+            } catch (IllegalStateException failure) {
+                if (!(failure.getCause() instanceof InvalidRecordException)) {
+                    throw failure;
+                }
+                // As `LogCleaner#tryCleanFilthiestLog`. Other failures stay driver errors, so that their cause is shown.
+                checkpointAndForget(round.from());
+                manager.markPartitionUncleanable(log.parentDir(), PARTITION);
+                return Optional.empty();
+            }
+        }
         return chosen;
     }
 
@@ -268,7 +288,7 @@ final class Replica {
     private void open(LogConfig config, long logStart, long recoveryPoint, boolean clean) {
         try {
             log = UnifiedLog.create(directory.toFile(), config, logStart, recoveryPoint, scheduler, STATISTICS, clock,
-                TRANSACTION_TIMEOUT_MS, new ProducerStateManagerConfig(producerExpirationMs, false), EXPIRY_CHECK_MS,
+                TRANSACTION_TIMEOUT_MS, new ProducerStateManagerConfig(producerExpirationMs, true), EXPIRY_CHECK_MS,
                 new LogDirFailureChannel(1), clean, Optional.empty());
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);

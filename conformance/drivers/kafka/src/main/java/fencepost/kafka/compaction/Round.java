@@ -44,7 +44,7 @@ final class Round {
     void run() {
         // The cleaner must handle batches that were written before max.message.bytes was lowered.
         Map<String, Object> lowered = new HashMap<>(chosen.log().config().originals());
-        lowered.put("max.message.bytes", LOWERED_MESSAGE_BYTES);
+        lowered.put("max.message.bytes", Math.min(LOWERED_MESSAGE_BYTES, chosen.log().config().maxMessageSize()));
         LogConfig original = chosen.log().updateConfig(new LogConfig(lowered));
         clean();
         chosen.log().updateConfig(original);

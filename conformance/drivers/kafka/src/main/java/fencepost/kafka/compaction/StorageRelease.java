@@ -33,7 +33,7 @@ import org.apache.kafka.storage.internals.log.VerificationGuard;
  */
 public final class StorageRelease {
     /** From 4.2 on a marker is appended with the version of the transaction protocol that wrote it. */
-    private static final Method APPEND_MARKER = KafkaRelease.firstOf(
+    private static final Method APPEND_AS_LEADER = KafkaRelease.firstOf(
         KafkaRelease.method(UnifiedLog.class, "appendAsLeader", 6), KafkaRelease.method(UnifiedLog.class, "appendAsLeader", 5));
     private static final Method ABANDON = KafkaRelease.firstOf(
         KafkaRelease.method(UnifiedLog.class, "closeQuietly", 0), KafkaRelease.method(UnifiedLog.class, "closeHandlers", 0));
@@ -54,12 +54,12 @@ public final class StorageRelease {
     private StorageRelease() {
     }
 
-    /** Appends a marker as the transaction coordinator does. */
-    static LogAppendInfo appendMarker(UnifiedLog log, MemoryRecords marker, int leaderEpoch, int transactionProtocol) {
-        Object[] arguments = {marker, leaderEpoch, AppendOrigin.COORDINATOR, RequestLocal.noCaching(),
-            VerificationGuard.SENTINEL, (short) transactionProtocol};
+    /** Appends a client's batches, or a marker of the transaction coordinator. */
+    static LogAppendInfo appendAsLeader(UnifiedLog log, MemoryRecords batches, int leaderEpoch, AppendOrigin origin,
+        VerificationGuard guard, int transactionProtocol) {
+        Object[] arguments = {batches, leaderEpoch, origin, RequestLocal.noCaching(), guard, (short) transactionProtocol};
         return (LogAppendInfo) KafkaRelease.call(
-            APPEND_MARKER, log, Arrays.copyOf(arguments, APPEND_MARKER.getParameterCount()));
+            APPEND_AS_LEADER, log, Arrays.copyOf(arguments, APPEND_AS_LEADER.getParameterCount()));
     }
 
     /** Lets go of the log's files as they are: nothing is written, cut to size or flushed. */
@@ -80,6 +80,11 @@ public final class StorageRelease {
     static void resumeCleaning(LogCleanerManager manager, TopicPartition partition) {
         boolean takesSet = RESUME.getParameterTypes()[0] == Set.class;
         KafkaRelease.call(RESUME, manager, takesSet ? Set.of(partition) : List.of(partition));
+    }
+
+    /** Index entries have public fields in older releases, and are records in newer ones. */
+    static long indexField(Object entry, String name) {
+        return (long) KafkaRelease.peek(KafkaRelease.field(entry.getClass(), name), entry);
     }
 
     static int lastSequence(ProducerStateEntry producer) {

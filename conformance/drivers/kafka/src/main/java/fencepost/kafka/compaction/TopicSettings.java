@@ -19,6 +19,7 @@ final class TopicSettings {
         "max_compaction_lag_ms", "max.compaction.lag.ms",
         "retention_ms", "retention.ms",
         "index_interval_bytes", "index.interval.bytes",
+        "max_message_bytes", "max.message.bytes",
         "segment_bytes", "internal.segment.bytes");
 
     private final Map<String, Object> settings = new HashMap<>();
