@@ -2,13 +2,16 @@
 """Measure the traces on Kafka 4.4.0's own code: branch coverage, and killed mutants.
 
 Fails if fewer branches are covered than COVERED_BRANCHES, or if a mutant survives that survivors.txt does not list.
+With --methods, --sample or --max-traces, it only prints the figures.
 """
 
 import argparse
 import json
 import os
+import random
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from collections import Counter
@@ -36,8 +39,8 @@ def trace_files() -> dict[str, Path]:
     return {re.findall(r"(?m)^id: (\S+)", file.read_text())[0]: file for file in sorted(files)}
 
 
-def tool(name: str, argument: Path) -> list[list[str]]:
-    command = [*JAVA, "-cp", CLASS_PATH, f"fencepost.kafka.{name}", str(METHODS), str(argument)]
+def tool(name: str, methods: Path, argument: Path) -> list[list[str]]:
+    command = [*JAVA, "-cp", CLASS_PATH, f"fencepost.kafka.{name}", str(methods), str(argument)]
     output = subprocess.check_output(command, text=True)
     (WORK / f"{name}.txt").write_text(output)
     return [line.split() for line in output.splitlines()]
@@ -120,7 +123,16 @@ def killer(driver: MutantDriver, mutant: str, candidates: list[Path], baseline: 
     return None
 
 
-def find_survivors(mutants: list[list[str]], files: dict[str, Path], baseline: Results) -> set[str]:
+def ranked(names: list[str], reached: dict[str, set[str]], kills: Counter[str | None]) -> list[str]:
+    """Proven traces first, then those that reach the most code, with the protocols taking turns."""
+    by_protocol: dict[str, list[str]] = {}
+    for name in sorted(names, key=lambda name: -len(reached[name])):
+        by_protocol.setdefault(name.split("/")[0], []).append(name)
+    rank = {name: place for group in by_protocol.values() for place, name in enumerate(group)}
+    return sorted(names, key=lambda name: (-kills[name], rank[name]))
+
+
+def find_survivors(mutants: list[list[str]], files: dict[str, Path], baseline: Results, limit: int | None) -> set[str]:
     driver = MutantDriver()
     try:
         if changed := first_change(driver.replay("", list(files.values())), baseline):
@@ -128,12 +140,12 @@ def find_survivors(mutants: list[list[str]], files: dict[str, Path], baseline: R
         reached = {name: set(found) for name, found in driver.plant("").items()}
         kills: Counter[str | None] = Counter()
         survivors = set()
-        for protocol, mutant in mutants:
-            names = [name for name in reached if name.startswith(protocol) and mutant in reached[name]]
-            # The order affects only the time: proven traces first, then those that reach the most code.
-            names.sort(key=lambda name: (-kills[name], -len(reached[name])))
-            found = killer(driver, mutant, [files[name] for name in names], baseline)
-            print(mutant, f"killed by {found}" if found else f"survives {len(names)} traces", file=sys.stderr)
+        for protocols, mutant in mutants:
+            names = [name for name in reached if name.split("/")[0] in protocols.split(",") and mutant in reached[name]]
+            tried = ranked(names, reached, kills)[:limit]
+            found = killer(driver, mutant, [files[name] for name in tried], baseline)
+            outcome = f"killed by {found}" if found else f"survives {len(tried)} of {len(names)} traces that reach it"
+            print(mutant, outcome, file=sys.stderr)
             kills[found] += 1
             if not found:
                 survivors.add(mutant)
@@ -146,32 +158,57 @@ def print_shares(title: str, rows: list[tuple[str, int, int]]) -> None:
     for protocol in [*dict.fromkeys(row[0] for row in rows), "all"]:
         selected = [row for row in rows if protocol in (row[0], "all")]
         part, total = sum(row[1] for row in selected), sum(row[2] for row in selected)
-        print(f"{title:<17} {protocol:<12} {part:>4} of {total:>4}  {part / max(total, 1):.1%}", flush=True)
+        print(f"{title:<17} {protocol:<22} {part:>4} of {total:>4}  {part / max(total, 1):.1%}", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--survivors", action="store_true", help="run only the mutants in survivors.txt")
+    parser.add_argument("--methods", type=Path, default=METHODS, help="another list in the format of methods.txt")
+    parser.add_argument("--sample", type=int, metavar="N", help="run a random sample of N mutants")
+    parser.add_argument("--seed", type=int, default=0, help="the seed of that sample (default: 0)")
+    parser.add_argument(
+        "--max-traces", type=int, metavar="N", help="try at most N traces per mutant, which gives a lower bound"
+    )
     arguments = parser.parse_args()
+    if min(limit for limit in (arguments.sample, arguments.max_traces, 1) if limit is not None) < 1:
+        parser.error("--sample and --max-traces need a positive number")
+    try:
+        selection = re.findall(r"(?m)^([\w,]+) (\S+)", arguments.methods.read_text())
+    except OSError as error:
+        parser.error(f"cannot read {arguments.methods}: {error.strerror}")
+    if not selection:
+        parser.error(f"{arguments.methods} lists no class")
     maven = ["mvn", "-q", "-B", "-f", str(HERE.parent), "-Dkafka.version=4.4.0"]
     subprocess.run([*maven, "package", "-DskipTests"], check=True)
     tools = ["-DincludeGroupIds=org.jacoco,org.ow2.asm", "-Dmdep.stripVersion", f"-DoutputDirectory={WORK}/tools"]
     subprocess.run([*maven, "dependency:copy-dependencies", *tools], check=True)
 
-    files = trace_files()
-    classes = ":".join(re.findall(r"(?m)^\w+ (\S+)", METHODS.read_text()))
+    protocols = {protocol for names, _ in selection for protocol in names.split(",")}
+    files = {name: file for name, file in trace_files().items() if name.split("/")[0] in protocols}
+    classes = ":".join(name for _, name in selection)
     options = f"destfile={WORK}/jacoco.exec,append=false,includes={classes}"
     agent = f"-javaagent:{WORK}/tools/org.jacoco.agent-runtime.jar={options}"
     baseline = replay([*JAVA, agent, "-jar", str(JAR)], list(files.values()))
     if broken := [name for name, trace in baseline.items() if trace["verdict"] == "broken"]:
         sys.exit(f"the driver breaks without a mutant: {broken}")
-    branches = [(row[0], int(row[2]), int(row[3])) for row in tool("BranchCoverage", WORK / "jacoco.exec")]
+    coverage = tool("BranchCoverage", arguments.methods, WORK / "jacoco.exec")
+    branches = [(row[0], int(row[2]), int(row[3])) for row in coverage]
     print_shares("covered branches", branches)
 
     listed = set(re.findall(r"(?m)^  (\S+)$", (HERE / "survivors.txt").read_text()))
-    mutants = [row for row in tool("Mutator", WORK / "mutated") if row[1] in listed or not arguments.survivors]
-    survivors = find_survivors(mutants, files, baseline)
+    # Classes that an earlier run rewrote for another list must not stay on the class path.
+    shutil.rmtree(WORK / "mutated", ignore_errors=True)
+    mutants = tool("Mutator", arguments.methods, WORK / "mutated")
+    mutants = [row for row in mutants if row[1] in listed or not arguments.survivors]
+    if arguments.sample:
+        print(f"sampling from {len(mutants)} mutants with seed {arguments.seed}", flush=True)
+        random.Random(arguments.seed).shuffle(mutants)
+        mutants = mutants[: arguments.sample]
+    survivors = find_survivors(mutants, files, baseline, arguments.max_traces)
     print_shares("killed mutants", [(protocol, mutant not in survivors, 1) for protocol, mutant in mutants])
+    if arguments.sample or arguments.max_traces or arguments.methods.resolve() != METHODS:
+        return
 
     problems = [f"new survivor: {mutant}" for mutant in sorted(survivors - listed)]
     for mutant in sorted(listed - survivors):
