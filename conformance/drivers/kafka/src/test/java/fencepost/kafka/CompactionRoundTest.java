@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +147,8 @@ class CompactionRoundTest {
         log.after("{'restart':{}}");
         assertEquals(0, log.state().get("last_stable").asInt());
         log.after(upTo(1));
+        // The shutdown flushes the log, takes a snapshot and completes the time index.
+        ((ObjectNode) before).setAll((ObjectNode) json("{'recovery_point':1,'snapshots':[1],'time_index':[[5000,0]]}"));
         assertEquals(before, log.state());
         log.after(append("a", "2"));
         assertEquals(json("[0]"), segments(log));
