@@ -1128,6 +1128,32 @@ rows:
   - P5-ALO
   - P5-exception
   - P5-state
+- configuration: consumer/kip-320/late-out-of-range
+  unique: 54
+  generated: 93
+  fails:
+    P5-range: 9
+  vacuous:
+  - P5-java
+  - P5-told
+  - P5-ALO
+  - P5-exception
+  - P5-errors
+  - P5-once
+  - P5-blocked
+- configuration: consumer/strict/late-out-of-range
+  unique: 38
+  generated: 69
+  fails: {}
+  vacuous:
+  - P5-java
+  - P5-told
+  - P5-ALO
+  - P5-exception
+  - P5-errors
+  - P5-state
+  - P5-once
+  - P5-blocked
 - configuration: consumer/list-offsets-epoch+lists-current-epoch/log-start
   unique: 1509
   generated: 3700

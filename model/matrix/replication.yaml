@@ -306,23 +306,59 @@ rows:
   generated: 437938
   fails: {}
 - configuration: replication/kafka-4.4/stale-future-replica
-  unique: 1762295
-  generated: 7266837
+  unique: 2111338
+  generated: 8236365
   fails:
     P1a: 30
     P1b: 22
     P1c: 20
     P1d: 22
     P4e: 27
+    P7b: 28
 - configuration: replication/proposal-kept/stale-future-replica
-  unique: 1724880
-  generated: 7135079
+  unique: 1725235
+  generated: 7136932
+  fails: {}
+- configuration: replication/kafka-4.4/move-in-an-empty-epoch
+  unique: 204
+  generated: 484
   fails:
-    P1a: 30
-    P1b: 22
-    P1c: 20
-    P1d: 22
-    P4e: 27
+    P7b: 20
+  vacuous:
+  - P1a
+  - P1b
+  - P1c
+  - P1d
+  - P2a
+  - P2b
+  - P3'
+  - P4a
+  - P4b
+  - P4c
+  - P4d
+  - P4e
+  - P6b
+  - P7c
+- configuration: replication/proposal-kept/move-in-an-empty-epoch
+  unique: 132
+  generated: 368
+  fails: {}
+  vacuous:
+  - P1a
+  - P1b
+  - P1c
+  - P1d
+  - P2a
+  - P2b
+  - P3'
+  - P4a
+  - P4b
+  - P4c
+  - P4d
+  - P4e
+  - P6b
+  - P7b
+  - P7c
 - configuration: replication/kip-320/lost-message-in-an-old-format
   unique: 8286
   generated: 27140
@@ -591,7 +627,7 @@ rows:
     seed: 7
     number: 5000
     steps: 100
-  unique: 426482
+  unique: 426480
   generated: 469663
   fails: {}
 - configuration: replication/kip-320-below-ibp-2.0+no-epoch-to-high-watermark/lost-message
@@ -870,6 +906,52 @@ rows:
   - P3'
   - P6a
   - P6c
+  - P7b
+- configuration: replication/proposal-kept+watermark-at-log-end/one-election
+  unique: 210
+  generated: 455
+  fails:
+    P4c: 4
+- configuration: replication/proposal-kept+leader-keeps-role/one-election
+  unique: 80
+  generated: 157
+  fails:
+    P2a: 5
+    P6a: 3
+    P6b: 5
+    P7a: 5
+  vacuous:
+  - P3'
+  - P7b
+- configuration: replication/proposal-kept+append-keeps-last-epoch/one-election
+  unique: 229
+  generated: 477
+  fails:
+    P1c: 6
+    P2a: 4
+    P3: 6
+    P6b: 3
+- configuration: replication/proposal-kept+old-metadata-applied/expand-then-shrink
+  unique: 315
+  generated: 844
+  fails:
+    P4b: 9
+    P6c: 9
+  vacuous:
+  - P3'
+  - P6a
+  - P7b
+- configuration: replication/proposal-kept/one-election
+  unique: 225
+  generated: 474
+  fails: {}
+- configuration: replication/proposal-kept/expand-then-shrink
+  unique: 256
+  generated: 688
+  fails: {}
+  vacuous:
+  - P3'
+  - P6a
   - P7b
 labels_beyond_smoke:
 - '2.5 row 4: another epoch, ask again'

@@ -4,6 +4,7 @@
 //! configurations, and the violations and steps to export as traces. [`Exported`] converts a path of the model into a
 //! trace.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::hash::Hash;
 
@@ -11,7 +12,7 @@ use fencepost_fixtures::trace::TraceId;
 use fencepost_fixtures::{Document, KafkaError};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use stateright::actor::Actor;
+use stateright::actor::{Actor, Id, Out};
 
 use crate::engine::condition::Condition;
 use crate::engine::scene::{Harm, Scene};
@@ -56,6 +57,30 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     ///
     /// The timers must be a pure function of the actor's state and the configuration.
     fn timers(&self, actors: &Self::Actors, id: u8, each: &mut dyn FnMut(Self::Timer));
+    /// Runs the handler of the actor `id` for a message. A released actor cannot gain a field, so a model overrides this
+    /// to pass the parameters that it added later.
+    #[doc(hidden)]
+    fn handle_msg(
+        &self,
+        id: Id,
+        state: &mut Cow<'_, Self::ActorState>,
+        src: Id,
+        msg: Self::Msg,
+        out: &mut Out<Self::Actor>,
+    ) {
+        self.actors()[usize::from(id)].on_msg(id, state, src, msg, out);
+    }
+    /// Like [`Self::handle_msg`], for a timer.
+    #[doc(hidden)]
+    fn handle_timer(
+        &self,
+        id: Id,
+        state: &mut Cow<'_, Self::ActorState>,
+        timer: &Self::Timer,
+        out: &mut Out<Self::Actor>,
+    ) {
+        self.actors()[usize::from(id)].on_timeout(id, state, timer, out);
+    }
     /// Returns true if the network can drop messages.
     fn lossy(&self) -> bool {
         false

@@ -196,13 +196,12 @@ impl<P: Protocol> World<P> {
         mut send: impl FnMut(Envelope<P::Msg>),
     ) -> Cow<'a, P::ActorState> {
         let me = action.actor();
-        let (actor, id) = (&self.protocol.actors()[usize::from(me)], to(me));
         let (mut local, mut out) = (Cow::Borrowed(local), Out::new());
         match action {
             Action::Deliver(Envelope { src, msg, .. }) => {
-                actor.on_msg(id, &mut local, to(*src), *msg, &mut out);
+                self.protocol.handle_msg(to(me), &mut local, to(*src), *msg, &mut out);
             }
-            Action::Timeout(_, timer) => actor.on_timeout(id, &mut local, timer, &mut out),
+            Action::Timeout(_, timer) => self.protocol.handle_timer(to(me), &mut local, timer, &mut out),
             Action::Drop(_) => unreachable!("no actor handles a lost message"),
         }
         let mut ignored = matches!(local, Cow::Borrowed(_));

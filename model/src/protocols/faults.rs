@@ -23,13 +23,22 @@ pub(super) fn fencing(bounds: &fencing::bounds::Bounds) -> Vec<&'static str> {
     ])
 }
 
-pub(super) fn compaction(bounds: &compaction::bounds::Bounds) -> Vec<&'static str> {
+pub(super) fn compaction(
+    bounds: &compaction::bounds::Bounds,
+    added: compaction::added::AddedBounds,
+) -> Vec<&'static str> {
+    let reloads = bounds.producers > 0 && bounds.truncations + bounds.losses > 0;
+    let changes = bounds.truncations + bounds.policies > 0 || bounds.deletes_records;
     impossible(&[
         (bounds.aborts, "aborted cleaning rounds"),
         (bounds.crashes, "broker crashes"),
         (bounds.crashes && bounds.replays, "lost producer snapshots"),
         (bounds.truncations > 0, "log truncations"),
         (bounds.losses > 0, "losing the end of the log"),
+        // The next three narrow a fault, so they are listed only if that fault is possible.
+        (!added.above_watermark || bounds.truncations == 0, "truncations below the high watermark"),
+        (added.snapshots || !reloads, "reloading an older producer snapshot"),
+        (added.round_events || !changes, "truncations, policy changes and DeleteRecords during a cleaning round"),
         (bounds.forgets > 0, "losing the cleaner's checkpoint"),
         (bounds.policies > 0, "changes of cleanup.policy"),
         (bounds.altered.is_some(), "changes of delete.retention.ms"),

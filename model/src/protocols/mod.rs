@@ -4,7 +4,7 @@
 //!
 //! | subfolder | contents |
 //! |---|---|
-//! | `setting` | the parameters of a run: rules, mutants and bounds |
+//! | `setting` | the parameters of a run: rules, mutants and bounds; `added.rs` has those that are not in the public API |
 //! | `checker` | the `Protocol` implementation, state hashes and coverage labels |
 //! | `configurations` | the variants and bounds that `check` runs |
 //! | `export` | which paths become traces, and how |

@@ -56,7 +56,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
 
     /// Panics if `model` does not know a variant, or a scenario is incomplete or has bounds that a user could not set, because
     /// these are our own tables.
-    pub(super) fn configurations<P: Tunable<Mutant = M>>(
+    pub(super) fn configurations<P: Tunable<Mutant: From<M>>>(
         self,
         model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
     ) -> Vec<Configuration<P>>
@@ -67,7 +67,8 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
             let protocol = model(variant, mutant, scenario)
                 .unwrap_or_else(|| panic!("scenario {} names the unknown variant {variant}", scenario.name));
             let name = format!("{}/{name}", P::NAME);
-            P::validate(&protocol.bounds(), mutant).unwrap_or_else(|problem| panic!("{name}: {problem}"));
+            P::validate(&protocol.bounds(), P::Mutant::from(mutant))
+                .unwrap_or_else(|problem| panic!("{name}: {problem}"));
             Configuration { name, tier, reason, walks: scenario.walks, protocol }
         };
         let mut configurations = Vec::new();

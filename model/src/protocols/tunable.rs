@@ -1,6 +1,9 @@
 //! What a protocol provides so that users can combine its variants, mutants and bounds freely.
 
+use std::fmt;
+
 use fencepost_fixtures::trace::Protocol as TraceProtocol;
+use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{self, Rules};
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
@@ -22,13 +25,14 @@ pub(crate) trait Tunable: Exported {
     /// the same name.
     fn variants() -> Vec<Variant> {
         let convert = |variant: &variants::Variant| {
+            let name = variant.name;
             let rules = match variant.rules {
-                Rules::Fencing(rules) => json!(rules),
-                Rules::Compaction(rules) => json!(rules),
-                Rules::Replication(rules) => json!(rules),
+                Rules::Fencing(released) => json!(AllRules { released, added: added::FencingRules::of(name) }),
+                Rules::Compaction(released) => json!(AllRules { released, added: added::CompactionRules::of(name) }),
+                Rules::Replication(released) => json!(AllRules { released, added: added::ReplicationRules::of(name) }),
                 Rules::Consumer(rules) => json!(rules),
             };
-            Variant { name: variant.name, summary: variant.summary, kafka: variant.kafka, rules }
+            Variant { name, summary: variant.summary, kafka: variant.kafka, rules }
         };
         let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
         variants::of(protocol.expect("the protocol has traces")).map(convert).collect()
@@ -59,4 +63,53 @@ pub(crate) struct Variant {
 pub(crate) fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)>
 {
     M::VARIANTS.iter().map(|mutant| (*mutant, mutant.to_string(), mutant.get_documentation().unwrap_or(""))).collect()
+}
+
+/// A mutant from a protocol's released enum, or from its private enum of added mutants. The default is no mutant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum AnyMutant<R, A> {
+    Released(R),
+    Added(A),
+}
+
+impl<R: Copy + Default, A: Copy> AnyMutant<R, A> {
+    /// Returns the released mutant and the added one. At most one of them is a bug.
+    pub(crate) fn split(self) -> (R, Option<A>) {
+        match self {
+            Self::Released(released) => (released, None),
+            Self::Added(added) => (R::default(), Some(added)),
+        }
+    }
+}
+
+impl<R: Default, A> Default for AnyMutant<R, A> {
+    fn default() -> Self {
+        Self::Released(R::default())
+    }
+}
+
+impl<R, A> From<R> for AnyMutant<R, A> {
+    fn from(released: R) -> Self {
+        Self::Released(released)
+    }
+}
+
+impl<R: fmt::Display, A: fmt::Display> fmt::Display for AnyMutant<R, A> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Released(released) => released.fmt(formatter),
+            Self::Added(added) => added.fmt(formatter),
+        }
+    }
+}
+
+/// Like [`mutants`], for a protocol that has added mutants. They follow the released ones.
+pub(crate) fn any_mutants<R, A>() -> Vec<(AnyMutant<R, A>, String, &'static str)>
+where
+    R: Copy + ToString + strum::VariantArray + strum::EnumMessage,
+    A: Copy + ToString + strum::VariantArray + strum::EnumMessage,
+{
+    let released = mutants().into_iter().map(|(mutant, name, summary)| (AnyMutant::Released(mutant), name, summary));
+    let added = mutants().into_iter().map(|(mutant, name, summary)| (AnyMutant::Added(mutant), name, summary));
+    released.chain(added).collect()
 }

@@ -27,15 +27,8 @@ fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
     // The exceptions: no variant protects against a damaged leader epoch checkpoint. No variant fixes the stalled
     // high watermark after a rejected ISR expansion. Safe truncation is not guaranteed if either replica uses a
     // message format without leader epochs (`docs/replication.md` 2.12).
-    let said = [
-        "-damaged",
-        "/proposal-taken-back",
-        "-old-format",
-        "-old-formats",
-        "/format-goes-back",
-        "/middle-of-a-batch",
-        "/stale-future-replica",
-    ];
+    let said =
+        ["-damaged", "/proposal-taken-back", "-old-format", "-old-formats", "/format-goes-back", "/middle-of-a-batch"];
     let of_oracle = |name: &str| {
         name.starts_with("replication/proposal-kept/") && !said.iter().any(|ending| name.ends_with(ending))
     };
@@ -98,8 +91,5 @@ fn every_property_holds_in_one_configuration_and_fails_in_another() {
             }
         }
     }
-    // No variant or mutant breaks these. Unit tests of compaction's monitor show that S4 and S14 can fail.
-    let unbroken =
-        ["compaction S4", "compaction S14", "replication P4c", "replication P6a", "replication P6b", "replication P6c"];
-    assert_eq!(gaps, unbroken.map(|property| format!("{property} never fails")));
+    assert!(gaps.is_empty(), "{gaps:?}");
 }

@@ -59,3 +59,22 @@ fn every_replication_mutant_is_detected_or_excused() {
 fn every_consumer_mutant_is_detected_or_excused() {
     assert_detected_or_excused!(consumer::Consumer);
 }
+
+/// The added mutants are not in the public enums, so this test names them.
+#[test]
+fn each_added_mutant_violates_its_property_and_its_control_does_not() {
+    for (protocol, variant, mutant, bounds, property) in [
+        ("compaction", "kafka-4.4", "records-renumbered", "pair-and-a-newer-record", "S4"),
+        ("compaction", "kafka-4.4", "clean-segments-skipped", "two-rounds", "S14"),
+        ("replication", "proposal-kept", "watermark-at-log-end", "one-election", "P4c"),
+        ("replication", "proposal-kept", "leader-keeps-role", "one-election", "P6a"),
+        ("replication", "proposal-kept", "append-keeps-last-epoch", "one-election", "P6b"),
+        ("replication", "proposal-kept", "old-metadata-applied", "expand-then-shrink", "P6c"),
+    ] {
+        let (matrix, property) = (crate::matrix::matrix(protocol), property.to_owned());
+        let mutated = matrix.row(&format!("{protocol}/{variant}+{mutant}/{bounds}")).expect(mutant);
+        let control = matrix.row(&format!("{protocol}/{variant}/{bounds}")).expect(bounds);
+        assert!(mutated.fails.contains_key(&property), "{mutant}");
+        assert!(control.fails.is_empty() && !control.vacuous.contains(&property), "{bounds}");
+    }
+}

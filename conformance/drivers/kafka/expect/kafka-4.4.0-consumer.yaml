@@ -16,6 +16,10 @@
   step: '8'
   message: 'answer: expected no answer, got records 1:r0-1/e0; state of the consumer: expected fetches, at 1, behind epoch 0, leader B, leader epoch 1, got fetches, at 2, behind epoch 0, leader B, leader epoch 1'
   reason: 'an answer is taken whatever the leader epoch of its request (FetchCollector#handleInitializeSuccess; docs/findings/late-answer.md)'
+- trace: consumer/late-out-of-range/kip-320/violates-p5-range-twin
+  step: '9'
+  message: 'sends: expected nothing, got to C: ListOffsets: earliest, leader epoch 1; state of the consumer: expected fetches, at 2, behind epoch 0, leader C, leader epoch 1, got waits for an offset to reset to'
+  reason: A late error from a former preferred replica resets the position (docs/findings/late-out-of-range.md).
 - trace: consumer/lost-suffix/kip-320/violates-p5-told-twin
   step: '11'
   message: 'answer: expected no answer, got records 2:r0-2/e0; state of the consumer: expected fetches, at 2, behind epoch 1, leader B, leader epoch 1, got fetches, at 3, behind epoch 0, leader B, leader epoch 1'

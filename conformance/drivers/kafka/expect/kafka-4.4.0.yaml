@@ -146,6 +146,10 @@
   step: '10'
   message: 'answer: expected 0 k=(null), 1 x=v, 2 y=v, got 1 x=v, 2 y=v'
   reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
+- trace: compaction/reopened-transaction-deletes-a-committed-record-repaired
+  step: '8'
+  message: 'producers: expected p: epoch 1, last data -1, last sequence -1, got p: epoch 0, last data 0, last sequence 0'
+  reason: A truncation skips the replay of the producer state if the log had no producers (docs/findings/reopened-transaction.md).
 - trace: compaction/row/2.7-a-truncation-lowers-the-checkpoint
   step: '5'
   message: 'first dirty offset: expected 0, got 1'
@@ -246,6 +250,10 @@
   step: '8'
   message: 'answer: expected no answer, got records 1:r0-1/e0; state of the consumer: expected fetches, at 1, behind epoch 0, leader B, leader epoch 1, got fetches, at 2, behind epoch 0, leader B, leader epoch 1'
   reason: 'an answer is taken whatever the leader epoch of its request (FetchCollector#handleInitializeSuccess; docs/findings/late-answer.md)'
+- trace: consumer/late-out-of-range/kip-320/violates-p5-range-twin
+  step: '9'
+  message: 'sends: expected nothing, got to C: ListOffsets: earliest, leader epoch 1; state of the consumer: expected fetches, at 2, behind epoch 0, leader C, leader epoch 1, got waits for an offset to reset to'
+  reason: A late error from a former preferred replica resets the position (docs/findings/late-out-of-range.md).
 - trace: consumer/lost-suffix/kip-320/violates-p5-told-twin
   step: '11'
   message: 'answer: expected no answer, got records 2:r0-2/e0; state of the consumer: expected fetches, at 2, behind epoch 1, leader B, leader epoch 1, got fetches, at 3, behind epoch 0, leader B, leader epoch 1'
@@ -460,6 +468,10 @@
   step: '7'
   message: 'state of A: expected leads epoch 0, partition epoch 1, log 0:r0/e0, high watermark 0, ISR {A, B}, proposed ISR {A}, remote ends {B: 0}, epochs {e0 from 0}, fetcher not failed, got leads epoch 0, partition epoch 1, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: 0}, epochs {e0 from 0}, fetcher not failed'
   reason: a record that the leader knows already drops its proposal (docs/findings/proposal-dropped.md)
+- trace: replication/move-in-an-empty-epoch/kafka-4.4/violates-p7b-twin
+  step: '6'
+  message: 'state of B: expected leads epoch 1, partition epoch 1, log empty, high watermark 0, ISR {A, B}, remote ends {A: -1}, epochs {e1 from 0}, fetcher not failed, got leads epoch 1, partition epoch 1, log empty, high watermark 0, ISR {A, B}, remote ends {A: -1}, epochs {}, fetcher not failed'
+  reason: 'KAFKA-15608: a move to another log directory loses a leader epoch that has no records yet.'
 - trace: replication/old-broker-fast-fail-over/kip-320-below-ibp-2.0/violates-p1c-twin
   step: '6'
   message: 'state of A: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 0, ISR {A, B}, remote ends {B: 0}, epochs {e0 from 0, e2 from 1}, fetcher not failed'
@@ -663,6 +675,10 @@
   step: '3'
   message: 'state of A: expected leads epoch 1, log 0:r0/e0, high watermark 1, ISR {A}, remote ends {}, epochs {e0 from 0, e1 from 1}, got leads epoch 1, log 0:r0/e0, high watermark 1, ISR {A}, remote ends {}, epochs {e0 from 0}'
   reason: 'KAFKA-15608: a move to another log directory loses a leader epoch that has no records yet.'
+- trace: replication/stale-future-replica/kafka-4.4/violates-p1d-twin
+  step: '6'
+  message: 'state of B: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 1, ISR {A, B}, remote ends {A: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, future replica empty, its high watermark 0, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 1, ISR {A, B}, remote ends {A: 1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, future replica empty, its high watermark 0'
+  reason: A leader that skipped an epoch keeps its follower positions (docs/findings/lost-ack.md).
 - pinned:
     compared:
     - compaction/*

@@ -21,7 +21,7 @@ use super::metadata::Registrations;
 use super::names::{BrokerEpoch, BrokerId, Correlation, LagPeriod, LeaderEpoch, Node, Offset, PartitionEpoch};
 use super::observe::BrokerState;
 use super::process::{Process, Role};
-use super::rules::{EpochMark, Rules, Truncation};
+use super::rules::{EpochMark, MoveRules, Rules, Truncation};
 use super::slip::Slip;
 use crate::storage::checkpoint::{CheckpointFile, CheckpointKind, TopicPartition};
 use crate::storage::fs::{self, SharedFs};
@@ -222,6 +222,7 @@ pub enum BrokerError {
 #[derive(Debug)]
 pub struct Broker {
     setup: BrokerSetup,
+    moves: MoveRules,
     fs: SharedFs,
     next_correlation: Correlation,
     process: Option<Process>,
@@ -231,7 +232,7 @@ impl Broker {
     /// Creates a broker on this file system. It is down until [`Broker::start`].
     #[must_use]
     pub const fn new(setup: BrokerSetup, fs: SharedFs) -> Self {
-        Self { setup, fs, next_correlation: Correlation(0), process: None }
+        Self { moves: MoveRules::implied_by(&setup.rules), setup, fs, next_correlation: Correlation(0), process: None }
     }
 
     /// Returns the broker's settings.
@@ -255,6 +256,13 @@ impl Broker {
     /// Changes the rules for the next start, as an upgrade does.
     pub fn set_rules(&mut self, rules: Rules) {
         self.setup.rules = rules;
+        self.moves = MoveRules::implied_by(&rules);
+    }
+
+    /// Changes the rules for moves from the next start on. Call it after [`Self::set_rules`].
+    #[doc(hidden)]
+    pub fn set_move_rules(&mut self, moves: MoveRules) {
+        self.moves = moves;
     }
 
     /// Replaces the file system for the next start, for example with what survived a power failure.
@@ -278,7 +286,7 @@ impl Broker {
             disk::damage_epoch_file(&*self.fs, &directory, fault)?;
         }
         let log = self.setup.open_log(current, &self.fs)?;
-        let future = Future::open(&self.setup, current, &self.fs)?;
+        let future = Future::open(&self.setup, self.moves, current, &self.fs)?;
         self.process = Some(Process {
             broker_epoch: start.broker_epoch,
             log,

@@ -298,6 +298,8 @@ impl Process {
         let offset = self.truncate(target.offset)?;
         if target.finished {
             self.future.on_truncated(offset);
+        } else {
+            self.future.on_partly_truncated(offset);
         }
         Ok((offset, target.finished))
     }

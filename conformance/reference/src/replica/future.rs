@@ -15,7 +15,7 @@ use super::names::{LeaderEpoch, Offset};
 use super::observe::{FutureState, log_records};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
-use super::rules::{FutureReplica, Truncation};
+use super::rules::{FutureReplica, MoveRules, Truncation};
 use super::slip::Slip;
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::fs::{self, SharedFs};
@@ -30,6 +30,7 @@ pub(super) struct Future {
     current: LogDirectory,
     replica: Option<Replica>,
     offline: bool,
+    rules: MoveRules,
 }
 
 #[derive(Debug)]
@@ -64,10 +65,15 @@ impl Entry {
 
 impl Future {
     /// Resumes a move that was in progress before the restart, if any.
-    pub(super) fn open(setup: &BrokerSetup, current: LogDirectory, fs: &SharedFs) -> Result<Self, LogError> {
+    pub(super) fn open(
+        setup: &BrokerSetup,
+        rules: MoveRules,
+        current: LogDirectory,
+        fs: &SharedFs,
+    ) -> Result<Self, LogError> {
         let directory = setup.directory(current.other());
         fs.create_dir(&directory)?;
-        let mut future = Self { current, replica: None, offline: false };
+        let mut future = Self { current, replica: None, offline: false, rules };
         if !fs.list(&directory)?.is_empty() {
             let log = setup.open_future_log(current.other(), fs)?;
             let entry = Entry::new(&log, LeaderEpoch::NONE, setup.rules.future);
@@ -100,6 +106,14 @@ impl Future {
             FutureReplica::MarkOnly => Entry { leader_epoch: epoch, failed: false, ..replica.entry },
             _ => Entry::new(&replica.log, epoch, rule),
         };
+    }
+
+    /// Like [`Self::on_truncated`], after a truncation that did not reach an epoch that the leader also has. Kafka relies
+    /// on a further truncation, but the next fetch can succeed instead.
+    pub(super) fn on_partly_truncated(&mut self, to: Offset) {
+        if self.rules.marks_every_truncation {
+            self.on_truncated(to);
+        }
     }
 
     /// Tells the future replica to truncate to `to`, because the current replica has done so. The instruction is lost
@@ -239,10 +253,12 @@ impl Process {
         let Some(Replica { mut log, .. }) = self.future.replica.take() else { return Ok(()) };
         let fs = self.log.fs().clone();
         log.flush(log.end_offset())?;
-        // Copying batches does not carry over an epoch that has no records yet.
-        // Mutant: `SwapLosesEmptyEpoch` loses it (KAFKA-15608).
+        // Copying batches does not carry over an epoch that has no records yet, so Kafka loses it (KAFKA-15608).
+        // Mutant: `SwapLosesEmptyEpoch` does so in every variant.
         let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
-        if let Some(empty) = empty.filter(|_| !self.slips(Slip::SwapLosesEmptyEpoch)) {
+        if let Some(empty) =
+            empty.filter(|_| self.future.rules.keeps_empty_epoch && !self.slips(Slip::SwapLosesEmptyEpoch))
+        {
             log.assign_epoch(empty.epoch)?;
         }
         self.setup.set_current_directory(&*fs, self.future.current.other())?;

@@ -291,3 +291,25 @@ pub const fn offset_for_leader_epoch_version(major: u16, minor: u16, step: u16) 
         _ => EpochRequestVersion::V4,
     }
 }
+
+/// The rules for a move between log directories that [`Rules`] cannot hold, because it was released without them.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+pub struct MoveRules {
+    /// True if the swap carries over a latest epoch that has no records. Kafka loses it (KAFKA-15608).
+    pub keeps_empty_epoch: bool,
+    /// True if an incomplete truncation also marks the future replica. Kafka marks it only after a complete one
+    /// (docs/findings/stale-future-replica.md).
+    pub marks_every_truncation: bool,
+}
+
+impl MoveRules {
+    /// The values for callers that pass only [`Rules`]. They match the named variants of [`ReplicationRules`].
+    #[must_use]
+    pub const fn implied_by(rules: &Rules) -> Self {
+        // Only Kafka's releases and their single fixes forget a pending proposal.
+        let is_fixed = matches!(rules.pending_proposal, PendingProposal::Kept);
+        Self { keeps_empty_epoch: is_fixed, marks_every_truncation: is_fixed }
+    }
+}

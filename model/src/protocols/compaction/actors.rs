@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
 
+use super::added::Added;
 use super::bounds::Setting;
 use super::broker::Broker;
 use super::enabled;
@@ -117,8 +118,14 @@ impl StaterightActor for Actor {
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
+        self.fire(&Added::default(), state, timer, out);
+    }
+}
+
+impl Actor {
+    pub(super) fn fire(&self, added: &Added, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
         if let (ActorState::Broker(broker), Part::Broker(id)) = (state.to_mut(), self.part) {
-            let sends = broker.time_out(&self.setting, *timer).sends;
+            let sends = broker.time_out_with(&self.setting, added, *timer).sends;
             if let Some(elect) = sends {
                 let other = to(1 - id);
                 out.send(other, elect);

@@ -187,6 +187,13 @@ impl Batch {
         self.records &= !(0xf << (4 * at));
     }
 
+    /// Moves the second record to the base offset if the first one is gone. Only a mutant does this.
+    pub(super) fn renumber(&mut self) {
+        if self.records & RECORD == 0 {
+            self.records >>= 4;
+        }
+    }
+
     /// Returns true if the batch still contains a tombstone.
     #[must_use]
     pub fn has_tombstone(&self) -> bool {

@@ -6,6 +6,7 @@ use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
+use super::added::Added;
 use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
 use super::history::Truth;
@@ -68,6 +69,8 @@ pub struct Broker {
     pub replicated: u8,
     /// The checkpoint file of two designs that KIP-534 rejected (`checkpoint-pair`, `checkpoint-list`). Each pair holds
     /// the first dirty offset after a past cleaning round, and that round's end time.
+    ///
+    /// In a configuration with producer snapshots, those follow in a private format, starting with the offset [`NONE`].
     pub pairs: SmallVec<[(u8, u8); 2]>,
     /// The topic settings, client state and event counters.
     pub world: World,
@@ -127,6 +130,11 @@ impl Broker {
 
     /// Handles a local event, such as a write, a step of the cleaner or a fault.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
+        self.time_out_with(setting, &Added::default(), timer)
+    }
+
+    #[allow(clippy::too_many_lines, reason = "it has one arm per event")]
+    pub(super) fn time_out_with(&mut self, setting: &Setting, added: &Added, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
         let bounds = &setting.bounds;
@@ -140,18 +148,21 @@ impl Broker {
             }
             Timer::WriteUnkeyed => self.write(setting, 0, &[Record { key: UNKEYED, tombstone: false }], trail),
             Timer::WriteStamped { key } => self.write_stamped(setting, key, trail),
-            Timer::End { producer, commit } => self.end_transaction(setting, producer, commit, trail),
+            Timer::End { producer, commit } => self.end_transaction(setting, added, producer, commit, trail),
             Timer::Roll => {
                 self.log.roll(self.clock);
                 self.world.rolls += 1;
+                if added.bounds.snapshots {
+                    self.take_snapshot();
+                }
             }
             Timer::RaiseHigh => self.log.raise_high(self.log.end),
             Timer::Tick => self.clock += 1,
             Timer::Clean { entries } => {
                 self.start_round(setting, trail);
-                self.build_map(setting, entries, trail);
+                self.build_map(setting, added, entries, trail);
                 while self.round.as_ref().is_some_and(Round::has_group) {
-                    self.clean_group(setting, trail);
+                    self.clean_group(setting, added, trail);
                 }
                 effect.round = self.round;
                 self.finish_round(setting, trail);
@@ -161,10 +172,10 @@ impl Broker {
                 effect.round = self.round;
             }
             Timer::BuildMap { entries } => {
-                self.build_map(setting, entries, trail);
+                self.build_map(setting, added, entries, trail);
                 effect.round = self.round;
             }
-            Timer::CleanGroup => self.clean_group(setting, trail),
+            Timer::CleanGroup => self.clean_group(setting, added, trail),
             Timer::FinishRound => self.finish_round(setting, trail),
             Timer::AbortRound => {
                 if let Some(round) = self.round.take() {
@@ -175,23 +186,26 @@ impl Broker {
                     });
                 }
             }
-            Timer::Crash { moment, replays } => self.crash(setting, moment, replays, trail),
+            Timer::Crash { moment, replays } => self.crash(setting, added, moment, replays, trail),
             Timer::Truncate { to } => {
-                self.truncate(setting, to, trail);
+                self.truncate(setting, added, to, trail);
                 self.world.cuts += 1;
             }
             Timer::Lose { to } => {
-                self.load(setting, to, true, trail);
+                // Without stored snapshots, the state below the lost records is unknown, so this crash loses the snapshots.
+                self.load(setting, added, to, !added.bounds.snapshots, trail);
                 self.world.cuts += 1;
             }
             Timer::SwitchPolicy => {
+                // A round can run only on a compacted topic, so this change aborts it (`LogManager#updateTopicConfig`).
+                self.round = None;
                 self.world.compacts = !self.world.compacts;
                 self.world.policies += 1;
             }
             Timer::Alter => self.world.retention = bounds.altered.unwrap_or(bounds.retention),
             Timer::Forget => {
                 self.log.checkpoint = NONE;
-                self.pairs.clear();
+                self.edit_past_rounds(SmallVec::clear);
                 self.world.forgets += 1;
             }
             Timer::Expire { .. } => {
@@ -219,6 +233,14 @@ impl Broker {
                 self.role = Role::Follower;
                 self.world.elected = true;
                 effect.sends = Some(Msg::Elect { epochs: self.world.epochs });
+            }
+        }
+        if added.bounds.snapshots {
+            let start = self.log.start;
+            self.delete_snapshots(|snapshot| snapshot.offset <= start);
+            // A replay takes each producer's last write time from the batches.
+            if bounds.expiry.is_some() {
+                self.log.times.resize(self.log.end.into(), self.clock);
             }
         }
         self.truth.tidy(bounds.keys, bounds.replicas == 1, &self.log);
@@ -290,10 +312,11 @@ impl Broker {
         self.append(setting, batch, trail);
     }
 
-    fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
+    fn end_transaction(&mut self, setting: &Setting, added: &Added, producer: u8, commit: bool, trail: &mut Trail) {
         let first = self.log.producer(producer).open;
         if first != NONE {
-            self.truth.decide(&self.log, producer, first, commit);
+            let really_first = if added.bounds.snapshots { first.max(self.after_last_marker(producer)) } else { first };
+            self.truth.decide(&self.log, producer, really_first, commit);
         }
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if let Some(data) = self.log.reopened(producer).filter(|_| first != NONE) {
@@ -310,8 +333,8 @@ impl Broker {
         self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
     }
 
-    fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
-        let written = self.rewritten(setting, &mut Trail::default());
+    fn crash(&mut self, setting: &Setting, added: &Added, moment: Moment, replays: bool, trail: &mut Trail) {
+        let written = self.rewritten(setting, added, &mut Trail::default());
         match (&self.round, moment) {
             (None, _) => trail.mark(Label::CrashIdle),
             (Some(round), Moment::Between) if round.is_mapped() && !round.has_group() => {
@@ -322,6 +345,7 @@ impl Broker {
         if let Some((output, round)) = written.filter(|_| moment != Moment::Between) {
             let before = self.log.clone();
             let in_order = recover(&mut self.log, &output, moment, setting.mutant, trail);
+            self.swap_snapshots(added, &before, &output, moment);
             self.note_recovery(in_order);
             if self.log != before {
                 self.note_swap(setting, &before, &output, &round);
@@ -330,21 +354,23 @@ impl Broker {
         if replays {
             trail.mark(Label::Replayed);
         }
-        self.load(setting, self.log.end, replays, trail);
+        self.load(setting, added, self.log.end, replays, trail);
     }
 
     /// Restarts the broker after a crash that lost the log from offset `lost` on.
-    fn load(&mut self, setting: &Setting, lost: u8, replays: bool, trail: &mut Trail) {
+    fn load(&mut self, setting: &Setting, added: &Added, lost: u8, replays: bool, trail: &mut Trail) {
         self.round = None;
-        let log = &mut self.log;
-        let end = log.end;
-        log.recover_end(lost, self.clock);
-        // When Kafka loads a log, it deletes the producer snapshots at or below the log start offset.
-        if replays || log.active() <= log.start {
-            log.rebuild_from_batches(&setting.rules, trail);
+        let end = self.log.end;
+        self.log.recover_end(lost, self.clock);
+        if added.bounds.snapshots {
+            self.reload_after_crash(setting, !replays);
+        } else if replays || self.log.active() <= self.log.start {
+            // When Kafka loads a log, it deletes the producer snapshots at or below the log start offset.
+            self.log.rebuild_from_batches(&setting.rules, trail);
         } else {
-            log.rebuild_from_snapshot(setting.bounds.expiry, self.clock);
+            self.log.rebuild_from_snapshot(setting.bounds.expiry, self.clock);
         }
+        let log = &mut self.log;
         if log.end <= log.start {
             log.producers = Default::default();
         }
@@ -359,12 +385,20 @@ impl Broker {
     }
 
     /// Truncates the log to offset `to` (`LogManager#truncateTo`).
-    fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+    fn truncate(&mut self, setting: &Setting, added: &Added, to: u8, trail: &mut Trail) {
         let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
-        self.round = None;
-        self.log.truncate(&setting.rules, to, self.clock);
+        // A round reads only inactive segments, so Kafka aborts it only if the truncation reaches one of them.
+        if to < self.log.active() {
+            self.round = None;
+        }
+        if !added.bounds.snapshots {
+            self.log.truncate(&setting.rules, to, self.clock);
+        } else if to < self.log.end {
+            self.log.drop_from(to, self.clock);
+            self.reload_after_truncation(setting, added);
+        }
         // Update the active segment's modification time only if a rule reads it. Otherwise it would only add states to
         // the search.
         if let Some(active) =
@@ -393,7 +427,7 @@ impl Broker {
         // The variants that checkpoint past cleaning rounds in `pairs` must also discard the entries above the
         // truncation.
         if clamps {
-            self.pairs.retain(|(first_dirty, _)| *first_dirty <= active);
+            self.edit_past_rounds(|rounds| rounds.retain(|(first_dirty, _)| *first_dirty <= active));
         }
     }
 

@@ -3,12 +3,14 @@
 use fencepost_fixtures::variants::HorizonRule;
 use smallvec::SmallVec;
 
+use super::added::{Added, AddedMutant};
 use super::batch::{Batch, NONE};
 use super::bounds::Setting;
 use super::broker::{Broker, Role};
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use super::recopy::{Output, Pass, swap};
+use super::recovery::Moment;
 use super::round::{self, Round};
 
 impl Broker {
@@ -17,14 +19,17 @@ impl Broker {
         self.note_round_start();
     }
 
-    pub(super) fn build_map(&mut self, setting: &Setting, entries: u8, trail: &mut Trail) {
+    pub(super) fn build_map(&mut self, setting: &Setting, added: &Added, entries: u8, trail: &mut Trail) {
         let Some(round) = &mut self.round else { return };
         if !round::build_map(setting, &self.log, round, entries, trail) {
             self.note_cleaner_failure();
             self.round = None;
             return;
         }
-        round.next = self.log.segments[0].base;
+        // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
+        // Mutant: `CleanSegmentsSkipped` starts at the first dirty offset.
+        let first = if added.has(AddedMutant::CleanSegmentsSkipped) { self.log.segment_of(round.from) } else { 0 };
+        round.next = self.log.segments[first].base;
         round.first = round.next;
         if setting.mutant == Mutant::EmptyRangeCleaned && round.from >= round.bound {
             // Mutant: the round started with an empty range, so it copies no segment and makes no progress
@@ -39,7 +44,7 @@ impl Broker {
 
     /// Returns the cleaned copy of the next group of segments, and the cleaning round's state afterwards. Does not
     /// change the log.
-    pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
+    pub(super) fn rewritten(&self, setting: &Setting, added: &Added, trail: &mut Trail) -> Option<(Output, Round)> {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = Pass {
             setting,
@@ -48,16 +53,20 @@ impl Broker {
             truth: &self.truth,
             retention: self.world.retention,
             replicated: if self.role == Role::Leader { self.replicated } else { NONE },
-            pairs: &self.pairs,
+            pairs: self.past_rounds(),
         };
         let mut tracker = round.tracker;
-        let output = pass.clean(&mut tracker, trail);
+        let mut output = pass.clean(&mut tracker, trail);
+        if added.has(AddedMutant::RecordsRenumbered) {
+            // Mutant: a record moves to the offset of the removed record before it.
+            output.batches.iter_mut().for_each(Batch::renumber);
+        }
         round.tracker = tracker;
         Some((output, round))
     }
 
-    pub(super) fn clean_group(&mut self, setting: &Setting, trail: &mut Trail) {
-        let Some((output, mut round)) = self.rewritten(setting, trail) else { return };
+    pub(super) fn clean_group(&mut self, setting: &Setting, added: &Added, trail: &mut Trail) {
+        let Some((output, mut round)) = self.rewritten(setting, added, trail) else { return };
         if output.failed {
             self.note_cleaner_failure();
             self.round = None;
@@ -65,6 +74,7 @@ impl Broker {
         }
         let before = self.log.clone();
         swap(&mut self.log, &output);
+        self.swap_snapshots(added, &before, &output, Moment::Renamed);
         trail.mark(Label::Swapped);
         self.note_swap(setting, &before, &output, &round);
         assert!(output.end > round.next, "a group must advance the round");
@@ -89,11 +99,13 @@ impl Broker {
             trail.mark(Label::OpenAcross);
         }
         match setting.rules.tombstones {
-            HorizonRule::CheckpointPair => self.pairs = SmallVec::from_slice(&[(round.cleaned_to, round.now)]),
+            HorizonRule::CheckpointPair => {
+                self.edit_past_rounds(|rounds| *rounds = SmallVec::from_slice(&[(round.cleaned_to, round.now)]))
+            }
             HorizonRule::CheckpointList
-                if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
+                if self.past_rounds().last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
             {
-                self.pairs.push((round.cleaned_to, round.now));
+                self.edit_past_rounds(|rounds| rounds.push((round.cleaned_to, round.now)));
             }
             _ => {}
         }

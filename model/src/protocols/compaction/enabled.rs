@@ -1,5 +1,6 @@
 //! Decides which local events ([`Timer`]s) are enabled at a replica, from its state and the bounds.
 
+use super::added::Added;
 use super::batch::{Batch, Kind, NONE};
 use super::bounds::{Grain, Setting};
 use super::broker::{Broker, Role};
@@ -10,11 +11,15 @@ use super::round::Round;
 
 /// Calls `each` for every event that is enabled at the replica `id`.
 pub fn timers(setting: &Setting, id: u8, broker: &Broker, each: &mut dyn FnMut(Timer)) {
+    timers_with(setting, &Added::default(), id, broker, each);
+}
+
+pub(super) fn timers_with(setting: &Setting, added: &Added, id: u8, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let leads = broker.role == Role::Leader;
     let whole = id == 0 || bounds.follower_cleans;
     if leads {
-        writes(setting, broker, each);
+        writes(setting, added, broker, each);
     }
     if whole && broker.world.rolls < bounds.rolls && broker.log.can_roll() {
         each(Timer::Roll);
@@ -26,15 +31,15 @@ pub fn timers(setting: &Setting, id: u8, broker: &Broker, each: &mut dyn FnMut(T
         each(Timer::Tick);
     }
     if whole {
-        rounds(setting, broker, each);
+        rounds(setting, added, broker, each);
     }
     if leads {
-        faults(setting, broker, each);
-        other_log(setting, broker, each);
+        faults(setting, added, broker, each);
+        other_log(setting, added, broker, each);
     }
 }
 
-fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
+fn writes(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let (end, log) = (broker.log.end, &broker.log);
     if end >= bounds.offsets {
@@ -73,7 +78,7 @@ fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
         for producer in 1..=bounds.producers {
             if let Some(marker) = lost_marker(producer) {
                 each(Timer::End { producer, commit: marker == Kind::Commit });
-            } else if bounds.empty_transactions || log.producer(producer).open != NONE {
+            } else if bounds.empty_transactions || has_transaction(added, broker, producer) {
                 each(Timer::End { producer, commit: false });
                 each(Timer::End { producer, commit: true });
             }
@@ -81,12 +86,22 @@ fn writes(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     }
 }
 
-fn rounds(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
+/// True if the producer has written to this log in its current transaction.
+fn has_transaction(added: &Added, broker: &Broker, producer: u8) -> bool {
+    let open = broker.log.producer(producer).open;
+    if open == NONE || !added.bounds.snapshots {
+        return open != NONE;
+    }
+    let from = broker.after_last_marker(producer);
+    open >= from || broker.log.batches.iter().any(|batch| batch.producer() == producer && batch.base >= from)
+}
+
+fn rounds(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let maps = bounds.map_least..=bounds.map_most;
     match &broker.round {
         None => {
-            let turn = log_selection::turn(setting, broker);
+            let turn = log_selection::turn_with(setting, added, broker);
             if turn.this && bounds.grain == Grain::Atomic {
                 maps.for_each(|entries| each(Timer::Clean { entries }));
             } else if turn.this {
@@ -109,16 +124,16 @@ fn rounds(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
 }
 
 /// Calls `each` for the enabled events of another partition's log, which competes for the single cleaner thread.
-fn other_log(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
+fn other_log(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if log_selection::other_is_written(setting, broker) {
         each(Timer::WriteOther);
     }
-    if broker.world.other > 0 && broker.round.is_none() && log_selection::turn(setting, broker).other {
+    if broker.world.other > 0 && broker.round.is_none() && log_selection::turn_with(setting, added, broker).other {
         each(Timer::CleanOther);
     }
 }
 
-fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
+fn faults(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     let bounds = &setting.bounds;
     let (log, world) = (&broker.log, &broker.world);
     if bounds.crashes {
@@ -128,8 +143,8 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
             *moment == Moment::Between || within
         });
         for moment in moments {
-            // Outside a round, a crash changes nothing unless it loses the producer snapshots.
-            if broker.round.is_some() {
+            // Outside a round, a crash changes only what the producer snapshots decide.
+            if broker.round.is_some() || added.bounds.snapshots {
                 each(Timer::Crash { moment, replays: false });
             }
             if bounds.replays {
@@ -137,13 +152,15 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
             }
         }
     }
-    if broker.round.is_none() && world.cuts < bounds.truncations {
-        (log.start..log.end).for_each(|to| each(Timer::Truncate { to }));
+    let may_change = broker.round.is_none() || added.bounds.round_events;
+    if may_change && world.cuts < bounds.truncations {
+        let lowest = if added.bounds.above_watermark { log.high } else { log.start };
+        (lowest..log.end).for_each(|to| each(Timer::Truncate { to }));
     }
     if broker.round.is_none() && world.cuts < bounds.losses {
         (log.start..log.end).for_each(|to| each(Timer::Lose { to }));
     }
-    if broker.round.is_none() && world.policies < bounds.policies {
+    if may_change && world.policies < bounds.policies {
         each(Timer::SwitchPolicy);
     }
     if bounds.altered.is_some_and(|retention| world.retention != retention) {
@@ -163,7 +180,7 @@ fn faults(setting: &Setting, broker: &Broker, each: &mut dyn FnMut(Timer)) {
     if bounds.deletes && broker.round.is_none() && log.segments.len() > 1 && log.segments[1].base <= deletable {
         each(Timer::DeleteOldest);
     }
-    if bounds.deletes_records && broker.round.is_none() {
+    if bounds.deletes_records && may_change {
         (log.start + 1..=deletable).for_each(|to| each(Timer::DeleteRecords { to }));
     }
     let caught_up = broker.replicated == log.end && log.high == log.end;

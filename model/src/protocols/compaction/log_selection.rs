@@ -4,6 +4,9 @@
 //! `LogToClean`, and KIP-354 for the maximum lag. The second log only competes for the cleaner. It has one clean batch,
 //! and a number of dirty batches with the same key.
 
+use fencepost_fixtures::variants::added::FirstLog;
+
+use super::added::Added;
 use super::batch::Batch;
 use super::bounds::Setting;
 use super::broker::Broker;
@@ -93,6 +96,10 @@ pub struct Turn {
 /// Chooses the eligible log with the highest dirty ratio. An overdue log is eligible, but has no priority.
 #[must_use]
 pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
+    turn_with(setting, &Added::default(), broker)
+}
+
+pub(super) fn turn_with(setting: &Setting, added: &Added, broker: &Broker) -> Turn {
     let this = broker
         .world
         .compacts
@@ -100,6 +107,11 @@ pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
         .flatten();
     if setting.bounds.other == 0 {
         return Turn { this: this.is_some(), other: false };
+    }
+    // Kafka gives an overdue log no priority, so it can wait forever (docs/findings/overdue-log-waits.md).
+    let is_late = |(from, _)| is_overdue(setting, &broker.log, from, broker.clock);
+    if added.rules.first_log == FirstLog::Overdue && this.is_some_and(is_late) {
+        return Turn { this: true, other: false };
     }
     let this = this.map(|(from, bound)| Share::of(&broker.log, from, bound));
     let other = Share::of_other(broker.world.other);
@@ -124,8 +136,12 @@ pub fn other_is_written(setting: &Setting, broker: &Broker) -> bool {
 /// With limited writes, it must be idle.
 #[must_use]
 pub fn is_left_alone(setting: &Setting, broker: &Broker) -> bool {
+    is_left_alone_with(setting, &Added::default(), broker)
+}
+
+pub(super) fn is_left_alone_with(setting: &Setting, added: &Added, broker: &Broker) -> bool {
     let bounds = &setting.bounds;
-    let turn = turn(setting, broker);
+    let turn = turn_with(setting, added, broker);
     broker.round.is_none()
         && broker.log.end >= bounds.offsets
         && broker.clock == bounds.clock

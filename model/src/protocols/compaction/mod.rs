@@ -48,7 +48,7 @@
 //! A batch has one record, or two with the first two keys, and a value is its offset. Sizes count batches, and time is a small
 //! number. The only record timestamp is that of a segment's first batch. Old formats and compression are left out. The high
 //! watermark moves to the log end in one step. Every dirty log is cleanable, and a second log is only a count of dirty batches.
-//! There are no producer snapshots (see `reload.rs`), and a leader deletes only records that its follower already has.
+//! Producer snapshots exist only on request (see `snapshots.rs`). A leader deletes only records that its follower already has.
 //!
 //! A result says nothing about larger bounds, real time, the bytes of a rebuilt batch or truncation by leader epoch.
 //!
@@ -93,15 +93,18 @@ pub mod recovery;
 mod reload;
 pub mod round;
 mod setting;
+mod snapshots;
 pub mod transactions;
 
 use std::sync::Arc;
 
 use self::actors::{Actor, Part};
+use self::added::Added;
 use self::bounds::Setting;
 use self::broker::{Broker, Effect};
 pub use self::checker::labels;
 use self::labels::Trail;
+pub(in crate::protocols) use self::setting::added;
 pub use self::setting::{bounds, mutant};
 use crate::engine::world::{Action, ActionOf, WorldState};
 
@@ -110,6 +113,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 pub struct Compaction {
     /// The rules, mutant and bounds of the run.
     pub setting: Setting,
+    added: Added,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
@@ -118,12 +122,16 @@ impl Compaction {
     /// Creates the model with one actor per replica, and one for the consumer if the bounds have one.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
+        Self::with_added(setting, Added::implied_by(setting.rules))
+    }
+
+    fn with_added(setting: Setting, added: Added) -> Self {
         let mut parts: Vec<_> = (0..setting.bounds.replicas).map(Part::Broker).collect();
         if setting.bounds.reader.is_some() {
             parts.push(Part::Reader);
         }
         let actors = parts.into_iter().map(|part| Actor { part, setting }).collect();
-        Self { setting, actors, unconditional: false }
+        Self { setting, added, actors, unconditional: false }
     }
 
     /// Returns the replica or consumer that has the actor index `id`.
@@ -142,7 +150,7 @@ impl Compaction {
         };
         match action {
             Action::Deliver(envelope) => Some(broker(envelope.dst)?.receive(&self.setting, envelope.msg)),
-            Action::Timeout(id, timer) => Some(broker(*id)?.time_out(&self.setting, *timer)),
+            Action::Timeout(id, timer) => Some(broker(*id)?.time_out_with(&self.setting, &self.added, *timer)),
             Action::Drop(_) => None,
         }
     }

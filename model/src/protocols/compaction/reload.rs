@@ -1,8 +1,9 @@
 //! What a log keeps and rebuilds when it is truncated or loaded after a crash (`docs/compaction.md` 2.8 and 3.4).
 //!
-//! `UnifiedLog#truncateTo`, `#rebuildProducerState` and `LogLoader` in Kafka. The model stores no producer snapshots. A crash
-//! that keeps them finds the one at the active segment's base, whose content follows from the live state. An older snapshot
-//! can remember batches that are long gone, so a truncation always rebuilds the producers from the log alone.
+//! `UnifiedLog#truncateTo`, `#rebuildProducerState` and `LogLoader` in Kafka. This module is for a replica that stores no producer
+//! snapshots; `snapshots.rs` is for one that does. A crash that keeps them finds the one at the active segment's base, whose
+//! content follows from the live state. An older snapshot can remember batches that are long gone, so a truncation always
+//! rebuilds the producers from the log alone.
 
 use fencepost_fixtures::variants::CompactionRules;
 

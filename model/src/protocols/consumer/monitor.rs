@@ -31,6 +31,8 @@ pub mod fault {
     pub const ZOMBIE: u16 = 1 << 7;
     /// `validation-ends` (P7d): a validation can never complete.
     pub const STUCK: u16 = 1 << 8;
+    /// For `no-false-out-of-range` (P5-range): the consumer gave up its position because of a follower's error.
+    pub const FOLLOWER_RANGE: u16 = 1 << 9;
 }
 
 /// The bits of `Client::faults` that record an event after which some properties no longer apply.
@@ -151,8 +153,11 @@ impl Client {
     }
 
     /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has read nothing and no truncation
-    /// was reported (P5-range).
-    pub(super) fn note_out_of_range(&mut self) {
+    /// was reported (P5-range). An error from a follower proves nothing, so the property also judges that.
+    pub(super) fn note_out_of_range(&mut self, setting: &Setting, from: u8) {
+        if !self.warned && from == setting.bounds.preferred && from != self.position.leader {
+            self.faults |= fault::FOLLOWER_RANGE;
+        }
         if !self.warned && self.view == Log::default() {
             self.faults |= fault::RANGE;
         }

@@ -87,6 +87,24 @@ fn could_lose_marker(state: &State) -> bool {
     cluster.ended != 0 && cluster.spent[0] + cluster.spent[1] > 0
 }
 
+/// True if a follower's `OFFSET_OUT_OF_RANGE` has just made the consumer give up a position whose records all still exist.
+fn obeys_follower(state: &State) -> bool {
+    let client = &state.actors.client;
+    !without(state, fault::FOLLOWER_RANGE)
+        && (client.state == PositionState::AwaitReset || client.idle)
+        && !state.actors.cluster.unclean
+        && !has_lost_record(state)
+}
+
+/// True if the consumer waits for a response from a follower that is no longer its preferred replica.
+fn awaits_former_replica(world: &World<Consumer>, state: &State) -> bool {
+    let (client, replica) = (&state.actors.client, world.protocol.setting.bounds.preferred);
+    ![NOBODY, client.preferred, client.position.leader].contains(&replica)
+        && client.fetching >> replica & 1 == 1
+        && state.actors.cluster.broker(replica).log.end() < client.position.offset
+        && !state.actors.cluster.unclean
+}
+
 fn validates(_: &World<Consumer>, state: &State) -> bool {
     state.actors.client.state == PositionState::AwaitValidation
 }
@@ -197,13 +215,14 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         id: "P5-range",
         statement: "a consumer receives OFFSET_OUT_OF_RANGE only if a consumed record was lost",
         assumption: "",
-        holds: |world, state| without(state, fault::RANGE) || has_jumped(world, state),
+        holds: |world, state| without(state, fault::RANGE) && !obeys_follower(state) || has_jumped(world, state),
         applies: |world, state| {
             // An out-of-range error is no false alarm once the application has read a record or a truncation was
-            // reported, so only earlier states test this property.
+            // reported, so only earlier states test this property. A follower's error can be false at any time.
             let client = &state.actors.client;
             let is_blameless = client.position.offset > 0 && client.view.word() == 0 && !client.warned;
-            (is_blameless || !without(state, fault::RANGE)) && !has_jumped(world, state)
+            let could_fail = is_blameless || awaits_former_replica(world, state);
+            (could_fail || !without(state, fault::RANGE) || obeys_follower(state)) && !has_jumped(world, state)
         },
     },
     Claim {

@@ -4,6 +4,7 @@
 
 use std::borrow::Cow;
 
+use fencepost_fixtures::variants::added;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
 
@@ -132,6 +133,10 @@ pub struct Effect {
 impl Broker {
     /// Handles a message from actor `src`. A successful response may have to wait for the high watermark.
     pub fn receive(&mut self, setting: &Setting, src: u8, msg: Msg) -> Effect {
+        self.receive_with(setting, added::FencingRules::default(), src, msg)
+    }
+
+    pub(super) fn receive_with(&mut self, setting: &Setting, added: added::FencingRules, src: u8, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
         let rules = rules_of(setting, &self.now);
@@ -141,7 +146,7 @@ impl Broker {
             Msg::Heartbeat(heartbeat) => {
                 let request = heartbeat_request(setting, &heartbeat);
                 let seq = heartbeat.seq;
-                match now.heartbeat(setting, &rules, &request, trail) {
+                match now.heartbeat_with(setting, &rules, added, &request, trail) {
                     Ok(answer) => {
                         (Some(Msg::HeartbeatAnswer { seq, epoch: answer.epoch, assigned: answer.assigned }), false)
                     }
@@ -340,21 +345,7 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
-        match state.to_mut() {
-            ActorState::Broker(broker) => {
-                for (dst, answer) in broker.receive(&self.setting, index_of(src), msg).sends {
-                    out.send(to(dst), answer);
-                }
-            }
-            ActorState::Consumer(consumer) => consumer.receive(&self.setting, msg),
-            ActorState::Assignor(_) => {}
-            ActorState::Producer(producer) => {
-                if let Some(msg) = producer.receive(msg) {
-                    let consumer = matches!(msg, Msg::Handed { .. });
-                    out.send(to(if consumer { 1 } else { COORDINATOR }), msg);
-                }
-            }
-        }
+        self.deliver(added::FencingRules::default(), state, src, msg, out);
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
@@ -381,6 +372,33 @@ impl StaterightActor for Actor {
                 }
             }
             _ => {}
+        }
+    }
+}
+
+impl Actor {
+    pub(super) fn deliver(
+        &self,
+        added: added::FencingRules,
+        state: &mut Cow<'_, ActorState>,
+        src: Id,
+        msg: Msg,
+        out: &mut Out<Self>,
+    ) {
+        match state.to_mut() {
+            ActorState::Broker(broker) => {
+                for (dst, answer) in broker.receive_with(&self.setting, added, index_of(src), msg).sends {
+                    out.send(to(dst), answer);
+                }
+            }
+            ActorState::Consumer(consumer) => consumer.receive(&self.setting, msg),
+            ActorState::Assignor(_) => {}
+            ActorState::Producer(producer) => {
+                if let Some(msg) = producer.receive(msg) {
+                    let consumer = matches!(msg, Msg::Handed { .. });
+                    out.send(to(if consumer { 1 } else { COORDINATOR }), msg);
+                }
+            }
         }
     }
 }

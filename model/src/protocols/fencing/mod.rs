@@ -80,6 +80,8 @@ mod setting;
 
 use std::sync::Arc;
 
+use fencepost_fixtures::variants::added;
+
 use self::actors::{Actor, COORDINATOR, Role};
 use self::bounds::Setting;
 pub use self::checker::labels;
@@ -92,6 +94,8 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 pub struct Fencing {
     /// The rules, mutant and bounds of this model.
     pub setting: Setting,
+    /// The rules that `setting` cannot hold.
+    added: added::FencingRules,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
@@ -108,7 +112,11 @@ impl Fencing {
             roles.push(Role::Producer);
         }
         let actors = roles.into_iter().map(|role| Actor { role, setting, start }).collect();
-        Self { setting, actors, unconditional: false }
+        Self { setting, added: added::FencingRules::default(), actors, unconditional: false }
+    }
+
+    fn with_added(setting: Setting, added: added::FencingRules) -> Self {
+        Self { added, ..Self::new(setting) }
     }
 
     /// Returns the role of the actor with index `id`.
@@ -123,7 +131,7 @@ impl Fencing {
         let mut broker = before.actors.broker.clone();
         match action {
             Action::Deliver(envelope) if envelope.dst == COORDINATOR => {
-                broker.receive(&self.setting, envelope.src, envelope.msg).trail
+                broker.receive_with(&self.setting, self.added, envelope.src, envelope.msg).trail
             }
             Action::Timeout(COORDINATOR, timer) => broker.time_out(&self.setting, *timer).trail,
             _ => Trail::default(),

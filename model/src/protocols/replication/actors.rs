@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor as StaterightActor, Id, Out};
 
+use super::added::Added;
 use super::bounds::Setting;
 use super::broker::Broker;
 use super::controller::Controller;
@@ -93,10 +94,27 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
+        self.deliver(&Added::implied_by(&self.setting), state, src, msg, out);
+    }
+
+    fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
+        self.fire(&Added::implied_by(&self.setting), state, timer, out);
+    }
+}
+
+impl Actor {
+    pub(super) fn deliver(
+        &self,
+        added: &Added,
+        state: &mut Cow<'_, ActorState>,
+        src: Id,
+        msg: Msg,
+        out: &mut Out<Self>,
+    ) {
         let from = index_of(src);
         match (state.to_mut(), self.part) {
             (ActorState::Broker(broker), Part::Broker(me)) => {
-                let effect = broker.receive(&self.setting, me, from, msg);
+                let effect = broker.receive_with(&self.setting, added, me, from, msg);
                 effect.sends.into_iter().for_each(|(dst, msg)| out.send(to(dst), msg));
             }
             (ActorState::Controller(controller), _) => {
@@ -107,10 +125,10 @@ impl StaterightActor for Actor {
         }
     }
 
-    fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
+    pub(super) fn fire(&self, added: &Added, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
         match (state.to_mut(), self.part) {
             (ActorState::Broker(broker), Part::Broker(me)) => {
-                let effect = broker.time_out(&self.setting, me, *timer);
+                let effect = broker.time_out_with(&self.setting, added, me, *timer);
                 effect.sends.into_iter().for_each(|(dst, msg)| out.send(to(dst), msg));
             }
             (ActorState::Controller(controller), _) => {

@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
+use super::added::Added;
 use super::bounds::Setting;
 use super::controller::{Image, NOBODY, bit};
 use super::epochs::Epochs;
@@ -123,7 +124,7 @@ pub struct Effect {
     pub disowned: u8,
 }
 
-/// The context in which a broker handles one event.
+/// The public parts of the context in which a broker handles one event.
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Turn<'a> {
     /// The rules, mutant and bounds of the run.
@@ -134,6 +135,15 @@ pub struct Turn<'a> {
     pub broker: &'a mut Broker,
     /// The outputs collected so far.
     pub effect: Effect,
+}
+
+/// The context in which a broker handles one event: the fields of [`Turn`], and the added rules and mutant.
+pub(super) struct Handler<'a> {
+    pub(super) setting: &'a Setting,
+    pub(super) added: &'a Added,
+    pub(super) me: u8,
+    pub(super) broker: &'a mut Broker,
+    pub(super) effect: Effect,
 }
 
 impl Broker {
@@ -255,7 +265,11 @@ impl Broker {
 
     /// Handles a message from the actor `from`.
     pub fn receive(&mut self, setting: &Setting, me: u8, from: u8, msg: Msg) -> Effect {
-        let mut turn = Turn { setting, me, broker: self, effect: Effect::default() };
+        self.receive_with(setting, &Added::implied_by(setting), me, from, msg)
+    }
+
+    pub(super) fn receive_with(&mut self, setting: &Setting, added: &Added, me: u8, from: u8, msg: Msg) -> Effect {
+        let mut turn = Handler { setting, added, me, broker: self, effect: Effect::default() };
         // A message to a stopped broker is lost.
         if turn.broker.up {
             turn.message(from, msg);
@@ -265,7 +279,11 @@ impl Broker {
 
     /// Handles a local event, such as a produce request, a timeout or a crash.
     pub fn time_out(&mut self, setting: &Setting, me: u8, timer: Timer) -> Effect {
-        let mut turn = Turn { setting, me, broker: self, effect: Effect::default() };
+        self.time_out_with(setting, &Added::implied_by(setting), me, timer)
+    }
+
+    pub(super) fn time_out_with(&mut self, setting: &Setting, added: &Added, me: u8, timer: Timer) -> Effect {
+        let mut turn = Handler { setting, added, me, broker: self, effect: Effect::default() };
         match timer {
             Timer::Apply(image) => turn.apply(&image),
             Timer::Produce => turn.produce(1),
@@ -296,7 +314,7 @@ impl Broker {
     }
 }
 
-impl Turn<'_> {
+impl Handler<'_> {
     fn message(&mut self, from: u8, msg: Msg) {
         match msg {
             Msg::Fetch { sent, broker_epoch, log } => self.fetch(from, sent, broker_epoch, &log),

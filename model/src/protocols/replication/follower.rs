@@ -4,7 +4,8 @@
 //! A follower has one fetcher thread per broker, each with at most one request in flight. The fetcher sends its next
 //! request in the same step that makes it ready, unless it is waiting for a response or backing off.
 
-use super::broker::Turn;
+use super::added::AddedMutant;
+use super::broker::Handler;
 use super::controller::NOBODY;
 use super::epochs::EpochEnd;
 use super::labels::Label;
@@ -15,7 +16,7 @@ use super::mutant::Mutant;
 use super::replica_state::{Entry, Phase, Role};
 use super::rules::{ReplyMatch, Truncation};
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Restarts the fetcher for a new leader epoch (`docs/replication.md` 2.2). `new_leader` is true if the leader
     /// changed too.
     pub(super) fn begin_to_follow(&mut self, new_leader: bool) {
@@ -196,7 +197,8 @@ impl Turn<'_> {
         }
         let (start, end) = (self.broker.log.start, self.broker.log.end);
         // The follower may not have all committed records yet, so its own log limits the high watermark.
-        let taken = high.clamp(start, end);
+        // Mutant: `WatermarkAtLogEnd` treats every record that it has as committed.
+        let taken = if self.added.has(AddedMutant::WatermarkAtLogEnd) { end } else { high.clamp(start, end) };
         self.mark(Label::HighFromReply);
         if taken < self.broker.high {
             self.mark(Label::HighFalls);

@@ -8,9 +8,10 @@
 //! future replica for truncation, unless that replica's disk is offline. A broker with a future replica never crashes
 //! in this model.
 
+use fencepost_fixtures::variants::added::MovedEpoch;
 use serde::{Deserialize, Serialize};
 
-use super::broker::Turn;
+use super::broker::Handler;
 use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
 use super::log::{Log, Offset, Record, UNDEFINED};
@@ -77,7 +78,7 @@ impl Future {
     }
 }
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Starts moving the replica to another disk.
     pub(super) fn alter_log_dirs(&mut self) {
         self.mark(Label::FutureBegins);
@@ -218,12 +219,14 @@ impl Turn<'_> {
         future.log.append(record);
     }
 
-    /// Replaces the current replica with the future one. Copies the latest epoch if it is empty, because no record
-    /// carries it (KAFKA-15608).
+    /// Replaces the current replica with the future one.
     fn replace(&mut self) {
         self.mark(Label::FutureReplaces);
         let Future { log, mut epochs, moves, outages, .. } = self.broker.future;
-        let latest = self.broker.epochs.iter().next_back();
+        // No record carries an empty epoch to the future replica. Kafka loses it, so a leader then cannot look up its
+        // followers' latest epoch (KAFKA-15608).
+        let keeps = self.added.rules(self.me).moved_epoch == MovedEpoch::Kept;
+        let latest = self.broker.epochs.iter().next_back().filter(|_| keeps);
         if let Some((epoch, start)) = latest.filter(|(_, start)| *start == log.end) {
             self.note_epoch_in(&mut epochs, epoch, start);
         }

@@ -2,7 +2,10 @@
 //!
 //! See `docs/replication.md` 3 and `docs/replication.md` 4, and Kafka's `Partition` and `ReplicaManager`.
 
-use super::broker::Turn;
+use fencepost_fixtures::variants::added::WatermarkCheck;
+
+use super::added::AddedMutant;
+use super::broker::Handler;
 use super::controller::{bit, members};
 use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
@@ -12,7 +15,7 @@ use super::mutant::Mutant;
 use super::replica_state::{Parked, Remote};
 use super::rules::{Fence, Truncation};
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Checks a request's current leader epoch against the broker's (`docs/replication.md` 3.1). [`UNDEFINED`] skips
     /// the comparison.
     fn check_leader_epoch(&mut self, epoch: Epoch, leader_required: bool) -> Result<(), Refusal> {
@@ -286,6 +289,15 @@ impl Turn<'_> {
         true
     }
 
+    /// Recomputes the high watermark after the leader may have stopped waiting for a replica outside the ISR. Kafka does
+    /// not, so the high watermark stalls until the next append (docs/findings/proposal-taken-back.md).
+    pub(super) fn recheck_high(&mut self) {
+        let at_once = self.added.rules(self.me).watermark_check == WatermarkCheck::AtOnce;
+        if at_once && self.broker.leads() && self.maybe_raise_high() {
+            self.complete_parked();
+        }
+    }
+
     /// Proposes adding the follower `other` to the ISR if it has all committed records (`docs/replication.md` 4.5).
     fn maybe_expand(&mut self, other: u8) {
         if self.broker.isr & bit(other) != 0 {
@@ -333,6 +345,7 @@ impl Turn<'_> {
             self.mark(Label::Shrink);
             self.propose(self.broker.isr & !lagging);
         }
+        self.recheck_high();
     }
 
     /// Proposes a new ISR. It counts as pending from now on, because the controller can accept it at any time after it
@@ -397,6 +410,7 @@ impl Turn<'_> {
                 // The controller certainly did not apply the proposal, so it is safe to return to the confirmed ISR.
                 self.mark(Label::AlterRolledBack);
                 self.broker.pending = 0;
+                self.recheck_high();
             }
             Err(Refusal::NotController | Refusal::StaleBrokerEpoch) => {
                 // The error is retriable, so the proposal stays pending.
@@ -413,7 +427,14 @@ impl Turn<'_> {
     pub(super) fn produce(&mut self, records: u8) {
         self.mark(Label::Appended);
         let old_format = self.setting.is_old_format(self.me);
-        let epoch = if old_format { UNDEFINED } else { self.broker.leader_epoch };
+        let epoch = match self.broker.log.iter().last() {
+            _ if old_format => UNDEFINED,
+            // Mutant: a new leader continues its predecessor's epoch, so an epoch and an offset no longer identify a record.
+            Some((_, last)) if self.added.has(AddedMutant::AppendKeepsLastEpoch) && last.epoch() != UNDEFINED => {
+                last.epoch()
+            }
+            _ => self.broker.leader_epoch,
+        };
         self.note_epoch(epoch, self.broker.log.end);
         for place in 0..records {
             let broker = &mut *self.broker;

@@ -3,7 +3,8 @@
 //! See Kafka's `TopicDelta`, `Partition#makeLeader` and `Partition#makeFollower`. A broker that applies several records
 //! at once compares only the states before and after them, so it can miss a whole leader epoch.
 
-use super::broker::Turn;
+use super::added::AddedMutant;
+use super::broker::Handler;
 use super::controller::{Image, NOBODY, bit};
 use super::labels::Label;
 use super::log::{BROKERS, MAX_BROKERS, UNDEFINED};
@@ -11,7 +12,7 @@ use super::mutant::Mutant;
 use super::replica_state::{Entry, Phase, Remote, Role};
 use super::rules::{KnownRecord, RemoteState};
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Applies all metadata records up to `image` in one step.
     pub(super) fn apply(&mut self, image: &Image) {
         self.note_metadata();
@@ -24,14 +25,21 @@ impl Turn<'_> {
         broker.image_epoch = image.partition_epoch;
         if !changed {
             self.mark(Label::ApplyNothing);
-        } else if image.partition_epoch < self.broker.partition_epoch {
+        } else if image.partition_epoch < self.broker.partition_epoch
+            && !self.added.has(AddedMutant::OldMetadataApplied)
+        {
             // An `AlterPartition` response has already given the broker a newer state.
+            // Mutant: `OldMetadataApplied` returns to the older state.
             self.mark(Label::ApplyOld);
         } else if image.leader == self.me {
             self.make_leader(image);
+        } else if self.broker.leads() && self.added.has(AddedMutant::LeaderKeepsRole) {
+            // Mutant: the broker goes on accepting writes, now in its successor's epoch.
+            (self.broker.leader_epoch, self.broker.partition_epoch) = (image.epoch, image.partition_epoch);
         } else {
             self.make_follower(image);
         }
+        self.recheck_high();
     }
 
     /// Makes the broker the leader, or updates its leader state (`Partition#makeLeader`).

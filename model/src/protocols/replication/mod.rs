@@ -87,6 +87,7 @@ use self::broker::Effect;
 pub use self::checker::labels;
 use self::controller::Ruling;
 use self::labels::Trail;
+use self::setting::added::{self, Added};
 pub use self::setting::{bounds, mutant, rules};
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, WorldState};
@@ -96,6 +97,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 pub struct Replication {
     /// The rules, mutant and bounds of the run.
     pub setting: Setting,
+    added: Added,
     actors: Arc<[Actor]>,
     unconditional: bool,
 }
@@ -114,8 +116,12 @@ impl Replication {
     /// Creates the model with one actor per broker and one for the controller.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
+        Self::with_added(setting, Added::implied_by(&setting))
+    }
+
+    fn with_added(setting: Setting, added: Added) -> Self {
         let parts = (0..setting.bounds.brokers).map(Part::Broker).chain([Part::Controller]);
-        Self { setting, actors: parts.map(|part| Actor { part, setting }).collect(), unconditional: false }
+        Self { setting, added, actors: parts.map(|part| Actor { part, setting }).collect(), unconditional: false }
     }
 
     /// Returns the broker or controller that has the actor index `id`.
@@ -132,14 +138,14 @@ impl Replication {
             Action::Drop(_) => return None,
             Action::Deliver(envelope) => match self.actor_state(&before.actors, envelope.dst) {
                 ActorState::Broker(mut broker) => {
-                    Done::Broker(broker.receive(setting, envelope.dst, envelope.src, envelope.msg))
+                    Done::Broker(broker.receive_with(setting, &self.added, envelope.dst, envelope.src, envelope.msg))
                 }
                 ActorState::Controller(mut controller) => {
                     Done::Controller(controller.receive(setting, envelope.src, envelope.msg))
                 }
             },
             Action::Timeout(id, timer) => match self.actor_state(&before.actors, *id) {
-                ActorState::Broker(mut broker) => Done::Broker(broker.time_out(setting, *id, *timer)),
+                ActorState::Broker(mut broker) => Done::Broker(broker.time_out_with(setting, &self.added, *id, *timer)),
                 ActorState::Controller(mut controller) => Done::Controller(controller.time_out(setting, *timer)),
             },
         })

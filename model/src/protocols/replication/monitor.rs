@@ -4,7 +4,7 @@
 //! decision of an actor depends on them.
 
 use super::bounds::Setting;
-use super::broker::{Broker, Turn};
+use super::broker::{Broker, Handler};
 use super::controller::{Controller, Image, bit};
 use super::epochs::Epochs;
 use super::log::{Log, Offset, Record};
@@ -37,7 +37,7 @@ impl Broker {
     }
 }
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Records the records below a leader's high watermark as committed, and checks `one-commit-per-offset`.
     pub(super) fn note_committed(&mut self) {
         let broker = &mut *self.broker;

@@ -2,14 +2,14 @@
 //!
 //! See Kafka's `LogManager`, `LogLoader` and `LeaderEpochFileCache`.
 
-use super::broker::{Broker, Turn};
+use super::broker::{Broker, Handler};
 use super::controller::NOBODY;
 use super::labels::Label;
 use super::log::{MAX_BROKERS, Offset, UNDEFINED};
 use super::message::{Damage, Msg};
 use super::replica_state::{Entry, Parked, Remote, Role};
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Stops the broker and clears its volatile state.
     pub(super) fn crash(&mut self) {
         let broker = &mut *self.broker;

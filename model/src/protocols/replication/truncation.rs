@@ -3,7 +3,9 @@
 //! Followers and future replicas choose the offset in the same way. See Kafka's
 //! `AbstractFetcherThread#getOffsetTruncationState` and `UnifiedLog#truncateTo`.
 
-use super::broker::Turn;
+use fencepost_fixtures::variants::added::FutureMark;
+
+use super::broker::Handler;
 use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
 use super::log::{Offset, UNDEFINED};
@@ -22,7 +24,7 @@ pub(super) struct Replica {
     pub(super) epochs: Epochs,
 }
 
-impl Turn<'_> {
+impl Handler<'_> {
     /// Returns the truncation inputs of the broker's current replica, as opposed to its future replica.
     pub(super) fn follower(&self) -> Replica {
         let broker = &*self.broker;
@@ -80,7 +82,7 @@ impl Turn<'_> {
 
     /// Truncates the log, the epoch cache and the high watermark to `to`. Returns the next fetch offset.
     ///
-    /// `finished` means that this is the final truncation offset, so any future replica is marked for truncation too.
+    /// `finished` means that this is the final truncation offset.
     pub(super) fn truncate(&mut self, to: Offset, finished: bool) -> Offset {
         let batch_cut = self.setting.rules(self.me).batch_cut;
         self.note_truncation(to);
@@ -117,7 +119,9 @@ impl Turn<'_> {
                 self.effect.trail.mark(Label::HighCut);
             }
         }
-        if finished {
+        // Kafka marks the future replica only after the final truncation. With truncation on fetch, the next fetch can
+        // succeed instead, and the future replica keeps the removed records (docs/findings/stale-future-replica.md).
+        if finished || self.added.rules(self.me).future_mark == FutureMark::EveryTruncation {
             self.mark_future(on);
         }
         on

@@ -1,6 +1,7 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::added::{self, FutureMark, MovedEpoch};
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
@@ -22,6 +23,17 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
         return Err(Unavailable::variant(Protocol::Replication, name));
     };
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules) })
+}
+
+/// The rules of `variant` for moves between log directories.
+pub(super) fn of_moves(variant: Option<&str>) -> reference::MoveRules {
+    // Every variant has Kafka's `watermark_check`, so the reference has no switch for it.
+    let added::ReplicationRules { moved_epoch, future_mark, watermark_check: _ } =
+        added::ReplicationRules::of(variant.unwrap_or(DEFAULT));
+    reference::MoveRules {
+        keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
+        marks_every_truncation: future_mark == FutureMark::EveryTruncation,
+    }
 }
 
 fn of_broker(rules: &ReplicationRules) -> reference::Rules {
@@ -101,6 +113,7 @@ mod tests {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+            assert_eq!(of_moves(Some(name)), reference::MoveRules::implied_by(&rules), "{name}");
         }
     }
 }

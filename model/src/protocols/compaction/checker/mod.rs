@@ -4,7 +4,10 @@ mod hashing;
 pub mod labels;
 mod reads;
 
+use std::borrow::Cow;
 use std::fmt;
+
+use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors, Part};
@@ -58,10 +61,14 @@ impl Protocol for Compaction {
 
     fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
         match (self.part(id), &actors.other) {
-            (Part::Broker(0), _) => enabled::timers(&self.setting, 0, &actors.broker, each),
-            (Part::Broker(id), Some(other)) => enabled::timers(&self.setting, id, other, each),
+            (Part::Broker(0), _) => enabled::timers_with(&self.setting, &self.added, 0, &actors.broker, each),
+            (Part::Broker(id), Some(other)) => enabled::timers_with(&self.setting, &self.added, id, other, each),
             _ => {}
         }
+    }
+
+    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].fire(&self.added, state, timer, out);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -77,7 +84,7 @@ impl Protocol for Compaction {
     }
 
     fn impossible_faults(&self) -> Vec<&'static str> {
-        crate::protocols::faults::compaction(&self.setting.bounds)
+        crate::protocols::faults::compaction(&self.setting.bounds, self.added.bounds)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> u32 {

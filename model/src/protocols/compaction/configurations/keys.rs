@@ -1,12 +1,14 @@
 //! The compaction bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::CompactionRules;
+use fencepost_fixtures::variants::added::{self, AllRules};
 
 use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
+use crate::protocols::compaction::added::{Added, AddedMutant, AllBounds};
+use crate::protocols::compaction::bounds::{Grain, Isolation, Setting};
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
-use crate::protocols::tunable::{Tunable, mutants};
+use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;
@@ -18,21 +20,21 @@ const READERS: [(&str, Option<Isolation>); 3] = [
 ];
 
 impl Tunable for Compaction {
-    type Bounds = Bounds;
-    type Mutant = Mutant;
-    type Rules = CompactionRules;
+    type Bounds = AllBounds;
+    type Mutant = AnyMutant<Mutant, AddedMutant>;
+    type Rules = AllRules<CompactionRules, added::CompactionRules>;
 
     const FIXED: &'static str = super::ORACLE;
 
-    fn mutants() -> Vec<(Mutant, String, &'static str)> {
-        mutants()
+    fn mutants() -> Vec<(Self::Mutant, String, &'static str)> {
+        any_mutants()
     }
 
-    fn bounds(&self) -> Bounds {
-        self.setting.bounds
+    fn bounds(&self) -> AllBounds {
+        (self.setting.bounds, self.added.bounds)
     }
 
-    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+    fn keys((bounds, added): &mut AllBounds) -> Vec<Key<'_>> {
         vec![
             Key::number("offsets", &mut bounds.offsets, 0..=16, "Maximum log end offset"),
             Key::number("keys", &mut bounds.keys, 1..=3, "Distinct keys"),
@@ -86,10 +88,17 @@ impl Tunable for Compaction {
             Key::flag("elects", &mut bounds.elects, "The follower can become the leader"),
             Key::flag("watch", &mut bounds.watch, "Check that tombstones and markers are eventually removed"),
             Key::flag("idempotence", &mut bounds.idempotence, "Check that an idle cleaning round changes nothing"),
+            Key::flag("snapshots", &mut added.snapshots, "Truncations and crashes load stored producer snapshots"),
+            Key::flag("above_watermark", &mut added.above_watermark, "Truncations stay above the high watermark"),
+            Key::flag(
+                "round_events",
+                &mut added.round_events,
+                "Truncations, policy changes and DeleteRecords can happen during a round",
+            ),
         ]
     }
 
-    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
+    fn validate((bounds, added): &AllBounds, _: Self::Mutant) -> Result<(), String> {
         within("deletable", bounds.deletable, 0..=bounds.keys)?;
         within("map_least", bounds.map_least, 1..=bounds.map_most)?;
         require(!bounds.pairs || bounds.keys > 1, "pairs requires at least 2 keys")?;
@@ -99,21 +108,29 @@ impl Tunable for Compaction {
         require(!bounds.aborts || stepwise, "aborts requires grain=steps")?;
         require(!bounds.crashes || stepwise || bounds.replays, "crashes requires grain=steps or replays=true")?;
         require(!bounds.elects || bounds.replicas == 2, "elects requires replicas=2")?;
-        // The model has no producer snapshots, which decide whether a truncation brings an expired producer back.
+        require(!added.round_events || stepwise, "round_events requires grain=steps")?;
         require(
-            bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
-            "expiry cannot be combined with truncations or losses",
+            !added.above_watermark || bounds.lagging || bounds.truncations == 0,
+            "above_watermark requires lagging=true",
+        )?;
+        // The producer snapshots decide whether a truncation brings an expired producer back.
+        require(
+            added.snapshots || bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
+            "expiry with truncations or losses requires snapshots=true",
         )?;
         // Some settings cannot be combined with a follower, because the modelled follower has neither leader epochs nor
         // its leader's timestamps.
+        require(bounds.replicas == 1 || !added.snapshots, "snapshots requires replicas=1")?;
         require(
             bounds.replicas == 1 || !bounds.asks_for_times() && bounds.truncations + bounds.losses == 0,
             "max_lag, patience, truncations and losses require replicas=1",
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: CompactionRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { rules, mutant, bounds })
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: AllBounds) -> Self {
+        let (mutant, added_mutant) = mutant.split();
+        let added = Added { rules: rules.added, mutant: added_mutant, bounds: bounds.1 };
+        Self::with_added(Setting { rules: rules.released, mutant, bounds: bounds.0 }, added)
     }
 }
 

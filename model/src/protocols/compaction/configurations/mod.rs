@@ -7,10 +7,12 @@ use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
 use super::Compaction;
+use super::added::{self, Added, AddedMutant, AllBounds};
 use super::bounds::{Bounds, Setting};
 use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
+use crate::protocols::tunable::AnyMutant;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const ORACLE: &str = "delete-horizon-repaired";
@@ -25,9 +27,24 @@ pub fn rules(variant: &str) -> Option<CompactionRules> {
 }
 
 type List = Scenarios<Mutant, Bounds>;
+/// The scenarios that need an added mutant or bound.
+type AddedList = Scenarios<AnyMutant<Mutant, AddedMutant>, AllBounds>;
 
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Compaction> {
-    Some(Compaction::new(Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds }))
+    Some(Compaction::with_added(
+        Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds },
+        Added::of(variant),
+    ))
+}
+
+fn added_model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
+    variant: &'static str,
+    mutant: M,
+    scenario: &Scenario<M, AllBounds>,
+) -> Option<Compaction> {
+    let ((mutant, added_mutant), (bounds, added_bounds)) = (mutant.into().split(), scenario.bounds);
+    let added = Added { mutant: added_mutant, bounds: added_bounds, ..Added::of(variant) };
+    Some(Compaction::with_added(Setting { rules: rules(variant)?, mutant, bounds }, added))
 }
 
 impl Catalogue for Compaction {
@@ -42,7 +59,10 @@ impl Catalogue for Compaction {
             scenarios::larger,
             mutant::scenarios,
         ];
-        List::of(ORACLE, &groups).configurations(model)
+        let mut configurations = List::of(ORACLE, &groups).configurations(model);
+        let added = AddedList::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, added::scenarios]);
+        configurations.extend(added.configurations(added_model));
+        configurations
     }
 
     fn goals() -> Vec<Goal> {

@@ -3,8 +3,9 @@
 //!
 //! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in `docs/compaction.md` 5.3.
 
-use super::{List, ORACLE};
+use super::{AddedList, List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
+use crate::protocols::compaction::added::AddedBounds;
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
 
 const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
@@ -298,4 +299,35 @@ pub(super) fn larger(list: &mut List) {
     list.add(Full, "policy-and-truncation-tombstone", bounds)
         .about("a deleted key reappears after a truncation while cleanup.policy is delete (N8)")
         .under(&[KAFKA, "repaired-n8", ORACLE]);
+}
+
+/// Adds the scenarios in which a truncation or a crash loads a stored producer snapshot.
+pub(super) fn snapshots(list: &mut AddedList) {
+    let stored = AddedBounds { snapshots: true, ..AddedBounds::default() };
+    let one_cut = Bounds { deletable: 0, offsets: 4, rolls: 1, clock: 2, truncations: 1, ..Bounds::TRANSACTION };
+    let expires = Bounds { expiry: Some(1), lagging: true, ..one_cut };
+    list.add(Full, "reopened-transaction", (expires, AddedBounds { above_watermark: true, ..stored }))
+        .about("a follower truncates after its last producer has expired, and loads a snapshot inside a transaction")
+        .under(&[KAFKA, ORACLE]);
+    let bounds = Bounds { losses: 1, crashes: true, replays: true, offsets: 3, rolls: 2, expiry: Some(1), ..one_cut };
+    list.add(Full, "snapshots-and-crashes", (bounds, stored))
+        .about("a crash or a truncation at any offset loads a producer snapshot")
+        .under(&[KAFKA, ORACLE]);
+}
+
+/// Adds the scenarios in which the log or its policy changes while the cleaner runs.
+pub(super) fn round_events(list: &mut AddedList) {
+    let during = AddedBounds { round_events: true, ..AddedBounds::default() };
+    let steps = Bounds { grain: Grain::Steps, offsets: 3, retention: 1, clock: 2, ..Bounds::BASE };
+    list.add(Full, "truncation-during-a-round", (Bounds { truncations: 1, ..steps }, during))
+        .about("the log is truncated during a cleaning round")
+        .under(&[KAFKA, ORACLE]);
+    let bounds = Bounds { producers: 1, deletable: 0, rolls: 1, clock: 1, truncations: 1, ..steps };
+    list.add(Full, "abort-truncated-during-a-round", (bounds, AddedBounds { snapshots: true, ..during }))
+        .about("a truncation below the high watermark removes an ABORT marker before the round maps its data")
+        .under(&[KAFKA, ORACLE]);
+    let bounds = Bounds { policies: 2, deletes_records: true, ..steps };
+    list.add(Full, "policy-and-deletion-during-a-round", (bounds, during))
+        .about("cleanup.policy changes, or DeleteRecords moves the log start, during a cleaning round")
+        .under(&[KAFKA, ORACLE]);
 }

@@ -101,6 +101,9 @@ fn left_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option
                 "visible",
                 "was aborted but is not in the abort index, so read_committed consumers receive it".to_owned(),
             ),
+            "S10" if !aborted && !batch.is_empty() && batch.base < new.log.stable() && is_listed(&new.log, batch) => {
+                ("hidden", "was committed but is in the abort index, so read_committed consumers skip it".to_owned())
+            }
             "L3" if aborted => ("not removed", "was aborted and survived a cleaning round".to_owned()),
             "L2" | "L4" if batch.is_control() == (property == "L4") && (2..=clock + 1).contains(&batch.late) => (
                 "overdue",

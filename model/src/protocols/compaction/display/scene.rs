@@ -1,6 +1,6 @@
 //! Each replica's segments and batches, with delete horizons, the clock and the first dirty offset.
 
-use super::text::{key, producer, record};
+use super::text::{key, producer, record, snapshots};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Row, Scene, last_step};
 use crate::engine::world::{Action, ActionOf, WorldState};
@@ -69,6 +69,12 @@ pub(super) fn removed<'a>(old: &'a Log, new: &Log) -> impl Iterator<Item = (u8, 
     entries(old).filter(|(offset, ..)| entries(new).all(|(kept, ..)| kept != *offset))
 }
 
+/// True if a snapshot has made the log treat the producer's record at `offset` as open although its transaction has ended.
+fn is_reopened(broker: &Broker, producer: u8, offset: u8) -> bool {
+    !broker.snapshots().0.is_empty()
+        && (broker.log.producer(producer).open..broker.after_last_marker(producer)).contains(&offset)
+}
+
 fn replica(row: &mut Row, broker: &Broker) {
     let log = &broker.log;
     let aborted: Vec<_> = log
@@ -82,6 +88,9 @@ fn replica(row: &mut Row, broker: &Broker) {
         .fact_if(!aborted.is_empty(), "abort index", aborted.join(", "))
         .fact_if(broker.world.other > 0, "other log's dirty batches", broker.world.other)
         .fact("active segment", log.active());
+    if let Some(snapshots) = snapshots(broker) {
+        row.fact("producer snapshots", snapshots);
+    }
     if let Some(round) = &broker.round {
         row.fact("cleaning since time", round.now);
     }
@@ -100,7 +109,7 @@ fn replica(row: &mut Row, broker: &Broker) {
             if broker.truth.is_aborted(batch) {
                 "aborted"
             } else if log.producer(batch.producer()).open <= offset {
-                "open"
+                if is_reopened(broker, batch.producer(), offset) { "reopened" } else { "open" }
             } else {
                 "committed"
             }
@@ -145,6 +154,15 @@ fn events(
     }
     if new.log.end < old.log.end && (new.log.end + 1..NONE).contains(&new.log.checkpoint) {
         scene.note(format!("the first dirty offset stays at {}, above the log's end", new.log.checkpoint));
+    }
+    for (id, (was, is)) in (1..).zip(old.log.producers.iter().zip(&new.log.producers)) {
+        if was.open != is.open && is_reopened(new, id, is.open) {
+            scene.note(format!(
+                "the snapshot reopens {}'s transaction at offset {}, which has ended",
+                producer(id),
+                is.open
+            ));
+        }
     }
     for batch in &new.log.batches {
         if old.log.batches.iter().any(|was| was.base == batch.base && was.horizon < batch.horizon) {

@@ -10,6 +10,7 @@ use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::reader::Reader;
 use crate::protocols::compaction::recovery::Moment;
+use crate::protocols::compaction::snapshots::Snapshot;
 
 /// Returns a key's name: `k`, `l` or `m`, or `no key`.
 #[must_use]
@@ -58,6 +59,19 @@ pub fn batch(batch: &Batch) -> String {
     words
 }
 
+/// The stored producer snapshots with their open transactions, if there are any: `at 1 (p open since 0), at 3`.
+pub(super) fn snapshots(broker: &Broker) -> Option<String> {
+    let describe = |snapshot: &Snapshot| {
+        let mut words = format!("at {}", snapshot.offset);
+        for (id, one) in (1..).zip(snapshot.producers).filter(|(_, one)| one.open != NONE) {
+            let _ = write!(words, " ({} open since {})", producer(id), one.open);
+        }
+        words
+    };
+    let all: Vec<_> = broker.snapshots().0.iter().map(describe).collect();
+    (!all.is_empty()).then(|| all.join(", "))
+}
+
 fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     let log = &broker.log;
     let role = if broker.role == Role::Leader { "is the leader" } else { "is a follower" };
@@ -96,6 +110,9 @@ fn broker(broker: &Broker, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
             write!(formatter, ", transaction open since {}", one.open)?;
         }
         writeln!(formatter)?;
+    }
+    if let Some(snapshots) = snapshots(broker) {
+        writeln!(formatter, "  producer snapshots: {snapshots}")?;
     }
     if broker.world.other > 0 {
         writeln!(formatter, "  other log: {} of {} batches are dirty", broker.world.other, broker.world.other + 1)?;

@@ -12,9 +12,11 @@ use fencepost_fixtures::compaction::{
     Read, State, SwapStep, TransactionResult,
 };
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::variants::added::FirstSequence;
 use fencepost_fixtures::variants::{ClientHorizon, CompactionRules};
 
 use super::replica::{self, BASE_MS, Replica};
+use crate::protocols::compaction::added::{Added, AddedBounds, AddedMutant};
 use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::broker::{Broker, Role};
@@ -47,6 +49,7 @@ pub struct Interpreter {
     pub setting: Setting,
     /// The replicas, starting with the first leader.
     pub replicas: Vec<Replica>,
+    added: Added,
     names: Vec<BrokerName>,
     segment_bytes: Option<u32>,
     dirty_percent: u8,
@@ -55,6 +58,17 @@ pub struct Interpreter {
 impl Interpreter {
     /// Creates replicas with empty logs. Fails if the model cannot represent `configure`.
     pub fn new(configure: &Configure, rules: CompactionRules, mutant: Mutant) -> Result<Self, String> {
+        Self::with_added(configure, rules, mutant, Added::implied_by(rules))
+    }
+
+    pub(super) fn with_added(
+        configure: &Configure,
+        rules: CompactionRules,
+        mutant: Mutant,
+        added: Added,
+    ) -> Result<Self, String> {
+        // An implementation has producer snapshots even if the path's bounds leave them out.
+        let added = Added { bounds: AddedBounds { snapshots: true, ..added.bounds }, ..added };
         let names = configure.replicas.clone().unwrap_or_default();
         let entries = u8::try_from(configure.map_entries).unwrap_or(u8::MAX);
         let expiry = configure.producer_expiration_ms.map(replica::ticks).transpose()?;
@@ -91,7 +105,7 @@ impl Interpreter {
         });
         let replicas = replicas.collect();
         let dirty_percent = configure.min_cleanable_dirty_percent.unwrap_or(0);
-        let mut made = Self { setting, replicas, names, segment_bytes: configure.segment_bytes, dirty_percent };
+        let mut made = Self { setting, replicas, added, names, segment_bytes: configure.segment_bytes, dirty_percent };
         made.set_policy(configure.cleanup_policy.as_deref());
         Ok(made)
     }
@@ -99,7 +113,11 @@ impl Interpreter {
     fn set_policy(&mut self, policy: Option<&[CleanupPolicy]>) {
         if let Some(policy) = policy {
             let compacts = policy.contains(&CleanupPolicy::Compact);
-            self.replicas.iter_mut().for_each(|replica| replica.broker.world.compacts = compacts);
+            for replica in self.replicas.iter_mut().filter(|replica| replica.broker.world.compacts != compacts) {
+                // A trace can change the policy more often than the model's counter allows.
+                replica.broker.world.policies = 0;
+                replica.broker.time_out_with(&self.setting, &self.added, Timer::SwitchPolicy);
+            }
         }
     }
 
@@ -160,7 +178,10 @@ impl Interpreter {
             Operation::Crash(crash) => self.crash(place, crash)?,
             Operation::HighWatermark(to) => {
                 let to = replica::offset(*to)?;
-                self.replica_mut(place)?.0.broker.log.raise_high(to);
+                let log = &mut self.replica_mut(place)?.0.broker.log;
+                if to != log.high {
+                    log.raise_high(to);
+                }
             }
             Operation::ClockMs(ms) => {
                 let clock = replica::clock(*ms)?;
@@ -178,10 +199,9 @@ impl Interpreter {
                 self.time_out(place, Timer::DeleteRecords { to })?;
             }
             Operation::DeleteSegments(_) => {
-                let (Replica { broker, .. }, setting) = self.replica_mut(place)?;
-                let start = broker.log.start;
-                while broker.log.segments.get(1).is_some_and(|segment| segment.base <= start) {
-                    broker.time_out(setting, Timer::DeleteOldest);
+                let start = self.replica(place)?.broker.log.start;
+                while self.replica(place)?.broker.log.segments.get(1).is_some_and(|segment| segment.base <= start) {
+                    self.time_out(place, Timer::DeleteOldest)?;
                 }
             }
             Operation::ExpireProducers(_) => self.time_out(place, Timer::Expire { producer: 1 })?,
@@ -190,15 +210,7 @@ impl Interpreter {
             }
             Operation::Roll(_) => self.time_out(place, Timer::Roll)?,
             Operation::FinishRound(_) => self.time_out(place, Timer::FinishRound)?,
-            Operation::AbortRound(_) => {
-                // Kafka checkpoints the offset at which the cleaning round started. That does not affect cleaning, but
-                // a trace can observe it.
-                let broker = &mut self.replica_mut(place)?.0.broker;
-                if let Some(round) = broker.round.filter(|_| broker.log.checkpoint == NONE) {
-                    broker.log.checkpoint = round.from;
-                }
-                self.time_out(place, Timer::AbortRound)?;
-            }
+            Operation::AbortRound(_) => self.time_out(place, Timer::AbortRound)?,
             Operation::Truncate(to) => self.time_out(place, Timer::Truncate { to: self.within_log(place, *to)? })?,
             Operation::LoseCheckpoint(_) => {
                 if self.replica(place)?.broker.round.is_some() {
@@ -214,9 +226,18 @@ impl Interpreter {
     }
 
     fn time_out(&mut self, place: usize, timer: Timer) -> Result<(), String> {
+        self.run(place, timer).map(drop)
+    }
+
+    /// Runs a local event at a replica, and returns the cleaning round that it started or mapped.
+    fn run(&mut self, place: usize, timer: Timer) -> Result<Option<Round>, String> {
+        let added = self.added;
         let (replica, setting) = self.replica_mut(place)?;
-        replica.broker.time_out(setting, timer);
-        Ok(())
+        let round = replica.broker.time_out_with(setting, &added, timer).round;
+        if added.has(AddedMutant::RecordsRenumbered) {
+            replica.renumber_values();
+        }
+        Ok(round)
     }
 
     fn within_log(&self, place: usize, offset: i64) -> Result<u8, String> {
@@ -264,6 +285,14 @@ impl Interpreter {
             if known == Some(client) && first < next {
                 return Err("the model does not support duplicate batches".to_owned());
             }
+            // An unknown producer may start at any sequence number, unless it cannot have written before: the log has never
+            // held a record (KAFKA-15591), or each transaction has a new epoch (KAFKA-18202).
+            let is_new_log =
+                self.added.rules.first_sequence == FirstSequence::ZeroInNewLog && replica.broker.log.end == 0;
+            let is_new_epoch = *transactional && self.setting.bounds.protocol == 2;
+            if known.is_none() && first != 0 && (is_new_log || is_new_epoch) {
+                return Ok(Reply { answer: None, error: Some(KafkaError::OutOfOrderSequenceNumber) });
+            }
             if let Err(error) = replica.admit(producer, client, first) {
                 return Ok(Reply { answer: None, error: Some(error) });
             }
@@ -302,8 +331,9 @@ impl Interpreter {
             *slot = client;
         }
         let first = broker.log.end;
-        broker.time_out(setting, timer);
-        let last = broker.log.end.saturating_sub(1);
+        self.time_out(place, timer)?;
+        let (replica, _) = self.replica_mut(place)?;
+        let last = replica.broker.log.end.saturating_sub(1);
         replica.values.extend((first..).zip(values));
         replica.sequences.extend(last_sequence.map(|sequence| (last, sequence)));
         Ok(appended(first, last))
@@ -312,7 +342,7 @@ impl Interpreter {
     fn end_transaction(&mut self, place: usize, end: &EndTransaction) -> Result<Reply, String> {
         self.make_room(place, 78)?;
         let producer = replica::producer(&end.producer)?;
-        let (replica, setting) = self.replica_mut(place)?;
+        let (replica, _) = self.replica_mut(place)?;
         let epoch = replica.epoch(producer).unwrap_or(0);
         if let Some(slot) = replica.broker.world.epochs.get_mut(usize::from(producer) - 1) {
             *slot = epoch;
@@ -320,7 +350,7 @@ impl Interpreter {
         let marker = replica.broker.log.end;
         let stable = replica.stable_beside(producer, marker);
         replica.stable_at.insert(marker, stable);
-        replica.broker.time_out(setting, Timer::End { producer, commit: end.result == TransactionResult::Commit });
+        self.time_out(place, Timer::End { producer, commit: end.result == TransactionResult::Commit })?;
         Ok(appended(marker, marker))
     }
 
@@ -331,20 +361,22 @@ impl Interpreter {
         if broker.round.is_some() || !broker.world.compacts {
             return Ok(None);
         }
+        if replica.has_stable_offset_in_a_gap() {
+            return Err("the model does not move the last stable offset across a gap".to_owned());
+        }
         // The model computes the dirty ratio from batch counts, but a trace uses bytes. No log has a ratio above 100
         // per cent.
         let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
         let dirty = replica.is_dirtier_than(setting.rules.tombstones, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
-        Ok(replica.broker.time_out(setting, Timer::StartRound).round)
+        self.run(place, Timer::StartRound)
     }
 
     fn build_map(&mut self, place: usize) -> Result<Option<Round>, String> {
-        let (replica, setting) = self.replica_mut(place)?;
-        if replica.broker.round.is_none_or(|round| round.is_mapped()) {
+        if self.replica(place)?.broker.round.is_none_or(|round| round.is_mapped()) {
             return Err("no cleaning round is ready to build its offset map".to_owned());
         }
-        Ok(replica.broker.time_out(setting, Timer::BuildMap { entries: setting.bounds.map_most }).round)
+        self.run(place, Timer::BuildMap { entries: self.setting.bounds.map_most })
     }
 
     fn clean_group(&mut self, place: usize) -> Result<(), String> {
@@ -354,8 +386,7 @@ impl Interpreter {
             return Err("no group is left".to_owned());
         }
         setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
-        replica.broker.time_out(setting, Timer::CleanGroup);
-        Ok(())
+        self.time_out(place, Timer::CleanGroup)
     }
 
     fn clean(&mut self, place: usize) -> Result<Reply, String> {
@@ -391,16 +422,17 @@ impl Interpreter {
             Some(SwapStep::AllDeleted) => Moment::AllDeleted,
             Some(SwapStep::Renamed) => Moment::Renamed,
         };
+        if crash.loses_snapshots {
+            replica.broker.delete_snapshots(|_| true);
+        }
         let timer = match lost {
             Some(to) => Timer::Lose { to },
             None => Timer::Crash { moment, replays: crash.loses_snapshots },
         };
-        replica.broker.time_out(setting, timer);
-        let log = &mut replica.broker.log;
-        log.high = log.start;
-        if crash.loses_snapshots || log.active() <= log.start {
-            replica.reindex_active(&setting.rules);
-        }
+        self.time_out(place, timer)?;
+        let (replica, setting) = self.replica_mut(place)?;
+        replica.broker.log.high = replica.broker.log.start;
+        replica.reindex_active(&setting.rules);
         Ok(())
     }
 

@@ -20,7 +20,8 @@ use self::interpreter::{Interpreter, Reply};
 use self::plan::Planned;
 use self::steps::{Rendering, configure, map_sizes};
 use super::Compaction;
-use super::bounds::{Bounds, Setting};
+use super::added::Added;
+use super::bounds::Setting;
 use super::configurations::{ORACLE, rules};
 use super::message::{Msg, Timer};
 use super::mutant::Mutant;
@@ -73,19 +74,20 @@ fn render_noting(
             }
         }
     }
-    Err(format!("{}. {}", problem.expect("there was an attempt"), advice(&world.protocol.setting.bounds, maps.len())))
+    Err(format!("{}. {}", problem.expect("there was an attempt"), advice(&world.protocol, maps.len())))
 }
 
 /// Returns a hint for a failed export, naming the bound that allows behaviour which a trace cannot express.
-fn advice(bounds: &Bounds, map_sizes: usize) -> &'static str {
+fn advice(protocol: &Compaction, map_sizes: usize) -> &'static str {
+    let bounds = &protocol.setting.bounds;
     if map_sizes > 1 {
         "A trace has one offset map size: set map_least to map_most"
     } else if bounds.replicas > 1 {
         "A trace's replicas share one clock, and its follower copies everything in one fetch: set replicas=1"
     } else if bounds.empty_transactions && bounds.protocol == 2 {
         "A trace's marker takes its epoch from the log: set empty_transactions=false"
-    } else if bounds.truncations > 0 && bounds.producers > 0 {
-        "A trace restarts the broker after a truncation, which closes a gap at the log end: use losses instead of truncations"
+    } else if bounds.truncations > 0 && bounds.producers > 0 && !protocol.added.bounds.snapshots {
+        "A trace restarts the broker after a truncation, to lose the producer snapshots: set snapshots=true"
     } else {
         "A trace merges segments by bytes, and the model by batches: set capacity=16"
     }
@@ -154,7 +156,11 @@ fn is_behind(state: &WorldState<Compaction>) -> bool {
 
 /// Returns true if the model passes every step of a trace with these rules and this mutant.
 pub fn meets(behaviour: &Behaved, rules: CompactionRules, mutant: Mutant) -> Result<bool, String> {
-    let mut interpreter = Interpreter::new(&behaviour.configure, rules, mutant)?;
+    meets_with(behaviour, rules, mutant, Added::implied_by(rules))
+}
+
+fn meets_with(behaviour: &Behaved, rules: CompactionRules, mutant: Mutant, added: Added) -> Result<bool, String> {
+    let mut interpreter = Interpreter::with_added(&behaviour.configure, rules, mutant, added)?;
     for operation in &behaviour.setup {
         if interpreter.apply(None, operation)?.error.is_some() {
             return Ok(false);
@@ -226,16 +232,17 @@ impl Exporter for Compaction {
     const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Compaction(self.setting.rules)
+        variant.rules == Rules::Compaction(self.setting.rules) && self.added.rules == Added::of(variant.name).rules
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
-        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name())
+        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name()).or(self.added.mutant.map(Into::into))
     }
 
     fn with_fix(&self) -> (&'static str, Self) {
         let rules = rules(ORACLE).expect("the fixed variant exists");
-        (ORACLE, Self::new(Setting { rules, mutant: Mutant::None, ..self.setting }))
+        let added = Added { bounds: self.added.bounds, ..Added::of(ORACLE) };
+        (ORACLE, Self::with_added(Setting { rules, mutant: Mutant::None, ..self.setting }, added))
     }
 
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
@@ -261,7 +268,8 @@ impl Exporter for Compaction {
 
     fn passes(variant: &Variant, document: &Document) -> bool {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
-        matches!(variant.rules, Rules::Compaction(rules) if meets(behaviour, rules, Mutant::None) == Ok(true))
+        let Rules::Compaction(rules) = variant.rules else { return false };
+        meets_with(behaviour, rules, Mutant::None, Added::of(variant.name)) == Ok(true)
     }
 
     fn excuse(label: &str) -> Option<&'static str> {

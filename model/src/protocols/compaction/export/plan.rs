@@ -50,6 +50,7 @@ pub fn plan(protocol: &Compaction, walk: &Walk<Compaction>) -> Result<Vec<Planne
         let Some(action) = action else { continue };
         let Some((at, mut operations)) = step(protocol, state, action)? else { continue };
         if matches!(action, Action::Timeout(_, Timer::Truncate { .. } | Timer::Lose { .. }))
+            && !protocol.added.bounds.snapshots
             && snapshots_matter(walk, number)
         {
             lose_snapshots(&mut operations);
@@ -223,7 +224,8 @@ fn snapshots_matter(walk: &Walk<Compaction>, number: usize) -> bool {
         && (log.high < log.end || walk[..number].iter().any(|(_, action)| removes(action)))
 }
 
-/// The model rebuilds the producers from the log alone after a truncation, so the trace must lose the snapshots too.
+/// Without the bound `snapshots`, the model rebuilds the producers from the log alone after a truncation, so the trace
+/// must lose the snapshots too.
 fn lose_snapshots(operations: &mut Vec<Operation>) {
     match operations.as_mut_slice() {
         [Operation::Truncate(_)] => {

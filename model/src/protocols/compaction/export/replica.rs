@@ -146,15 +146,36 @@ impl Replica {
         stable_beside(&self.broker.log, producer, marker)
     }
 
-    /// Recomputes the last stable offsets in the active segment's transaction index after a replay without snapshots.
+    /// Recomputes the last stable offsets in the active segment's transaction index, as recovery does.
     pub(super) fn reindex_active(&mut self, rules: &CompactionRules) {
         let log = &self.broker.log;
         let mut replay = Log::new(0);
-        for batch in log.replayed_batches() {
-            if batch.is_control() && batch.base >= log.active() {
+        if let Some(snapshot) = self.broker.snapshots().0.iter().find(|snapshot| snapshot.offset == log.active()) {
+            replay.producers = snapshot.producers;
+        }
+        for batch in log.batches_of(log.segments.len() - 1) {
+            if batch.is_control() {
                 self.stable_at.insert(batch.base, stable_beside(&replay, batch.producer(), batch.base));
             }
             replay.append(rules, Mutant::None, *batch, 0, &mut Trail::default());
+        }
+    }
+
+    /// True if the last stable offset is in a gap that reaches into a later segment. After a reload, Kafka moves that
+    /// offset up to the next batch, which lets the cleaner take more segments (`docs/fuzzing.md`).
+    pub(super) fn has_stable_offset_in_a_gap(&self) -> bool {
+        let (log, stable) = (&self.broker.log, self.broker.log.stable());
+        let next = log.batches.iter().find(|batch| batch.last() >= stable).map_or(log.end, |batch| batch.base);
+        log.segment_of(next.min(log.high)) > log.segment_of(stable)
+    }
+
+    /// Moves each value along with its record, after a mutant has moved the second record of a batch to its base offset.
+    pub(super) fn renumber_values(&mut self) {
+        for batch in self.broker.log.batches.iter().filter(|batch| batch.last() > batch.base) {
+            if batch.latest(1).is_some_and(|(offset, _)| offset == batch.base) {
+                let value = self.values.get(&batch.last()).cloned().flatten();
+                self.values.insert(batch.base, value);
+            }
         }
     }
 

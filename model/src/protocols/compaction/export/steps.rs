@@ -91,7 +91,8 @@ pub struct Rendering<'a> {
 impl<'a> Rendering<'a> {
     /// Starts a trace with an empty log. If `exact` is true, its segments must match the path's.
     pub fn new(protocol: &'a Compaction, configure: Configure, exact: bool) -> Result<Self, String> {
-        let interpreter = Interpreter::new(&configure, protocol.setting.rules, protocol.setting.mutant)?;
+        let interpreter =
+            Interpreter::with_added(&configure, protocol.setting.rules, protocol.setting.mutant, protocol.added)?;
         let names = configure.replicas.clone().unwrap_or_default();
         let start = State { log: Some(Vec::new()), ..State::default() };
         let behaviour = Behaviour { configure, setup: Vec::new(), start, steps: Vec::new() };
@@ -163,6 +164,13 @@ impl<'a> Rendering<'a> {
                 step.refuse.clear();
                 step.state = step.state.take().map(|state| State { producers: None, aborted: None, ..state });
             }
+            let log = &self.interpreter.replica(one.at)?.broker.log;
+            if self.protocol.added.bounds.snapshots && matches!(operation, Operation::Truncate(_)) && log.high < log.end
+            {
+                // After a replay, Kafka counts all replayed transactions as unreplicated until the high watermark is set
+                // again. A follower's next fetch does that.
+                self.step(one.at, Operation::HighWatermark(log.high.into()), None, true)?;
+            }
         }
         Ok(())
     }
@@ -213,6 +221,14 @@ impl<'a> Rendering<'a> {
                 | Operation::Read(_)
                 | Operation::DeleteRecords(_)
         );
+        // The transactions that are not replicated yet decide how a truncation reloads the producers.
+        let asks = asks
+            || self.protocol.added.bounds.snapshots
+                && match operation {
+                    Operation::Truncate(_) => true,
+                    Operation::EndTransaction(_) => self.protocol.setting.bounds.lagging,
+                    _ => false,
+                };
         let high = Self::path(before, at)?.log.high;
         if asks && high != self.interpreter.replica(at)?.broker.log.high {
             self.step(at, Operation::HighWatermark(high.into()), None, true)?;

@@ -28,6 +28,13 @@ pub(super) const PRODUCER_DELETED: Condition<Compaction> =
         state.actors.brokers().any(|broker| broker.log.start > 0 && has_deleted_producer(&broker.log))
     });
 
+/// Suspends the same two properties after a truncation that loads a producer snapshot. The snapshot can name a batch as
+/// its producer's last although the cleaner has removed that batch since.
+pub(super) const RELOADED: Condition<Compaction> =
+    Condition::new("after a truncation has loaded a producer snapshot", &["S16", "S16'"], |world, state| {
+        world.protocol.added.bounds.snapshots && state.actors.broker.world.cuts > 0
+    });
+
 /// Suspends the properties about timing once `delete.retention.ms` is lowered. A new delete horizon then gives a
 /// consumer less time than it expected, and an old one outlasts the new retention.
 pub(super) const LOWERED: Condition<Compaction> =

@@ -17,7 +17,7 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
             && broker.clock == setting.bounds.clock
             && round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_none()
             && !log_selection::other_is_written(setting, broker)
-            && !log_selection::turn(setting, broker).other
+            && !log_selection::turn_with(setting, &world.protocol.added, broker).other
     })
 }
 

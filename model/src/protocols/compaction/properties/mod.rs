@@ -8,7 +8,7 @@ mod convergence;
 mod logs;
 mod steps;
 
-use self::conditions::{LOWERED, NOT_COMPACTED, PRODUCER_DELETED, REOPENED, TRUNCATED};
+use self::conditions::{LOWERED, NOT_COMPACTED, PRODUCER_DELETED, RELOADED, REOPENED, TRUNCATED};
 pub use self::convergence::is_quiescent;
 use self::convergence::{outlived, watched};
 use self::logs::{
@@ -23,7 +23,7 @@ use super::round;
 use super::{Compaction, log_selection};
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
-use crate::engine::world::WorldState;
+use crate::engine::world::{World, WorldState};
 
 type State = WorldState<Compaction>;
 
@@ -34,7 +34,12 @@ fn right(state: &State, bit: u32) -> bool {
 
 /// The events after which some properties are not claimed.
 pub(super) static CONDITIONS: &[Condition<Compaction>] =
-    &[TRUNCATED, REOPENED, PRODUCER_DELETED, LOWERED, NOT_COMPACTED];
+    &[TRUNCATED, REOPENED, PRODUCER_DELETED, LOWERED, NOT_COMPACTED, RELOADED];
+
+/// True if a producer snapshot may be the only source of a producer's state.
+fn only_in_snapshot(world: &World<Compaction>, state: &State) -> bool {
+    PRODUCER_DELETED.excuses(world, state) || RELOADED.excuses(world, state)
+}
 
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[
@@ -193,12 +198,12 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "S16",
         statement: "replaying the log restores every producer's last sequence number",
-        assumption: "the producer has not expired, and the log start has not passed its last batch",
+        assumption: "the producer has not expired, the log start has not passed its last batch, and no truncation has loaded a producer snapshot",
         holds: |world, state| {
-            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
+            only_in_snapshot(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
         },
         applies: |world, state| {
-            !PRODUCER_DELETED.excuses(world, state)
+            !only_in_snapshot(world, state)
                 && (antecedents::emptied_last_of_producer(state, true)
                     || !state.actors.brokers().all(|broker| replays(world, broker, true)))
         },
@@ -206,12 +211,12 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "S16'",
         statement: "replaying the log restores every producer's epoch",
-        assumption: "the producer has not expired, and the log start has not passed its last batch",
+        assumption: "the producer has not expired, the log start has not passed its last batch, and no truncation has loaded a producer snapshot",
         holds: |world, state| {
-            PRODUCER_DELETED.excuses(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
+            only_in_snapshot(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
         },
         applies: |world, state| {
-            !PRODUCER_DELETED.excuses(world, state)
+            !only_in_snapshot(world, state)
                 && (antecedents::emptied_last_of_producer(state, false)
                     || !state.actors.brokers().all(|broker| replays(world, broker, false)))
         },
@@ -291,7 +296,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
                 || state.actors.brokers().all(|broker| {
                     let (from, bound) = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
                     !log_selection::has_waited(setting, broker, from, bound)
-                        || !log_selection::is_left_alone(setting, broker)
+                        || !log_selection::is_left_alone_with(setting, &world.protocol.added, broker)
                 })
         },
         applies: |world, state| {
@@ -300,7 +305,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
                 && !NOT_COMPACTED.excuses(world, state)
                 && state.actors.brokers().any(|broker| {
                     log_selection::has_waited(setting, broker, 0, broker.log.active())
-                        && log_selection::is_left_alone(setting, broker)
+                        && log_selection::is_left_alone_with(setting, &world.protocol.added, broker)
                 })
         },
     },

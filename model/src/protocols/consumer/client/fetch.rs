@@ -68,12 +68,12 @@ impl Client {
                     FetchError::AsksForMetadata | FetchError::LeavesReplica => self.preferred = NOBODY,
                     FetchError::FetchesAgain | FetchError::Drops => {}
                     FetchError::Resets(strategy) => {
-                        self.note_out_of_range();
+                        self.note_out_of_range(setting, from);
                         self.note_loss(None);
                         self.reset_by_policy(setting, strategy, &mut effect.trail);
                     }
                     FetchError::Throws => {
-                        self.note_out_of_range();
+                        self.note_out_of_range(setting, from);
                         self.note_loss(None);
                         self.idle = true;
                         self.throw(Thrown::OutOfRange(self.position.offset), effect);

@@ -20,8 +20,14 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
 
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
-        let groups =
-            [scenarios::clients, scenarios::positions, scenarios::divergence, scenarios::others, mutant::scenarios];
+        let groups = [
+            scenarios::clients,
+            scenarios::positions,
+            scenarios::divergence,
+            scenarios::others,
+            scenarios::late_error,
+            mutant::scenarios,
+        ];
         List::of(ORACLE, &groups).configurations(model)
     }
 

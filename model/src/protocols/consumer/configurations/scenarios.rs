@@ -204,3 +204,13 @@ pub(super) fn others(list: &mut List) {
         .about("a read_committed consumer reads a transaction during clean elections")
         .under(&[KIP_320, ORACLE]);
 }
+
+/// Adds the scenario for `docs/findings/late-out-of-range.md`.
+pub(super) fn late_error(list: &mut List) {
+    let start = Start { epoch: 0, ends: [2, 1, 2], alone: false, high: 2, read: 2, committed: None, stored: None };
+    let bounds =
+        Bounds { brokers: 3, start, preferred: 1, clean: 1, unclean: 0, appends: [0; 3], metadata: 1, ..Bounds::BASE };
+    list.add(Full, "late-out-of-range", bounds)
+        .about("a lagging preferred replica's error arrives after a clean election (KIP-392)")
+        .under(&[KIP_320, ORACLE]);
+}

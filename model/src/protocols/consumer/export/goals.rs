@@ -26,6 +26,7 @@ const BROKEN: &[Broken] = &[
     ("list-offsets-epoch/log-end", &["P5-calm"], &["KIP-320"]),
     ("leader-detects-not-after-seek/seek-to-offset", &["P5-told"], &["KIP-320"]),
     ("kip-320/restart-on-old-metadata", &["P5-calm"], &["KIP-320", "Metadata#updateLastSeenEpochIfNewer"]),
+    ("kip-320/late-out-of-range", &["P5-range"], &["KIP-392", "FetchCollector#handleInitializeErrors"]),
     ("find-offsets/look-up-then-seek", &["P5-told"], &["KIP-320"]),
     ("leader-epoch-alone/topic-created-anew", &["P5-zombie", "P5-ALO"], &["KIP-232"]),
     ("kip-320/topic-created-anew", &["P5-told", "P5-calm", "P5-ALO"], &["KIP-516"]),

@@ -4,7 +4,10 @@ mod hashing;
 pub mod labels;
 mod reads;
 
+use std::borrow::Cow;
 use std::fmt;
+
+use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors, Role};
@@ -72,6 +75,10 @@ impl Protocol for Fencing {
             Role::Assignor => actors.assignor.timers(&self.setting, each),
             Role::Producer => actors.producer.timers(each),
         }
+    }
+
+    fn handle_msg(&self, id: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].deliver(self.added, state, src, msg, out);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {

@@ -1,5 +1,6 @@
 //! The fencing bounds that users can change, and their limits.
 
+use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use crate::protocols::fencing::Fencing;
@@ -20,7 +21,7 @@ const RELEASES: [(&str, Option<Release>); 5] = [
 impl Tunable for Fencing {
     type Bounds = Bounds;
     type Mutant = Mutant;
-    type Rules = FencingRules;
+    type Rules = AllRules<FencingRules, added::FencingRules>;
 
     const FIXED: &'static str = crate::protocols::fencing::export::ORACLE;
 
@@ -97,7 +98,7 @@ impl Tunable for Fencing {
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: FencingRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { rules, mutant, bounds })
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Mutant, bounds: Bounds) -> Self {
+        Self::with_added(Setting { rules: rules.released, mutant, bounds }, rules.added)
     }
 }

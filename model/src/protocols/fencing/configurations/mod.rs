@@ -4,7 +4,7 @@ mod keys;
 pub mod scenarios;
 
 use fencepost_fixtures::trace::Protocol as ProtocolName;
-use fencepost_fixtures::variants::{FencingRules, Rules, find};
+use fencepost_fixtures::variants::{FencingRules, Rules, added, find};
 
 use super::Fencing;
 use super::bounds::{Bounds, Setting};
@@ -25,7 +25,8 @@ pub fn rules(variant: &str) -> Option<FencingRules> {
 type List = Scenarios<Mutant, Bounds>;
 
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Fencing> {
-    Some(Fencing::new(Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds }))
+    let setting = Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds };
+    Some(Fencing::with_added(setting, added::FencingRules::of(variant)))
 }
 
 impl Catalogue for Fencing {

@@ -1,6 +1,7 @@
 //! Heartbeat handling (`docs/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::variants::added::{self, RevocationSent};
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
@@ -20,8 +21,19 @@ impl Coordinator {
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
+        self.heartbeat_with(setting, rules, added::FencingRules::default(), request, trail)
+    }
+
+    pub(in crate::protocols::fencing) fn heartbeat_with(
+        &mut self,
+        setting: &Setting,
+        rules: &FencingRules,
+        added: added::FencingRules,
+        request: &HeartbeatRequest,
+        trail: &mut Trail,
+    ) -> Result<HeartbeatAnswer, KafkaError> {
         let before = *self;
-        let result = self.accept_heartbeat(setting, rules, request, trail);
+        let result = self.accept_heartbeat(setting, rules, added, request, trail);
         if result.is_err() {
             *self = before;
             // Mutant: `RefusalBumps` raises the group epoch, although a rejected request must change nothing.
@@ -36,6 +48,7 @@ impl Coordinator {
         &mut self,
         setting: &Setting,
         rules: &FencingRules,
+        added: added::FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
@@ -101,6 +114,8 @@ impl Coordinator {
         // A changed assignment epoch also counts as a change, but only since 4.3, which introduced those epochs.
         let carries = request.epoch == 0
             || request.full
+            // The client may have ignored the response that started its revocation.
+            || added.revocation_sent == RevocationSent::UntilRevoked && member.phase == Phase::Unrevoked
             || member.assigned != before.assigned
             || rules.release >= Release::V4_3
                 && member.assigned.iter().any(|p| member.since[usize::from(p)] != before.since[usize::from(p)]);

@@ -11,7 +11,7 @@ use fencepost_fixtures::fencing::{
     MemberState, Offset, Operation, Replication, State, Timer, TransactionResult, TxnCommit,
 };
 use fencepost_fixtures::names::{Epoch, MemberName, MessageName, ProducerName, TopicPartition};
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_fixtures::variants::{FencingRules, Release, added};
 
 use crate::protocols::fencing::bounds::{Bounds, MAX_SLOTS, Setting};
 use crate::protocols::fencing::commit::{CommitRequest, NO_MEMBER, STRANGER};
@@ -27,6 +27,7 @@ use crate::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics
 pub struct Interpreter {
     setting: Setting,
     rules: FencingRules,
+    pub(super) added: added::FencingRules,
     coordinator: Coordinator,
     held: Option<Held>,
     held_configured: bool,
@@ -90,6 +91,7 @@ impl Interpreter {
         Ok(Self {
             setting: Setting { rules, mutant, bounds },
             rules,
+            added: added::FencingRules::default(),
             coordinator,
             held_configured: held.is_some(),
             held,
@@ -272,7 +274,7 @@ impl Interpreter {
         let full =
             rebalance_timeout_ms.is_some_and(|timeout| timeout != -1) && heartbeat.topics.is_some() && owned.is_some();
         let request = HeartbeatRequest { slot, epoch, owned, topics, full, instance };
-        let decision = self.coordinator.heartbeat(&self.setting, &self.rules, &request, trail);
+        let decision = self.coordinator.heartbeat_with(&self.setting, &self.rules, self.added, &request, trail);
         if joins && instance != 0 && decision.is_ok() {
             let before = self.holders.insert(instance, slot).filter(|before| *before != slot);
             self.replaced.extend(before);

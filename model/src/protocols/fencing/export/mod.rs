@@ -13,7 +13,7 @@ mod steps;
 
 use fencepost_fixtures::fencing::{Expire, Fencing as Vocabulary, Operation, Timer as TimerName};
 use fencepost_fixtures::trace::{Behaviour, Body, Trace};
-use fencepost_fixtures::variants::{FencingRules, Rules, Variant};
+use fencepost_fixtures::variants::{FencingRules, Rules, Variant, added};
 use fencepost_fixtures::{Document, KafkaError};
 use stateright::Model;
 
@@ -103,7 +103,7 @@ impl Exporter for Fencing {
     ];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Fencing(self.setting.rules)
+        variant.rules == Rules::Fencing(self.setting.rules) && self.added == added::FencingRules::of(variant.name)
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
@@ -124,7 +124,7 @@ impl Exporter for Fencing {
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
         let setting = &world.protocol.setting;
         let is_coverage = goal.is_some_and(|goal| matches!(goal.aim, Aim::Label(_)));
-        let mut rendering = Rendering::new(setting, is_coverage && setting.rules == fixed_rules())?;
+        let mut rendering = Rendering::new(&world.protocol, is_coverage && setting.rules == fixed_rules())?;
         let Some(goal) = goal else {
             rendering.follow(walk)?;
             return Ok(Rendered::new(rendering.behaviour));
@@ -163,7 +163,7 @@ impl Exporter for Fencing {
         if let Some(envelope) = harm(goal, world, walk) {
             repeat(Action::Deliver(envelope));
         }
-        let mut rendering = Rendering::new(&fixed.protocol.setting, false)?;
+        let mut rendering = Rendering::new(&fixed.protocol, false)?;
         rendering.follow(&repetition.walk)?;
         close(goal, &mut rendering, walk)?;
         if rendering.behaviour.steps.is_empty() {

@@ -37,7 +37,8 @@ pub(super) struct Rendering<'a> {
 }
 
 impl<'a> Rendering<'a> {
-    pub(super) fn new(setting: &'a Setting, both: bool) -> Result<Self, String> {
+    pub(super) fn new(protocol: &'a Fencing, both: bool) -> Result<Self, String> {
+        let setting = &protocol.setting;
         let configure = configure(setting)?;
         let mut number = 0;
         let operations = setup_operations(setting, &mut number)?;
@@ -50,7 +51,8 @@ impl<'a> Rendering<'a> {
             }
             Ok(interpreter)
         };
-        let interpreter = begin(setting.rules, setting.mutant)?;
+        let mut interpreter = begin(setting.rules, setting.mutant)?;
+        interpreter.added = protocol.added;
         let shipped = configurations::rules("kafka-4.4").ok_or("there is no kafka-4.4")?;
         let companion = if both { Some(begin(shipped, Mutant::None)?) } else { None };
         let start = interpreter.observe();

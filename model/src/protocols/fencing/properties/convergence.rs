@@ -169,7 +169,7 @@ fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> boo
     let before = client;
     let Some(msg) = client.act(setting, consumer, Timer::Heartbeat) else { return true };
     let mut broker = state.actors.broker.clone();
-    let effect = broker.receive(setting, consumer + 1, msg);
+    let effect = broker.receive_with(setting, world.protocol.added, consumer + 1, msg);
     if broker != state.actors.broker {
         return false;
     }

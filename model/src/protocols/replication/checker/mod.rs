@@ -4,7 +4,10 @@ mod hashing;
 pub mod labels;
 mod reads;
 
+use std::borrow::Cow;
 use std::fmt;
+
+use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors, Part};
@@ -72,6 +75,14 @@ impl Protocol for Replication {
             }
             Part::Controller => enabled::at_controller(&self.setting, &actors.controller, each),
         }
+    }
+
+    fn handle_msg(&self, id: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].deliver(&self.added, state, src, msg, out);
+    }
+
+    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].fire(&self.added, state, timer, out);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {

@@ -1,24 +1,26 @@
 //! The replication bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::ReplicationRules;
+use fencepost_fixtures::variants::added::{self, AllRules};
 
 use crate::protocols::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::protocols::replication::Replication;
+use crate::protocols::replication::added::{Added, AddedMutant};
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::tunable::{Tunable, mutants};
+use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
 impl Tunable for Replication {
     type Bounds = Bounds;
-    type Mutant = Mutant;
-    type Rules = ReplicationRules;
+    type Mutant = AnyMutant<Mutant, AddedMutant>;
+    type Rules = AllRules<ReplicationRules, added::ReplicationRules>;
 
     const FIXED: &'static str = super::ORACLE;
 
-    fn mutants() -> Vec<(Mutant, String, &'static str)> {
-        mutants()
+    fn mutants() -> Vec<(Self::Mutant, String, &'static str)> {
+        any_mutants()
     }
 
     fn bounds(&self) -> Bounds {
@@ -81,7 +83,7 @@ impl Tunable for Replication {
         ]
     }
 
-    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Self::Mutant) -> Result<(), String> {
         let start = bounds.start;
         require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
         require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
@@ -118,7 +120,9 @@ impl Tunable for Replication {
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: ReplicationRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { mutant, bounds, ..self.setting.with_rules(rules.into()) })
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Bounds) -> Self {
+        let (mutant, added_mutant) = mutant.split();
+        let setting = Setting { mutant, bounds, ..self.setting.with_rules(rules.released.into()) };
+        Self::with_added(setting, Added::new(&setting, rules.added, added_mutant))
     }
 }

@@ -7,19 +7,28 @@ mod moves;
 pub mod scenarios;
 mod simulated;
 
+use fencepost_fixtures::variants::added::ReplicationRules;
+
 use super::Replication;
+use super::added::{self, Added, AddedMutant};
 use super::bounds::{Bounds, Setting};
 use super::log::MAX_BROKERS;
 use super::mutant::{self, Mutant};
 use super::rules::rules;
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
+use crate::protocols::tunable::AnyMutant;
 
 pub use super::rules::ORACLE;
 
 type List = Scenarios<Mutant, Bounds>;
 
-fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Replication> {
+fn model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
+    variant: &'static str,
+    mutant: M,
+    scenario: &Scenario<M, Bounds>,
+) -> Option<Replication> {
+    let (mutant, added_mutant) = mutant.into().split();
     let mut setting =
         Setting { rules: [rules(variant)?; MAX_BROKERS], others: [None; MAX_BROKERS], mutant, bounds: scenario.bounds };
     if let Some((broker, other)) = scenario.mixed {
@@ -27,7 +36,7 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
         setting.rules[broker] = rules(other).unwrap_or_else(|| panic!("a scenario names the unknown variant {other}"));
         setting.others[broker] = Some(other);
     }
-    Some(Replication::new(setting))
+    Some(Replication::with_added(setting, Added::new(&setting, ReplicationRules::of(variant), added_mutant)))
 }
 
 impl Catalogue for Replication {
@@ -43,7 +52,9 @@ impl Catalogue for Replication {
             simulated::simulated,
             mutant::scenarios,
         ];
-        List::of(ORACLE, &groups).configurations(model)
+        let mut configurations = List::of(ORACLE, &groups).configurations(model);
+        configurations.extend(Scenarios::of(ORACLE, &[added::scenarios]).configurations(model));
+        configurations
     }
 
     fn goals() -> Vec<Goal> {

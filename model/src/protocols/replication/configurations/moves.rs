@@ -46,4 +46,11 @@ pub(super) fn moves(list: &mut List) {
     list.add(Full, "stale-future-replica", bounds)
         .about("a follower truncates during a move between log directories, but its future replica does not")
         .under(&[KAFKA, ORACLE]);
+    list.add(
+        Full,
+        "move-in-an-empty-epoch",
+        Bounds { chosen: 1, epochs: 1, writes: [0; 4], moves: 0b10, ..Bounds::BASE },
+    )
+    .about("a new leader moves its replica to another disk before its first append (KAFKA-15608)")
+    .under(&[KAFKA, ORACLE]);
 }

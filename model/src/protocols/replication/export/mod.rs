@@ -9,10 +9,12 @@ pub mod steps;
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Step, Trace};
 use fencepost_fixtures::variants::Variant;
+use fencepost_fixtures::variants::added::ReplicationRules;
 use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering};
 use super::Replication;
+use super::added::Added;
 use super::bounds::{Bounds, Setting};
 use super::log::MAX_BROKERS;
 use super::message::Timer;
@@ -77,7 +79,8 @@ fn meets(
     variant: &'static str,
 ) -> Result<bool, String> {
     let theirs = setting.with_rules(rules(variant).expect("every variant has rules"));
-    let world = World::new(Replication::new(Setting { mutant: Mutant::None, ..theirs }));
+    let added = Added::new(&theirs, ReplicationRules::of(variant), None);
+    let world = World::new(Replication::with_added(Setting { mutant: Mutant::None, ..theirs }, added));
     let (mut rendering, behaviour) = begin(&world)?;
     if behaviour.start != trace.start {
         return Ok(false);
@@ -117,18 +120,24 @@ impl Exporter for Replication {
         // In a cluster of mixed versions, the trace is named after the variant of the brokers without an entry in
         // `others`.
         let broker = self.setting.others.iter().position(Option::is_none);
-        broker.map(|broker| self.setting.rules[broker]) == rules(variant.name)
+        broker.is_some_and(|broker| {
+            Some(self.setting.rules[broker]) == rules(variant.name)
+                && self.added.rules[broker] == ReplicationRules::of(variant.name)
+        })
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
-        (self.setting.mutant != Mutant::None).then(|| name_in_traces(self.setting.mutant))
+        (self.setting.mutant != Mutant::None)
+            .then(|| name_in_traces(self.setting.mutant))
+            .or(self.added.mutant.map(Into::into))
     }
 
     fn with_fix(&self) -> (&'static str, Self) {
         // Turn off the old message formats too, because the fixed variant needs leader epochs in the records.
         let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
         let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
-        (ORACLE, Self::new(Setting { rules, others: [None; MAX_BROKERS], mutant: Mutant::None, bounds }))
+        let setting = Setting { rules, others: [None; MAX_BROKERS], mutant: Mutant::None, bounds };
+        (ORACLE, Self::with_added(setting, Added::new(&setting, ReplicationRules::of(ORACLE), None)))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {

@@ -93,6 +93,12 @@ const FINDINGS: &[Violation] = &[
         "superseded-value-stays-after-crash",
         &["KIP-534", "Cleaner#buildOffsetMap"],
     ),
+    (
+        "kafka-4.4/reopened-transaction",
+        "S1",
+        "reopened-transaction-deletes-a-committed-record",
+        &["UnifiedLog#rebuildProducerState", "ProducerStateManager#truncateAndReload"],
+    ),
     ("kafka-3.9/lagging-high-watermark", "S17", "end-of-the-log-is-lost", &["KAFKA-17076"]),
 ];
 
@@ -128,6 +134,12 @@ const REPAIRS: &[Violation] = &[
     ("repaired-n2/stale-abort-entry", "S6", "stale-entries-repaired-and-stamped-early", &["KIP-534"]),
     ("repaired-n5/emptied-marker", "S13", "epoch-repaired-and-value-stays", &["KIP-534"]),
     ("delete-horizon-repaired/another-replica", "L2", "another-replica-waits-for-a-follower", &["KIP-534"]),
+    (
+        "delete-horizon-repaired/abort-truncated-during-a-round",
+        "S1",
+        "aborted-record-supersedes-after-a-truncation-during-a-round",
+        &["LogManager#truncateTo", "Cleaner#buildOffsetMap"],
+    ),
 ];
 
 /// The counterexamples that get no twin (a trace with the same inputs and the fixed variant's responses). The fixed

@@ -49,13 +49,14 @@ const BROKEN: &[Broken] = &[
     ("kip-320/lost-message-in-an-old-format", &["P1b", "P1c", "P1d", "P4e"], &["KIP-101", "KAFKA-7601"]),
     ("proposal-kept/lost-message-in-an-old-format", &["P1b", "P1c", "P4b", "P7b"], &["KIP-101", "KAFKA-7601"]),
     ("kafka-4.4/skipped-epoch-then-failure", &["P1d"], &["KIP-320", "Partition#makeLeader"]),
+    ("kafka-4.4/move-in-an-empty-epoch", &["P7b"], &["KAFKA-15608", "Partition#maybeReplaceCurrentWithFutureReplica"]),
+    ("kafka-4.4/stale-future-replica", &["P1d"], &["KIP-595", "ReplicaFetcherThread#truncate"]),
 ];
 
 /// Violations that the fixed variant also has, so they get no second trace with the correct responses (twin).
 const UNREPAIRED: &[Broken] = &[
     ("proposal-kept/epoch-checkpoint-damaged", &["P3'", "P4b", "P4e"], &["KAFKA-10432", "LeaderEpochCheckpointFile"]),
     ("proposal-kept/middle-of-a-batch", &["P3", "P4b"], &["PR #4882", "UnifiedLog#truncateTo"]),
-    ("kafka-4.4/stale-future-replica", &["P1d"], &["KIP-595", "ReplicaFetcherThread#truncate"]),
 ];
 
 pub(crate) fn goals() -> Vec<Goal> {
