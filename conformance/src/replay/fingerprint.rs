@@ -1,8 +1,7 @@
 //! Identifies the variant that a target behaves like, from the traces that it passes and fails.
 //!
-//! A trace's `holds_for` lists the variants that pass it. For each pair of variants, take the shortest trace that
-//! exactly one of the two passes. The target's result on that trace rules out one of them. The target behaves like the
-//! variants that are never ruled out.
+//! A trace's `holds_for` lists the variants that pass it. The target behaves like the variant from which it differs on
+//! the fewest traces. In a tie, the shortest trace that distinguishes the variants decides.
 
 use std::fmt::Write as _;
 
@@ -23,11 +22,11 @@ const EXCEPTIONS_PERCENT: usize = 15;
 pub struct Fingerprint {
     /// The protocol whose traces were compared.
     pub protocol: Protocol,
-    /// The variants that no trace rules out, in the order of the variant table.
+    /// The variants that are closest to the target, in the order of the variant table.
     pub like: Vec<&'static str>,
     /// The other variants, each with the shortest trace that rules it out.
     pub ruled_out: Vec<RuledOut>,
-    /// The traces on which the target differs from its matching variant. Empty unless exactly one variant matches.
+    /// The traces on which the target differs from its matching variant, shortest first. Empty unless exactly one variant matches.
     pub exceptions: Vec<TraceId>,
 }
 
@@ -94,7 +93,7 @@ pub fn fingerprints(results: &[TraceResult]) -> Vec<Fingerprint> {
 }
 
 fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprint> {
-    let known: Vec<(&TraceResult, bool)> = results
+    let mut known: Vec<(&TraceResult, bool)> = results
         .iter()
         .filter(|result| result.protocol == protocol)
         .filter_map(|result| met(result).map(|met| (result, met)))
@@ -102,36 +101,24 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
     if known.is_empty() {
         return None;
     }
-    let candidates = candidates(protocol);
-    let mut ruled_out: Vec<RuledOut> = Vec::new();
-    for &variant in &candidates {
-        let shortest = candidates
-            .iter()
-            .filter(|other| **other != variant)
-            // Only the shortest trace that distinguishes the two variants decides between them.
-            .filter_map(|other| {
-                let apart = known.iter().filter(|(result, _)| meets(result, variant) != meets(result, other));
-                apart.min_by_key(|(result, _)| length(result))
-            })
-            .filter(|(result, met)| meets(result, variant) != *met)
-            .min_by_key(|(result, _)| length(result));
-        if let Some((result, met)) = shortest {
-            ruled_out.push(RuledOut { variant, by: result.id.clone(), met: *met });
+    known.sort_by_key(|(result, _)| length(result));
+    let differences =
+        |variant| -> Vec<bool> { known.iter().map(|(result, met)| meets(result, variant) != *met).collect() };
+    let count = |differs: &[bool]| differs.iter().filter(|differs| **differs).count();
+    let candidates: Vec<_> = candidates(protocol).into_iter().map(|variant| (variant, differences(variant))).collect();
+    let best = candidates.iter().map(|(_, differs)| differs).min_by_key(|differs| (count(differs), *differs))?;
+    let is_close = count(best) <= EXCEPTIONS_SHOWN.max(known.len() * EXCEPTIONS_PERCENT / 100);
+    let (mut like, mut ruled_out) = (Vec::new(), Vec::new());
+    for &(variant, ref differs) in &candidates {
+        // Prefer a trace on which the closest variant agrees with the target.
+        let worse = differs.iter().zip(best).position(|(differs, best_differs)| *differs && !best_differs);
+        match worse.or_else(|| differs.iter().position(|differs| *differs && !is_close)).map(|index| known[index]) {
+            Some((result, met)) => ruled_out.push(RuledOut { variant, by: result.id.clone(), met }),
+            None => like.push(variant),
         }
     }
-    let mut like: Vec<&'static str> =
-        candidates.into_iter().filter(|variant| ruled_out.iter().all(|out| out.variant != *variant)).collect();
-    // No trace of this run distinguishes the remaining variants, so they have the same exceptions.
-    let differing: Vec<_> = known
-        .iter()
-        .filter(|(result, met)| like.first().is_some_and(|variant| meets(result, variant) != *met))
-        .collect();
-    if differing.len() > EXCEPTIONS_SHOWN.max(known.len() * EXCEPTIONS_PERCENT / 100)
-        && let Some((result, met)) = differing.iter().min_by_key(|(result, _)| length(result))
-    {
-        ruled_out.extend(like.drain(..).map(|variant| RuledOut { variant, by: result.id.clone(), met: *met }));
-    }
-    let exceptions = differing.iter().filter(|_| like.len() == 1).map(|(result, _)| result.id.clone()).collect();
+    let differing = known.iter().zip(best).filter(|(_, differs)| **differs && like.len() == 1);
+    let exceptions = differing.map(|((result, _), _)| result.id.clone()).collect();
     Some(Fingerprint { protocol, like, ruled_out, exceptions })
 }
 
@@ -166,5 +153,36 @@ impl Fingerprint {
                 )
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::replay::replayer::Counts;
+
+    /// A passed trace with `answers` steps.
+    fn passed(answers: usize, holds_for: &str) -> TraceResult {
+        TraceResult {
+            id: format!("replication/t{answers}").parse().expect("an id"),
+            title: String::new(),
+            protocol: Protocol::Replication,
+            holds_for: vec![holds_for.to_owned()],
+            verdict: Some(Verdict::Passed),
+            compared: Counts { answers, ..Counts::default() },
+            not_compared: Counts::default(),
+            operations: answers,
+            elapsed: Duration::ZERO,
+        }
+    }
+
+    #[test]
+    fn the_variant_with_the_fewest_exceptions_wins_and_the_shortest_trace_breaks_a_tie() {
+        let results = [passed(1, "kip-320"), passed(2, "kafka-4.4"), passed(3, "kafka-4.4")];
+        let sentence = |results| fingerprints(results)[0].sentence();
+        assert_eq!(sentence(&results), "Its replication behaves like kafka-4.4, except on replication/t1.");
+        assert_eq!(sentence(&results[..2]), "Its replication behaves like kip-320, except on replication/t2.");
     }
 }
