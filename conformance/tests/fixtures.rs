@@ -10,14 +10,16 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use fencepost_conformance::fingerprint::oracle;
-use fencepost_conformance::implementation::{Implementation as _, Reference};
+use fencepost_conformance::implementation::{Implementation, Reference};
 use fencepost_conformance::open::{Hello, replay_document};
 use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::report::terminal;
-use fencepost_conformance::target::Settings;
+use fencepost_conformance::target::{self, Fault, Settings, Target};
+use fencepost_fixtures::compaction::Compaction;
+use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, corpus};
-use fencepost_fixtures::replication::CONTROLLER;
+use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, Released as _, corpus};
+use fencepost_fixtures::replication::{CONTROLLER, Replication};
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::variants;
 use fencepost_fixtures::{Protocol, TraceId};
@@ -41,6 +43,38 @@ fn main() {
 fn replay(document: &Document, settings: Settings<'_>) -> Verdict {
     static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().open_hello().expect("the reference starts"));
     replay_document(document, &HELLO, &mut Reference::default(), settings).verdict
+}
+
+/// The reference, as an implementation that was written for the public API and so has only format version 0.
+#[derive(Default)]
+struct Version0(Reference);
+
+impl Implementation for Version0 {
+    fn hello(&mut self) -> Result<target::Hello, Fault> {
+        self.0.hello()
+    }
+
+    fn fencing(&mut self) -> Option<&mut dyn Target<Fencing>> {
+        self.0.fencing()
+    }
+
+    fn compaction(&mut self) -> Option<&mut dyn Target<Compaction>> {
+        self.0.compaction()
+    }
+
+    fn replication(&mut self) -> Option<&mut dyn Target<Replication>> {
+        self.0.replication()
+    }
+}
+
+/// Checks that each addition in a trace of version 1 has a feature, so that it never reaches an older target.
+fn spares_an_older_target(document: &Document, settings: Settings<'_>) -> Result<(), Failed> {
+    let mut older = Version0::default();
+    let hello = older.open_hello().expect("the reference starts");
+    match replay_document(document, &hello, &mut older, settings).verdict {
+        Verdict::Passed | Verdict::Inconclusive(_) => Ok(()),
+        other => Err(format!("an addition needs a feature:\n{}", says(document, &other)).into()),
+    }
 }
 
 /// The nodes that can be replayed alone: each broker that has a step, and the consumer in a consumer trace.
@@ -79,6 +113,9 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
             let said = says(document, &verdict);
             return Err(format!("does not reproduce under its own {}{slip}{at}:\n{said}", header.variant).into());
         }
+    }
+    if fencepost_fixtures::Document::narrow_exactly(document).is_none() {
+        spares_an_older_target(document, Settings { variant: Some(&header.variant), slip: own, only: None })?;
     }
     for variant in variants::of(header.protocol) {
         let settings = Settings { variant: Some(variant.name), ..Settings::default() };

@@ -21,7 +21,6 @@ use libtest_mimic::{Arguments, Failed, Trial};
 const OUT_OF_REACH: &[(&str, &str)] = &[
     ("rebalance-timer-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
     ("session-not-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
-    ("producer-epoch-not-checked", "a fencing trace cannot set a producer's epoch"),
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
     ("inner-magic-ignored", "no trace has a compressed old-format batch with another one inside"),
     ("empty-value-is-tombstone", "values in traces are names, and a name cannot be empty"),

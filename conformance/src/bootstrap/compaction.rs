@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
-    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
+    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, LookUp, Operation, Read, State,
     TransactionResult, Verification,
 };
 use fencepost_fixtures::trace::Behaviour;
@@ -49,6 +49,10 @@ pub(super) struct CompactedTopic {
     uses_protocol_1: bool,
     /// The trace's clock.
     clock_ms: i64,
+    /// The difference between the broker's time and the trace's, as of the start.
+    clock_offset_ms: i64,
+    /// The offsets of the records whose timestamp the trace chose.
+    dated: Vec<i64>,
     /// The offsets of the sentinels, in ascending order. A sentinel is an extra record, written to detect that the
     /// cleaner has run.
     sentinels: Vec<i64>,
@@ -71,12 +75,15 @@ impl CompactedTopic {
         let mut resources = Resources::new(namespace);
         let partition = create(&mut resources, &[], configure.delete_retention_ms, configure.max_message_bytes)?;
         let uses_protocol_1 = configure.transaction_protocol == 1;
+        let (clock_ms, clock_offset_ms) = (configure.now_ms, now_ms().saturating_sub(configure.now_ms));
         Ok(Self {
             resources,
             partition,
             clean_timeout,
             uses_protocol_1,
-            clock_ms: configure.now_ms,
+            clock_ms,
+            clock_offset_ms,
+            dated: Vec::new(),
             sentinels: Vec::new(),
         })
     }
@@ -97,10 +104,10 @@ impl CompactedTopic {
         }
         let now = now_ms();
         let records = append.records.iter().map(|record| {
-            let age = record.timestamp_ms.map_or(0, |timestamp| self.clock_ms.saturating_sub(timestamp));
+            let timestamp = record.timestamp_ms.map_or(now, |timestamp| timestamp.saturating_add(self.clock_offset_ms));
             let [key, value] =
                 [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
-            Record::new(Offset(0), Millis(now.saturating_sub(age)), key, value)
+            Record::new(Offset(0), Millis(timestamp), key, value)
         });
         let records = records.collect();
         let response = match &append.producer {
@@ -108,6 +115,8 @@ impl CompactedTopic {
             None => self.partition.produce(records, None)?,
         };
         compared(response.error_code)?;
+        let offsets = (response.base_offset..=i64::MAX).zip(&append.records);
+        self.dated.extend(offsets.filter_map(|(offset, record)| record.timestamp_ms.map(|_| offset)));
         let first = self.trace_offset(response.base_offset);
         Ok(Answer {
             first: Some(first),
@@ -184,6 +193,21 @@ impl CompactedTopic {
         }
     }
 
+    fn look_up(&self, look_up: &LookUp) -> Result<Answered<Compaction>> {
+        let reader = Reader { read_committed: look_up.isolation == Isolation::ReadCommitted, ..Reader::PLAIN };
+        let timestamp = look_up.timestamp_ms.saturating_add(self.clock_offset_ms).max(0);
+        let found = self.partition.list_offset(timestamp, reader)?;
+        compared(found.error_code)?;
+        if found.offset < 0 {
+            return Ok(Answered::Nothing);
+        }
+        if !self.dated.contains(&found.offset) {
+            return Err(Error::unsupported("the lookup found a record whose timestamp comes from a real clock"));
+        }
+        let timestamp_ms = Some(found.timestamp.saturating_sub(self.clock_offset_ms));
+        Ok(Answered::Answer(Answer { first: Some(self.trace_offset(found.offset)), timestamp_ms, ..Answer::default() }))
+    }
+
     fn clean(&mut self) -> Result<()> {
         if !self.resources.producers.values().any(|producer| producer.in_transaction) {
             return await_cleaning(&self.partition, self.clean_timeout, &mut self.sentinels);
@@ -217,6 +241,7 @@ impl Session<Compaction> for CompactedTopic {
             Operation::Append(append) => self.append(append).map(Answered::Answer),
             Operation::EndTransaction(end) => self.end_transaction(end).map(Answered::Answer),
             Operation::Read(read) if read.batches.is_none() => self.read(read).map(Answered::Answer),
+            Operation::LookUp(look_up) => self.look_up(look_up),
             Operation::Clean(_) => self.clean().map(nothing),
             Operation::ClockMs(to_ms) => self.advance_clock(*to_ms).map(nothing),
             // `clean` rolls the segment, and `acks=all` keeps the high watermark at the log end.

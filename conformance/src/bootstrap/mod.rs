@@ -23,9 +23,10 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header};
 use fencepost_fixtures::{Protocol, Trace};
 
 use crate::protocols::reference::ReferenceConsumer;
-use crate::replay::annotation::{Annotated, missing_feature};
+use crate::replay::annotation::Annotated;
 use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
+use crate::replay::reason::Reason;
 use crate::replay::replayer::{Replay, Verdict, replay_without};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, Feature, Hello, Kind, Settings, v0};
@@ -37,7 +38,9 @@ use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 use target::BrokerTarget;
 
-const FEATURES: [Feature; 9] = [
+const FEATURES: [Feature; 11] = [
+    Feature::IsolatedLookUp,
+    Feature::LateCommits,
     Feature::RequestValidation,
     Feature::Targets,
     Feature::Timers,
@@ -92,31 +95,23 @@ impl Cluster {
         // broker.
         let mut judged = match release.filter(|_| document.header().protocol != Protocol::Consumer) {
             Some(release) => {
-                release.judge(document, &self.hello, Settings::default(), &mut |trace, _| self.replay(trace).into())
+                release.judge(document, &self.hello, Settings::default(), &mut |trace, _| self.replay(trace))
             }
-            None => self.replay(document).into(),
+            None => self.replay(document),
         };
-        if let Verdict::Inconclusive(reason) = &mut judged.replay.verdict
-            && let Some(feature) = missing_feature(reason)
-        {
-            *reason = format!("{NEEDS_DRIVER} with `{feature}`");
+        if let Some(Reason::MissingFeature(feature, _)) = judged.annotation.reason {
+            judged.replay.verdict = Verdict::Inconclusive(format!("{NEEDS_DRIVER} with `{feature}`"));
+            judged.annotation.reason = None;
         }
         judged
     }
 
-    fn replay(&self, document: &Document) -> Replay {
+    fn replay(&self, document: &Document) -> Annotated {
         match Some(document).filter(|document| Self::can_run(document)) {
             Some(Document::Fencing(trace @ Trace { body: Body::Behaviour(behaviour), .. })) => {
                 let plan = Plan::new(behaviour);
                 let start = |configure: &_| Group::start(&self.namespace, &self.pool, &plan, configure);
-                replay_without(
-                    None,
-                    trace,
-                    &self.hello,
-                    &mut BrokerTarget::new(&self.hello, &start),
-                    Settings::default(),
-                )
-                .0
+                BrokerTarget::new(&self.hello, &start).replay(None, trace)
             }
             Some(Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.compaction(header.clone(), behaviour.clone())
@@ -124,43 +119,43 @@ impl Cluster {
             Some(Document::Consumer(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.leader_epochs(header.clone(), behaviour.clone())
             }
-            _ => Replay::inconclusive(NEEDS_DRIVER),
+            _ => Replay::inconclusive(NEEDS_DRIVER).into(),
         }
     }
 
-    fn compaction(&self, header: Header, mut behaviour: Behaviour<Compaction>) -> Replay {
+    fn compaction(&self, header: Header, mut behaviour: Behaviour<Compaction>) -> Annotated {
         for (step, number) in behaviour.steps.iter_mut().zip(1..) {
             if matches!(step.operation, log::Operation::Clean(_)) {
                 if header.decisive == Some(number) {
-                    return Replay::inconclusive("a client cannot see the result of `clean`, the decisive step");
+                    return Replay::inconclusive("a client cannot see the result of `clean`, the decisive step").into();
                 }
                 step.answer = None;
             }
         }
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
         let start = |configure: &_| CompactedTopic::start(&self.namespace, configure, self.clean_timeout);
-        replay_without(None, &trace, &self.hello, &mut BrokerTarget::new(&self.hello, &start), Settings::default()).0
+        BrokerTarget::new(&self.hello, &start).replay(None, &trace)
     }
 
     /// Compares only the responses to the consumer's requests. The trace passes if all of them match.
-    fn leader_epochs(&self, mut header: Header, mut behaviour: Behaviour<Consumer>) -> Replay {
+    fn leader_epochs(&self, mut header: Header, mut behaviour: Behaviour<Consumer>) -> Annotated {
         header.decisive = last_request(&behaviour);
         let mut hello = self.hello.clone();
         hello.features.extend([Feature::TopicsChange, Feature::Restart]);
         let mut trace = Trace { header, body: Body::Behaviour(behaviour.clone()) };
-        let (on_reference, _) =
+        let Annotated { replay: on_reference, .. } =
             replay_without(Some(CONSUMER), &trace, &hello, &mut ReferenceConsumer::new(), Settings::default());
         let claims_correct =
             trace.header.holds_for.iter().any(|name| Some(name.as_str()) == oracle(Protocol::Consumer));
         if !claims_correct && matches!(on_reference.verdict, Verdict::Failed(_)) {
-            return Replay::inconclusive("the trace records a broker with a mutant or a rejected design");
+            return Replay::inconclusive("the trace records a broker with a mutant or a rejected design").into();
         }
         for step in &mut behaviour.steps {
             (step.answer, step.error, step.refuse) = (None, None, Vec::new());
         }
         trace.body = Body::Behaviour(behaviour);
         let start = |configure: &_| Brokers::start(&self.histories, configure);
-        replay_without(Some(CONSUMER), &trace, &hello, &mut BrokerTarget::new(&hello, &start), Settings::default()).0
+        BrokerTarget::new(&hello, &start).replay(Some(CONSUMER), &trace)
     }
 
     /// Removes the shared topics and settings. Returns a warning if anything of this run is left.

@@ -28,6 +28,8 @@ pub(super) struct Producer {
     first_epoch: i16,
     /// True to use only the request versions of transaction protocol 1. Otherwise the broker's newest protocol applies.
     pub(super) uses_protocol_1: bool,
+    /// The id and epoch of the last transaction that ended.
+    pub(super) previous: Option<(i64, i16)>,
 }
 
 impl Producer {
@@ -44,6 +46,7 @@ impl Producer {
             in_transaction: false,
             first_epoch: -1,
             uses_protocol_1: false,
+            previous: None,
         };
         let response = client.retry(|| {
             let response = producer.send(&request, 0..=5)?;
@@ -119,6 +122,7 @@ impl Producer {
             check("EndTxn", response.error_code).map(|()| response)
         })?;
         self.in_transaction = false;
+        self.previous = Some((self.id, self.epoch));
         // Since version 5 (KIP-890), each transaction has its own producer epoch.
         if *response.producer_id >= 0 && response.producer_epoch != self.epoch {
             (self.id, self.epoch, self.sequence) = (*response.producer_id, response.producer_epoch, 0);

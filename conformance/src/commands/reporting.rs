@@ -122,13 +122,14 @@ fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
 fn update_list(
     path: &Path,
     assessment: &Assessment,
+    annotations: &Annotations,
     filtered: bool,
     notes: &mut Vec<String>,
 ) -> Result<Expectations, String> {
     // The user or another run may have changed the file since this run started.
     let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
     let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());
-    let updated = old.with_entries_for(&planned, filtered).with_pins_for(&all);
+    let updated = old.with_entries_for(&planned, annotations, filtered).with_pins_for(&all);
     updated.write().map_err(|error| format!("cannot write {error}"))?;
     for entry in old.entries_removed_by(&updated) {
         let link = entry.link.as_ref().map(|link| format!(" ({link})")).unwrap_or_default();
@@ -170,7 +171,7 @@ fn try_run(
     if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
         notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
     } else if arguments.update_expect {
-        match update_list(list.path(), &assessment, filtered, &mut notes) {
+        match update_list(list.path(), &assessment, &annotations, filtered, &mut notes) {
             Ok(updated) => list = updated,
             Err(error) => errors.push(error),
         }

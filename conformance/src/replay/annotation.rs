@@ -5,20 +5,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Origin};
 use fencepost_fixtures::{Trace, TraceId};
-use strum::VariantArray as _;
 
+use super::cause::Cause;
+use super::reason::Reason;
 use super::replayer::{Replay, Verdict};
 use crate::protocols::playable::{Playable, step_lacks};
 use crate::protocols::with_trace;
 use crate::targets::{Feature, Hello, Place};
 
-/// In the reason for an inconclusive trace, this precedes the name of an API.
-pub(crate) const MISSING_API: &str = "the broker lacks ";
-
 pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Annotation {
+    /// The reason, if the replayer found the trace inconclusive.
+    pub(crate) reason: Option<Reason>,
+    /// The cause, if the trace failed.
+    pub(crate) cause: Option<Cause>,
     /// The difference between the target's epochs and those in the file.
     pub(crate) epoch_shift: i32,
     /// The variant whose responses were expected, if they are not those in the file.
@@ -68,13 +70,10 @@ impl Annotation {
         }
         // Reports print epochs only for failed traces, so other traces need no remark about shifted epochs.
         self.epoch_shift = 0;
-        if let Verdict::Inconclusive(reason) = verdict {
-            let only_feature = missing_feature(reason).filter(|&feature| {
-                let features = hello.features.iter().copied().chain([feature]).collect();
-                with_trace!(document, |trace| reaches_decisive_step(trace, &features))
-            });
-            let api = reason.split_once(MISSING_API).map(|(_, api)| api);
-            self.unlocked_by = only_feature.map(<&str>::from).or(api).map(str::to_owned);
+        if let Some(Reason::MissingFeature(feature, _)) = self.reason {
+            let features = hello.features.iter().copied().chain([feature]).collect();
+            let is_enough = with_trace!(document, |trace| reaches_decisive_step(trace, &features));
+            self.unlocked_by = is_enough.then(|| feature.to_string());
         }
     }
 
@@ -87,12 +86,6 @@ impl Annotation {
             self.expected_from.map(|name| format!("the expected responses are those of {name}, not the file's"));
         shifted.into_iter().chain(recorded).chain(self.explanation.clone())
     }
-}
-
-/// The feature that the replayer named as the reason for an inconclusive trace.
-pub(crate) fn missing_feature(reason: &str) -> Option<Feature> {
-    let (name, _) = reason.split_once("the feature `")?.1.split_once('`')?;
-    Feature::VARIANTS.iter().copied().find(|feature| feature.to_string() == name)
 }
 
 fn reaches_decisive_step<V: Playable>(trace: &Trace<V>, has: &BTreeSet<Feature>) -> bool {

@@ -1,30 +1,199 @@
 //! Groups failures by cause: the same operation with the same kind of difference, whatever the names and numbers.
+//!
+//! The replayer derives a [`Cause`] from the values that it compared, in their serialised form.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
-use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::{Protocol, Trace};
+use serde::Serialize;
+use serde_json::Value;
 
+use super::annotation::Annotations;
 use super::replayer::Failure;
 use super::runner::TraceResult;
+use crate::protocols::playable::Playable;
+use crate::targets::Unseen;
 
-/// Failures with equal signatures have the same cause.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Signature {
-    operation: String,
-    /// The name of the part that differs, the clauses found only in the expected value, and those found only in the
-    /// actual value.
-    difference: Option<(String, BTreeSet<String>, BTreeSet<String>)>,
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Cause {
+    /// The key of the operation or call that failed. `None` if the failure is in the setup or in a state alone.
+    pub(crate) operation: Option<&'static str>,
+    /// The step's first mismatch. The later ones usually follow from it.
+    pub(crate) mismatch: Mismatch,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Mismatch {
+    /// At least one side is an error. The content of a successful response then does not matter.
+    Error {
+        expected: Option<String>,
+        got: Option<String>,
+    },
+    Response(BTreeSet<Change>),
+    Sends(BTreeSet<Change>),
+    Completes(BTreeSet<Change>),
+    State(BTreeSet<Change>),
+    /// The kinds of outcome of a client under `serve`.
+    Client {
+        expected: &'static str,
+        got: &'static str,
+    },
+}
+
+/// A value that differs.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Change {
+    /// The fields that lead to the value, without names and indices.
+    path: Vec<&'static str>,
+    expected: Shape,
+    got: Shape,
+}
+
+/// A value without its names and numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Shape {
+    Absent,
+    /// `null` or -1, which stand for a tombstone or an undefined value.
+    Undefined,
+    /// A word of the trace format, such as `stable`.
+    Word(&'static str),
+    Other,
+}
+
+impl Cause {
+    pub(super) fn new<V: Terms>(operation: &impl Serialize, mismatch: Mismatch) -> Self {
+        let operation = json(operation).as_object().and_then(|keys| word::<V>(keys.keys().next()?));
+        Self { operation, mismatch }
+    }
+}
+
+impl Mismatch {
+    /// Compares two results, each of which is a value or an error's name.
+    pub(super) fn of_results<V: Terms, T: Serialize>(expected: Result<T, String>, got: Result<T, String>) -> Self {
+        match (expected, got) {
+            (Ok(expected), Ok(got)) => Self::Response(changes::<V>(&expected, &got)),
+            (expected, got) => Self::Error { expected: expected.err(), got: got.err() },
+        }
+    }
+
+    /// Describes the first entity whose state differs in a way that the protocol's comparison reports.
+    pub(super) fn of_states<V: Playable>(expected: &V::State, got: &V::State, unseen: &BTreeSet<Unseen>) -> Self {
+        let (written, got) = (json(expected), json(got));
+        let mut leaves = differing(&written, &got);
+        // The comparison ignores omitted and unseen fields. To find out whether it ignores a value, change only that.
+        leaves.retain(|leaf| {
+            let patched = leaf.applied_to(written.clone()).and_then(|state| serde_json::from_value(state).ok());
+            patched.is_none_or(|state| !V::differences(expected, &state, unseen).is_empty())
+        });
+        let entity = leaves.first().and_then(|leaf| leaf.path.first());
+        Self::State(leaves.iter().filter(|leaf| leaf.path.first() == entity).map(Leaf::change::<V>).collect())
+    }
+}
+
+pub(super) fn changes<V: Terms>(expected: &impl Serialize, got: &impl Serialize) -> BTreeSet<Change> {
+    differing(&json(expected), &json(got)).iter().map(Leaf::change::<V>).collect()
+}
+
+fn json(value: &impl Serialize) -> Value {
+    serde_json::to_value(value).expect("the keys of a trace are strings")
+}
+
+/// An innermost value that differs. `None` means that one side does not have it.
+struct Leaf<'a> {
+    path: Vec<String>,
+    expected: Option<&'a Value>,
+    got: Option<&'a Value>,
+}
+
+fn differing<'a>(expected: &'a Value, got: &'a Value) -> Vec<Leaf<'a>> {
+    let children: Vec<(String, _, _)> = match (expected, got) {
+        _ if expected == got => Vec::new(),
+        (Value::Object(expected), Value::Object(got)) => {
+            let keys = expected.keys().chain(got.keys().filter(|key| !expected.contains_key(*key)));
+            keys.map(|key| (key.clone(), expected.get(key), got.get(key))).collect()
+        }
+        (Value::Array(expected), Value::Array(got)) if expected.len() == got.len() => {
+            expected.iter().zip(got).enumerate().map(|(index, (a, b))| (index.to_string(), Some(a), Some(b))).collect()
+        }
+        _ => return vec![Leaf { path: Vec::new(), expected: Some(expected), got: Some(got) }],
+    };
+    let mut leaves = Vec::new();
+    for (key, expected, got) in children {
+        let below =
+            expected.zip(got).map_or_else(|| vec![Leaf { path: Vec::new(), expected, got }], |(a, b)| differing(a, b));
+        leaves.extend(below.into_iter().map(|leaf| Leaf { path: [vec![key.clone()], leaf.path].concat(), ..leaf }));
+    }
+    leaves
+}
+
+impl Leaf<'_> {
+    /// Returns `expected` with the target's value in this place.
+    fn applied_to(&self, mut expected: Value) -> Option<Value> {
+        let (last, parents) = self.path.split_last()?;
+        let mut parent = &mut expected;
+        for key in parents {
+            parent =
+                if parent.is_array() { parent.get_mut(key.parse::<usize>().ok()?)? } else { parent.get_mut(key)? };
+        }
+        match (parent, self.got) {
+            (Value::Object(fields), Some(got)) => drop(fields.insert(last.clone(), got.clone())),
+            (Value::Object(fields), None) => drop(fields.remove(last)),
+            (items, got) => got?.clone_into(items.get_mut(last.parse::<usize>().ok()?)?),
+        }
+        Some(expected)
+    }
+
+    fn change<V: Terms>(&self) -> Change {
+        let shape = |value: Option<&Value>, other: Option<&Value>| match (value, other) {
+            (None, _) => Shape::Absent,
+            // The shorter of two lists lacks an item.
+            (Some(Value::Array(items)), Some(Value::Array(more))) if items.len() < more.len() => Shape::Absent,
+            (Some(value), _) if value.is_null() || *value == -1 => Shape::Undefined,
+            (Some(value), _) => value.as_str().and_then(word::<V>).map_or(Shape::Other, Shape::Word),
+        };
+        Change {
+            path: self.path.iter().filter_map(|key| word::<V>(key)).collect(),
+            expected: shape(self.expected, self.got),
+            got: shape(self.got, self.expected),
+        }
+    }
+}
+
+/// Returns `text` if it is a field or a constant in the protocol's schema, and `None` if a trace chose it as a name.
+fn word<V: Terms>(text: &str) -> Option<&'static str> {
+    static WORDS: [OnceLock<BTreeSet<String>>; Protocol::ALL.len()] = [const { OnceLock::new() }; Protocol::ALL.len()];
+    let words = WORDS[V::PROTOCOL as usize].get_or_init(|| {
+        let (mut words, schema) = (BTreeSet::new(), schemars::schema_for!(Trace<V>));
+        let mut pending = vec![schema.as_value()];
+        while let Some(value) = pending.pop() {
+            words.extend(value["properties"].as_object().into_iter().flat_map(|fields| fields.keys().cloned()));
+            words.extend(value["const"].as_str().map(str::to_owned));
+            pending.extend(value.as_object().into_iter().flat_map(|fields| fields.values()));
+            pending.extend(value.as_array().into_iter().flatten());
+        }
+        words
+    });
+    words.get(text).map(String::as_str)
 }
 
 /// The failed traces by cause. The most common cause comes first, and within it the shortest trace.
+///
+/// The released result types have no room for a cause. Failures without an annotation are grouped by their message.
 pub(crate) fn group<'a>(
     results: impl IntoIterator<Item = &'a TraceResult>,
+    annotations: &Annotations,
 ) -> Vec<Vec<(&'a TraceResult, &'a Failure)>> {
-    let mut causes: BTreeMap<(Protocol, Signature), Vec<_>> = BTreeMap::new();
+    let mut causes: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for result in results {
         if let Some(failure) = result.failure() {
-            causes.entry((result.protocol, signature(failure))).or_default().push((result, failure));
+            let cause = annotations.get(&result.id).and_then(|annotation| annotation.cause.as_ref());
+            causes
+                .entry((result.protocol, cause.ok_or_else(|| failure.message())))
+                .or_default()
+                .push((result, failure));
         }
     }
     let mut causes: Vec<_> = causes.into_values().collect();
@@ -35,74 +204,44 @@ pub(crate) fn group<'a>(
     causes
 }
 
-fn signature(failure: &Failure) -> Signature {
-    let head = failure.doing.split([',', ':', '(']).next().unwrap_or_default();
-    let words = head.split(' ').take_while(|word| !["from", "by", "for"].contains(word));
-    // Later differences of a step usually follow from the first.
-    let difference = failure.differences.first().map(|difference| {
-        let (expected, got) = (&difference.expected, &difference.got);
-        (shape(difference.part.split(' ').take(1)), only_in(expected, got), only_in(got, expected))
-    });
-    Signature { operation: shape(words), difference }
-}
-
-/// The clauses of `phrase` that `other` lacks, without their names and numbers.
-fn only_in(phrase: &str, other: &str) -> BTreeSet<String> {
-    match (phrase.starts_with("error "), other.starts_with("error ")) {
-        (true, _) => BTreeSet::from([phrase.to_owned()]),
-        // Compared with an error, the contents of a successful response do not matter.
-        (false, true) => BTreeSet::new(),
-        (false, false) => clauses(phrase).difference(&clauses(other)).map(|clause| shape(clause.split(' '))).collect(),
-    }
-}
-
-fn clauses(phrase: &str) -> BTreeSet<&str> {
-    phrase.split([',', ';']).map(str::trim).collect()
-}
-
-/// Drops names and numbers. Keeps -1 and null, which mean "undefined" and "tombstone".
-fn shape<'a>(words: impl Iterator<Item = &'a str>) -> String {
-    let kept = words.filter_map(|word| match word {
-        "-1" => Some(word),
-        _ if word.ends_with("=(null)") => Some("null"),
-        _ if word.len() == 1 || word.contains(|letter: char| letter.is_ascii_digit() || letter == '=') => None,
-        _ => Some(word),
-    });
-    kept.collect::<Vec<_>>().join(" ")
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::protocols::playable::Difference;
-    use crate::targets::Place;
+    use fencepost_fixtures::open::fencing::Fencing;
+    use serde_json::json;
 
-    fn of(doing: &str, expected: &str, got: &str) -> Signature {
-        let differences = vec![Difference { part: "answer".into(), expected: expected.into(), got: got.into() }];
-        let (before, state_before) = (Vec::new(), Vec::new());
-        signature(&Failure {
-            at: Place::START,
-            steps: 1,
-            doing: doing.into(),
-            differences,
-            before,
-            state_before,
-            state_at: None,
-        })
+    use super::*;
+
+    fn of(operation: &str, expected: Result<Value, &str>, got: Value) -> Cause {
+        let mismatch = Mismatch::of_results::<Fencing, _>(expected.map_err(str::to_owned), Ok(got));
+        Cause::new::<Fencing>(&json!({ operation: {} }), mismatch)
     }
 
     #[test]
     fn a_cause_ignores_names_and_numbers_but_not_operations_or_errors() {
-        let stale = of("commit from a, epoch 1: t-0 = 5", "error STALE", "committed t-0");
-        assert_eq!(stale, of("commit from bob, epoch 7: u-1 = 9", "error STALE", "committed t-1 u-1"));
-        assert_ne!(stale, of("commit from a, epoch 1: t-0 = 5", "error FENCED", "committed t-0"));
-        assert_ne!(stale, of("transactional commit by p for a", "error STALE", "committed t-0"));
+        let stale = of("commit", Err("STALE"), json!({ "committed": ["t-0"] }));
+        assert_eq!(stale, of("commit", Err("STALE"), json!({ "committed": ["t-1", "u-1"] })));
+        assert_ne!(stale, of("commit", Err("FENCED"), json!({ "committed": ["t-0"] })));
+        assert_ne!(stale, of("txn_commit", Err("STALE"), json!({ "committed": ["t-0"] })));
     }
 
     #[test]
     fn a_cause_depends_only_on_the_fields_that_differ() {
-        let epoch = of("heartbeat from a", "epoch 2, assigned t-0", "epoch 1, assigned t-0");
-        assert_eq!(epoch, of("heartbeat from b", "epoch 5, no assignment sent", "epoch 4, no assignment sent"));
-        assert_ne!(epoch, of("heartbeat from a", "epoch 2, assigned t-0", "epoch 2, assigned t-1"));
+        let answer =
+            |epoch: i32, assigned: Option<&str>| json!({ "epoch": epoch, "assigned": assigned.map(|one| [one]) });
+        let epoch = of("heartbeat", Ok(answer(2, Some("t-0"))), answer(1, Some("t-0")));
+        assert_eq!(epoch, of("heartbeat", Ok(answer(5, None)), answer(4, None)));
+        assert_ne!(epoch, of("heartbeat", Ok(answer(2, Some("t-0"))), answer(2, Some("t-1"))));
+    }
+
+    #[test]
+    fn the_cause_of_a_wrong_state_ignores_names_and_what_is_not_compared() {
+        let member = |epoch, since| json!({ "epoch": epoch, "state": "stable", "assigned": { "t-0": since }, "pending_revocation": {} });
+        let of = |expected: Value, got: Value| {
+            let [expected, got] = [expected, got].map(|state| serde_json::from_value(state).expect("a state"));
+            Mismatch::of_states::<Fencing>(&expected, &got, &[Unseen::AssignmentEpochs].into())
+        };
+        let epoch = of(json!({ "a": member(2, 2) }), json!({ "a": member(1, 2) }));
+        assert_eq!(epoch, of(json!({ "b": member(4, 3) }), json!({ "a": null, "b": member(3, 0), "offsets": {} })));
+        assert_ne!(epoch, of(json!({ "a": member(2, 2) }), json!({ "a": null })));
     }
 }

@@ -3,7 +3,7 @@
 use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::trace::Origin;
 
-use super::annotation::{Annotated, Annotation};
+use super::annotation::Annotated;
 use super::replayer::{Replay, replay_without};
 use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::with_trace;
@@ -53,11 +53,10 @@ pub(crate) fn replay_annotated(
     let own_slip = header.mutant.as_deref().filter(|_| settings.variant.is_none());
     let slip = settings.slip.or(own_slip).filter(|_| settable);
     let settings = Settings { variant, slip, only: settings.only };
-    let (replay, epoch_shift) = with_trace!(document, |trace, target, _| match target(implementation) {
+    with_trace!(document, |trace, target, _| match target(implementation) {
         Some(mut target) => replay_without(None, trace, hello, &mut *target, settings),
-        None => (Replay::inconclusive(format!("the target does not have {}", header.protocol)), 0),
-    });
-    Annotated { replay, annotation: Annotation { epoch_shift, ..Annotation::default() } }
+        None => Replay::inconclusive(format!("the target does not have {}", header.protocol)).into(),
+    })
 }
 
 /// True if the model made the trace with a user's own rules, as in `NAME:rule.commit_check=strict`.

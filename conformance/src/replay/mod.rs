@@ -7,6 +7,7 @@ pub(crate) mod document;
 pub mod expectations;
 pub mod fingerprint;
 pub mod pattern;
+pub(crate) mod reason;
 mod recording;
 pub(crate) mod relay;
 pub mod replayer;

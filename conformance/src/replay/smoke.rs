@@ -179,6 +179,7 @@ impl Conversation {
             assignment_interval_ms: None,
             max_size: None,
             replication: None,
+            transaction_protocol: None,
         };
         let reset = Reset { trace: &trace()?, configure: &configure, settings: Settings::default() };
         match self.target()?.reset(&reset)? {

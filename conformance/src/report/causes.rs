@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::TraceId;
 
 use super::Summary;
-use crate::replay::annotation::{Annotation, missing_feature};
+use crate::replay::annotation::Annotation;
 use crate::replay::cause;
+use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::replay::runner::TraceResult;
 
@@ -35,15 +36,16 @@ impl<'a> Summary<'a> {
         for result in self.assessment.planned() {
             classes.entry((self.assessment.is_listed(result), self.is_new(result))).or_default().push(result);
         }
-        let causes = classes.into_values().flat_map(cause::group).map(|failures| {
-            let (shortest, failure) = failures[0];
-            let traces = failures.iter().map(|(result, _)| &result.id).collect();
-            // Prefer a trace that fails at the step it was written to test, because its title describes the broken
-            // rule.
-            let mut results = failures.iter().map(|(result, _)| *result);
-            let about = results.find(|result| self.annotation(result).is_some_and(|found| found.title_states_rule));
-            Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }
-        });
+        let causes =
+            classes.into_values().flat_map(|results| cause::group(results, self.annotations)).map(|failures| {
+                let (shortest, failure) = failures[0];
+                let traces = failures.iter().map(|(result, _)| &result.id).collect();
+                // Prefer a trace that fails at the step it was written to test, because its title describes the broken
+                // rule.
+                let mut results = failures.iter().map(|(result, _)| *result);
+                let about = results.find(|result| self.annotation(result).is_some_and(|found| found.title_states_rule));
+                Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }
+            });
         causes.collect()
     }
 
@@ -77,7 +79,9 @@ impl<'a> Summary<'a> {
         let mut groups: BTreeMap<String, Vec<&TraceId>> = BTreeMap::new();
         for result in self.assessment.planned() {
             if let Some(Verdict::Inconclusive(reason)) = &result.verdict {
-                groups.entry(without_step(reason.lines().next().unwrap_or_default())).or_default().push(&result.id);
+                let typed = self.annotation(result).and_then(|annotation| annotation.reason.as_ref());
+                let heading = typed.map_or_else(|| reason.clone(), Reason::heading);
+                groups.entry(heading.lines().next().unwrap_or_default().to_owned()).or_default().push(&result.id);
             }
         }
         let mut groups: Vec<_> = groups.into_iter().collect();
@@ -93,20 +97,5 @@ impl<'a> Summary<'a> {
         }
         let (feature, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
         Some(format!("Adding `{feature}` would unlock the most traces: {count}."))
-    }
-}
-
-/// The reason for an inconclusive trace, without the step at which it arose.
-fn without_step(reason: &str) -> String {
-    if let Some(feature) = missing_feature(reason) {
-        return format!("the target lacks the feature `{feature}`");
-    }
-    match reason.split_once(": ") {
-        Some((start, rest))
-            if ["the target skipped", "the target can't be reset"].iter().any(|text| start.starts_with(text)) =>
-        {
-            format!("skipped: {rest}")
-        }
-        _ => reason.split(", step ").next().unwrap_or(reason).to_owned(),
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 /// What the consuming application experienced. Expectation lists store the displayed text, so it must not change.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 pub(super) enum Outcome {
     /// The application received every record of the final log once.
     Correct,

@@ -13,6 +13,7 @@ use super::simulation::simulate;
 use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
+use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::replayer::{Failure, PastStep, Verdict};
 use crate::targets::Place;
 
@@ -83,6 +84,8 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         doing: exchange.describe_request(),
         answered: exchange.describe_response(),
     };
+    let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
+    let cause = Cause { operation: None, mismatch };
     let failure = Failure {
         // Expectation lists store the step, so it must not depend on when a line of output arrived.
         at: Place::step(script.steps),
@@ -100,7 +103,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     Judgement {
         verdict: Verdict::Failed(Box::new(failure)),
         outcome: Some(outcome.to_string()),
-        annotation: Annotation { explanation, title_states_rule: true, ..Annotation::default() },
+        annotation: Annotation { cause: Some(cause), explanation, title_states_rule: true, ..Annotation::default() },
     }
 }
 

@@ -22,6 +22,16 @@ released::extend_feature! {
     TransactionVerification,
     /// A log's state shows its open transactions, and Kafka's recovery point, producer snapshots and indexes.
     RecoveryState,
+    /// A transactional offset commit can arrive after its transaction has ended, under either transaction protocol.
+    LateCommits,
+    /// The log of `load_log` can have transactional records and markers.
+    TransactionalLogs,
+    /// The leader can look for lagging followers before the lag time has passed.
+    EarlyLagCheck,
+    /// The function `controller_event` shows the controller's eligible leader replicas.
+    ControllerEvents,
+    /// A lookup by timestamp can have an isolation level.
+    IsolatedLookUp,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

@@ -137,6 +137,7 @@
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
   reason: 'a position outlives its topic (docs/consumers.md 8)'
 - pinned:
+    count: 386
     compared:
     - consumer/*
     except:
@@ -196,11 +197,11 @@
       9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
-      a41019a9 a55a9b80 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
+      a41019a9 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
       a995161b aaaa9229 ab6af6ae abb78259
       accaf53e ae592ffb aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
-      b410a7cc b455f753 b4bd10ee b5ee1d89 b61e0eea b6929dc8
+      b410a7cc b455f753 b4bd10ee b5ee1d89 b61e0eea b65e8403 b6929dc8
       ba1371dd ba1ee515 baddbd2d bb762b5c
       bc0f29d3 bcb29b17 bd8cd3a7 bebf4093 bee74788
       c0b231db c0f5a061 c2389c86 c37aa4b2 c3f8cf5f
@@ -212,7 +213,7 @@
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc
       e086c49a e13539f3 e1dd727f e3e210a2
-      e4213f43 e45360f9 e47e97ac e64d69ab
+      e4213f43 e45360f9 e47e97ac e4862874 e64d69ab
       e8323aef e97b83bb e9bed50d e9cd4773 eb4bd27f
       ec18a7df ecad71b6 ede189aa ee057a4d ee2b5e51 ee5039ad eea17166
       f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929

@@ -9,30 +9,65 @@ use std::collections::BTreeMap;
 use crate::coordinator::config::Config;
 use crate::coordinator::durability::LoadError;
 use crate::coordinator::group::ConsumerGroup;
-use crate::coordinator::log::{Entry, Log};
+use crate::coordinator::log::{Entry, Log, Producer};
 use crate::coordinator::machine::Coordinator;
-use crate::coordinator::records::{ClassicGroupRecord, ClassicGroupState, EncodedRecord, Record};
+use crate::coordinator::records::{
+    ClassicGroupRecord, ClassicGroupState, EncodedRecord, Record, RecordError, Strictness,
+};
 use crate::coordinator::replay_error::ReplayError;
+use crate::coordinator::request::TxnOutcome;
 use crate::coordinator::rules::{ReplayChecks, Rules};
 use crate::coordinator::state::State;
+
+/// A record with the fields of its batch that affect loading.
+#[doc(hidden)]
+#[derive(Debug)]
+#[allow(clippy::exhaustive_structs, missing_docs, reason = "not part of the public API")]
+pub struct StoredRecord {
+    pub record: EncodedRecord,
+    /// The producer, if the batch is transactional.
+    pub producer: Option<Producer>,
+    pub is_control: bool,
+}
 
 impl Coordinator {
     /// Like [`Coordinator::load`], for non-transactional records in Kafka's bytes, at offsets from 0.
     ///
     /// A classic group's record replaces the consumer group of the same id. Classic groups are not served: only their
-    /// committed offsets are kept. Fails if a record is malformed or does not fit the records before it.
+    /// committed offsets are kept. The same holds for share groups and streams groups, whose records are skipped like
+    /// those of an unknown type. Fails if Kafka cannot read a record, or if it does not fit the records before it.
     pub fn load_encoded(rules: Rules, config: Config, records: &[EncodedRecord]) -> Result<Self, LoadError> {
+        let plain = |record: &EncodedRecord| StoredRecord { record: record.clone(), producer: None, is_control: false };
+        Self::load_stored(rules, config, &records.iter().map(plain).collect::<Vec<_>>())
+    }
+
+    /// Like [`Coordinator::load_encoded`], with transactions.
+    #[doc(hidden)]
+    pub fn load_stored(rules: Rules, config: Config, records: &[StoredRecord]) -> Result<Self, LoadError> {
         let mut last_classic = BTreeMap::new();
         let mut entries = Vec::new();
         // Records that a classic group replaces later must still replay without an error.
         let mut state = State::default();
-        for (offset, encoded) in (0_u64..).zip(records) {
+        for (offset, &StoredRecord { record: ref encoded, producer, is_control }) in (0_u64..).zip(records) {
+            if is_control {
+                // The key is a version and a type. Kafka ignores the control records that are not transaction markers.
+                let outcome = match encoded.key.get(2..4) {
+                    Some([0, 0]) => TxnOutcome::Abort,
+                    Some([0, 1]) => TxnOutcome::Commit,
+                    _ => continue,
+                };
+                entries.extend(producer.map(|producer| (offset, None, Entry::Marker { producer, outcome })));
+                continue;
+            }
             if let Some(classic) = ClassicGroupRecord::decode(encoded)? {
                 state.groups.remove(classic.group_id.as_str());
                 last_classic.insert(classic.group_id, (offset, classic.state));
                 continue;
             }
-            let record = Record::decode(&encoded.key, encoded.value.as_deref())?;
+            let record = match Record::decode_with(Strictness::AsKafka, &encoded.key, encoded.value.as_deref()) {
+                Err(RecordError::UnknownKind { .. }) => continue,
+                decoded => decoded?,
+            };
             let group_id = ConsumerGroup::group_of(&record).map(str::to_owned);
             if rules.replay_checks == ReplayChecks::IllegalState
                 && let Some(id) = &group_id
@@ -40,7 +75,7 @@ impl Coordinator {
             {
                 return Err(LoadError::Replay { offset, error: ReplayError::NotConsumerGroup(id.clone()) });
             }
-            let entry = Entry::Record { record, producer: None };
+            let entry = Entry::Record { record, producer };
             state.replay(&rules, offset, &entry).map_err(|error| LoadError::Replay { offset, error })?;
             entries.push((offset, group_id, entry));
         }

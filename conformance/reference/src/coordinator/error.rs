@@ -60,6 +60,10 @@ pub enum ErrorCode {
     UnsupportedAssignor,
     /// The member epoch of an offset commit or fetch is not current. The next heartbeat response has the current one.
     StaleMemberEpoch,
+    /// A transactional commit before version 4 does not belong to an open transaction.
+    InvalidTxnState,
+    /// A transactional commit does not belong to an open transaction.
+    TransactionAbortable,
 }
 
 impl ErrorCode {
@@ -100,6 +104,8 @@ impl ErrorCode {
             Self::UnreleasedInstanceId => 111,
             Self::UnsupportedAssignor => 112,
             Self::StaleMemberEpoch => 113,
+            Self::InvalidTxnState => 48,
+            Self::TransactionAbortable => 120,
         }
     }
 }

@@ -13,7 +13,7 @@
 //!
 //! | Section | Module |
 //! | --- | --- |
-//! | 1, 4.2 state and replay | `group`, `partition_epochs`, `state`, `replay` |
+//! | 1, 4.2 state and replay | `group`, `partition_epochs`, `state`, `replay`, `invariants` |
 //! | 2.1 validation | `validation` |
 //! | 2.2, 2.4 heartbeat | `heartbeat`, `membership`, `target` |
 //! | 2.3 epoch check | [`epoch_check`] |
@@ -23,7 +23,7 @@
 //! | 2.9 timers | [`timers`], `expiry` |
 //! | 2.10 assignors | [`assignor`] |
 //! | 2.11 classic members | `classic`, `upgrade` |
-//! | 3.2, 3.4, 3.6 offsets | `offset_commit`, `offset_fetch`, `offsets` |
+//! | 3.2, 3.4, 3.6 offsets | `offset_commit`, `offset_fetch`, `offsets`, `verification` |
 //! | 3.3 commit check | [`commit_check`] |
 //! | 4.1 records | [`records`] |
 //! | 4.3 durability and failover | [`log`], `durability` |
@@ -44,6 +44,7 @@ mod error;
 mod expiry;
 mod group;
 mod heartbeat;
+mod invariants;
 mod leave;
 pub mod log;
 mod machine;
@@ -67,9 +68,12 @@ pub mod timers;
 mod topics;
 mod upgrade;
 mod validation;
+mod verification;
 
 pub use config::{Config, Replication, ScriptedTarget};
 pub use durability::LoadError;
+#[doc(hidden)]
+pub use encoded_log::StoredRecord;
 pub use error::ErrorCode;
 pub use machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, UnknownTopic};
 pub use mutation::Mutation;

@@ -195,6 +195,8 @@ pub enum Mutation {
     RefusalBumps,
     /// A former leader acknowledges its writes when the new leader's high watermark passes them (KAFKA-20634).
     HighWatermarkAfterLeadership,
+    /// A transactional commit is written although its transaction has ended (KAFKA-15449).
+    TransactionNotVerified,
 }
 
 impl Mutation {

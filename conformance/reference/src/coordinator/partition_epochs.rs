@@ -29,6 +29,10 @@ impl PartitionEpochs {
         !self.0.contains_key(&partition)
     }
 
+    pub(crate) fn owners(&self) -> impl Iterator<Item = (TopicPartition, &MemberId)> {
+        self.0.iter().map(|(partition, holder)| (*partition, &holder.member_id))
+    }
+
     /// Removes the entries of a member's old assignment, then adds those of its new one.
     pub(crate) fn update(
         &mut self,

@@ -46,6 +46,7 @@ pub use target_assignment::{
 pub use uuid::Uuid;
 
 pub(crate) use classic_group::{ClassicGroupRecord, ClassicGroupState};
+pub(crate) use wire::Strictness;
 use wire::{Reader, Writer};
 
 /// Selects the record schemas from before or after Kafka 4.3, which added tagged fields.
@@ -208,7 +209,12 @@ impl Record {
     /// Fails on missing or extra bytes, impossible lengths, invalid UTF-8, and unknown kinds or versions. It never
     /// panics, and allocates at most a small multiple of the input size.
     pub fn decode(key: &[u8], value: Option<&[u8]>) -> Result<Self> {
-        let mut reader = Reader::new(Part::Key, key);
+        Self::decode_with(Strictness::Canonical, key, value)
+    }
+
+    pub(crate) fn decode_with(strictness: Strictness, key: &[u8], value: Option<&[u8]>) -> Result<Self> {
+        let value = value.map(|bytes| Reader::new(Part::Value, bytes, strictness));
+        let mut reader = Reader::new(Part::Key, key, strictness);
         let kind = reader.int16("kind")?;
         Ok(match kind {
             kind::LEGACY_OFFSET_COMMIT => Self::OffsetCommit {
@@ -340,9 +346,8 @@ fn read_key<K>(mut reader: Reader<'_>, read: impl FnOnce(&mut Reader<'_>) -> Res
     Ok(key)
 }
 
-fn read_value<V: Value>(kind: i16, highest_version: i16, bytes: Option<&[u8]>) -> Result<Option<V>> {
-    let Some(bytes) = bytes else { return Ok(None) };
-    let mut reader = Reader::new(Part::Value, bytes);
+fn read_value<V: Value>(kind: i16, highest_version: i16, reader: Option<Reader<'_>>) -> Result<Option<V>> {
+    let Some(mut reader) = reader else { return Ok(None) };
     let version = reader.int16("version")?;
     if !(0..=highest_version).contains(&version) {
         return Err(RecordError::UnknownVersion { kind, version });

@@ -321,6 +321,27 @@ impl Broker {
         Ok(handled?)
     }
 
+    /// Like [`Input::ShrinkIsr`], but no time passes.
+    #[doc(hidden)]
+    pub fn check_isr(&mut self) -> Result<Effects, BrokerError> {
+        let process = self.process.as_mut().ok_or(BrokerError::Down)?;
+        process.shrink_isr();
+        self.next_correlation = process.next_correlation;
+        Ok(std::mem::take(&mut process.effects))
+    }
+
+    /// Checks a running broker's invariants, unless a mutant is active.
+    ///
+    /// # Panics
+    ///
+    /// If an invariant is broken.
+    #[doc(hidden)]
+    pub fn validate(&self) {
+        if let Some(process) = self.process.as_ref().filter(|process| process.setup.rules.slip.is_none()) {
+            process.validate();
+        }
+    }
+
     /// Returns a snapshot of the broker's state, or `None` while it is down.
     pub fn observe(&self) -> Result<Option<BrokerState>, LogError> {
         self.process.as_ref().map(Process::observe).transpose()
@@ -362,5 +383,25 @@ impl Broker {
     /// Kills the process. Data that it has already written to the file system survives.
     pub fn crash(&mut self) -> Result<(), BrokerError> {
         self.process.take().map(drop).ok_or(BrokerError::Down)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::replica::rules::ReplicationRules;
+    use crate::storage::memory_fs::MemoryFs;
+
+    #[test]
+    #[should_panic = "the high watermark is outside the log"]
+    fn a_broken_invariant_panics() {
+        let (id, rules) = (BrokerId(0), ReplicationRules::Kafka44.rules());
+        let mut broker =
+            Broker::new(BrokerSetup::new(id, &[id], 1, rules, Path::new("/logs")), Arc::new(MemoryFs::new()));
+        broker.start(&Start::default()).unwrap();
+        broker.process.as_mut().unwrap().log.force_high_watermark(Offset(1));
+        broker.validate();
     }
 }

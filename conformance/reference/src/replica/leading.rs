@@ -118,9 +118,8 @@ impl Process {
         }
     }
 
-    /// Advances time by `replica.lag.time.max.ms`, and proposes to remove the followers that are no longer caught up.
+    /// Proposes to remove the followers that are no longer caught up.
     pub(super) fn shrink_isr(&mut self) {
-        self.now.0 = self.now.0.saturating_add(1);
         let Role::Leader(leading) = &self.role else { return };
         // Only one ISR change can be pending.
         if leading.isr.pending().is_some() {

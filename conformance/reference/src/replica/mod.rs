@@ -45,6 +45,7 @@ pub mod fetcher;
 mod following;
 mod future;
 pub mod high_watermark;
+mod invariants;
 pub mod isr;
 mod leading;
 pub mod list_offsets;

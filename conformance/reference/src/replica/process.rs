@@ -103,7 +103,10 @@ impl Process {
             Input::Fail(correlation) => self.give_up(correlation),
             Input::ExpireFetch { from, correlation } => self.expire_fetch(from, correlation)?,
             Input::ExpireProduce(id) => self.expire_produce(id),
-            Input::ShrinkIsr => self.shrink_isr(),
+            Input::ShrinkIsr => {
+                self.now.0 = self.now.0.saturating_add(1);
+                self.shrink_isr();
+            }
             Input::Checkpoint => self.setup.checkpoint_high_watermark(&self.log)?,
             Input::DeleteRecords(before) => self.delete_records(before)?,
             Input::AlterLogDirs => self.alter_log_dirs()?,

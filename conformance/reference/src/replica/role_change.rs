@@ -80,7 +80,8 @@ impl Process {
         let others = self.setup.replicas.iter().copied().filter(|replica| *replica != self.setup.broker);
         let remotes = others.map(|replica| {
             let remote = known.get(&replica).copied().unwrap_or_default();
-            let in_isr = record.isr.contains(&replica);
+            // Mutant: `LagTimeNotRestarted` treats ISR members like the other followers.
+            let in_isr = record.isr.contains(&replica) && !self.slips(Slip::LagTimeNotRestarted);
             let remote = match (resets, keeps) {
                 (false, _) => remote,
                 (true, true) => remote.same_leader(in_isr, self.now, epoch_start),

@@ -125,6 +125,9 @@ pub enum Slip {
     // Broker registration (docs/replication.md 4.7).
     /// The controller lets a restarted broker register while its previous process is still unfenced.
     RegistersUnfenced,
+    // The lag check (docs/replication.md 4.2).
+    /// A new leader epoch does not restart the followers' lag time (Fluss issue 3698).
+    LagTimeNotRestarted,
 }
 
 impl Slip {

@@ -62,6 +62,28 @@ pub(crate) fn an_idle_follower_at_the_log_end_stays_in_the_isr(rules: Rules) -> 
     stays
 }
 
+/// Fluss issue 3698: a follower that has not yet fetched from a new leader stays in the ISR for the lag time.
+pub(crate) fn a_new_leader_gives_its_followers_the_whole_lag_time(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(2, 1, rules);
+    cluster.lead(&[A], A, 1, &[A, B]);
+    cluster.broker(A).check_isr().expect("the broker is up").sends.is_empty()
+}
+
+/// KIP-966: a replica is eligible only if it left the ISR while the high watermark could not rise.
+#[test]
+fn the_elr_holds_the_replicas_that_left_an_isr_below_the_minimum() {
+    // The last minimum exceeds the number of replicas.
+    for (min_isr, expected) in [(1, vec![]), (2, vec![B]), (3, vec![B, C]), (4, vec![B, C])] {
+        let setup =
+            ControllerSetup { replicas: vec![A, B, C], min_isr, elr: true, unclean_election: false, slip: None };
+        let mut controller = fencepost_reference::replica::controller::Controller::new(setup);
+        controller.handle(ControllerInput::Elect(ElectionKind::Any));
+        controller.handle(ControllerInput::Fence(C));
+        controller.handle(ControllerInput::Fence(B));
+        assert_eq!(controller.state().elr, expected, "min.insync.replicas={min_isr}");
+    }
+}
+
 /// KAFKA-13916, KIP-841: a fenced broker does not join the ISR.
 pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);

@@ -52,6 +52,7 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::ShrinkNotAwaited => oracle(leading::s17_a_member_that_leaves_is_waited_for),
         Slip::CaughtUpNotAwaited => oracle(isr::the_high_watermark_waits_for_a_caught_up_follower),
         Slip::JoinsBelowEpochStart => oracle(leading::s9_no_follower_joins_the_isr_below_the_epoch_start),
+        Slip::LagTimeNotRestarted => oracle(isr::a_new_leader_gives_its_followers_the_whole_lag_time),
         Slip::EqualEndLags => oracle(isr::an_idle_follower_at_the_log_end_stays_in_the_isr),
         Slip::BrokerEpochIgnored => oracle(leading::s18_a_delayed_proposal_cannot_add_a_restarted_broker),
         Slip::FencedReplicaJoins => oracle(isr::a_fenced_broker_is_not_proposed),

@@ -17,7 +17,6 @@ use rustls::{ClientConfig, ClientConnection};
 use super::error::{Error, Result, check};
 use super::tls;
 use crate::codec::{self, CodecError};
-use crate::replay::annotation::MISSING_API;
 use crate::targets::{Fault, FaultKind};
 
 const FRAME_LIMIT: usize = 4 << 20;
@@ -73,12 +72,12 @@ impl Connection {
     /// The highest of `versions` that the broker supports.
     pub(super) fn version(&self, key: i16, versions: RangeInclusive<i16>) -> Result<i16> {
         let Some(api) = self.apis.iter().find(|api| api.api_key == key) else {
-            return Err(Error::Unsupported(format!("{MISSING_API}{}", api_name(key))));
+            return Err(Error::MissingApi(api_name(key)));
         };
         let (lowest, highest) = versions.into_inner();
         (lowest.max(api.min_version)..=highest.min(api.max_version)).next_back().ok_or_else(|| {
             let up_to = if highest > lowest { format!(" to v{highest}") } else { String::new() };
-            Error::Unsupported(format!("{MISSING_API}{} v{lowest}{up_to}", api_name(key)))
+            Error::MissingApi(format!("{} v{lowest}{up_to}", api_name(key)))
         })
     }
 

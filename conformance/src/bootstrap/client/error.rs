@@ -23,6 +23,9 @@ pub(crate) enum Error {
     /// The trace cannot run on this broker for the given reason, so it is inconclusive.
     #[error("{0}")]
     Unsupported(String),
+    /// The broker does not offer this API or version, so the trace is inconclusive.
+    #[error("the broker lacks {0}")]
+    MissingApi(String),
     #[error(transparent)]
     Fault(#[from] Fault),
 }

@@ -11,7 +11,9 @@ use std::sync::{Arc, Mutex, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
-use fencepost_fixtures::open::fencing::{Answer, Configure, Fencing, Operation, Timer, TransactionResult};
+use fencepost_fixtures::open::fencing::{
+    Answer, Configure, Fencing, Operation, Timer, TransactionProtocol, TransactionResult,
+};
 
 use super::client::error::{Error, Result};
 use super::client::{Address, Client, Coordinator};
@@ -49,6 +51,7 @@ pub(super) struct Group<'a> {
     withheld: Option<Partitions>,
     /// No member's session started before this time.
     sessions_since: Instant,
+    transaction_protocol: Option<TransactionProtocol>,
 }
 
 impl<'a> Group<'a> {
@@ -84,6 +87,7 @@ impl<'a> Group<'a> {
             all_topics: configure.topics.keys().cloned().collect(),
             members: BTreeMap::new(),
             withheld: None,
+            transaction_protocol: configure.transaction_protocol,
             sessions_since: Instant::now(),
         })
     }
@@ -137,6 +141,7 @@ impl<'a> Group<'a> {
             Operation::Fetch(fetch) => self.fetch(fetch)?,
             Operation::EndTransaction(end) => {
                 let producer = self.resources.producer(&end.producer)?;
+                producer.uses_protocol_1 = self.transaction_protocol == Some(TransactionProtocol::V1);
                 producer.add_group(&self.names.group)?;
                 producer.end(end.result == TransactionResult::Commit)?;
                 producer.await_markers()?;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::names::TopicPartition;
 use fencepost_fixtures::open::KafkaError;
-use fencepost_fixtures::open::fencing::{Answer, Commit, Fetch, Offset, TxnCommit};
+use fencepost_fixtures::open::fencing::{Answer, Commit, Fetch, Offset, TransactionProtocol, TxnCommit};
 use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
 use kafka_protocol::messages::txn_offset_commit_request::{
@@ -26,6 +26,7 @@ use crate::bootstrap::client::text;
 const COMMIT_VERSION: i16 = 9;
 const FETCH_VERSION: i16 = 9;
 const TXN_COMMIT_VERSION: i16 = 6;
+const V1_TXN_COMMIT_VERSION: i16 = 4;
 
 /// A broker repeats the error of a whole request for each partition. These errors concern single partitions.
 const PARTITION_ERRORS: [KafkaError; 4] = [
@@ -95,10 +96,20 @@ impl Group<'_> {
     }
 
     pub(super) fn txn_commit(&mut self, commit: &TxnCommit) -> Result<Answer> {
-        let version = commit.version.unwrap_or(TXN_COMMIT_VERSION);
+        let is_v1 = self.transaction_protocol == Some(TransactionProtocol::V1);
+        let version = commit.version.unwrap_or(if is_v1 { V1_TXN_COMMIT_VERSION } else { TXN_COMMIT_VERSION });
         self.client.require::<TxnOffsetCommitRequest>(version..=version)?;
         let producer = self.resources.producer(&commit.producer)?;
-        producer.add_group(&self.names.group)?;
+        let (producer_id, producer_epoch) = if commit.late {
+            let previous = producer.previous.ok_or_else(|| Error::unsupported("`late` needs an ended transaction"))?;
+            if !is_v1 && previous == (producer.id, producer.epoch) {
+                return Err(Error::unsupported("the broker does not use transaction protocol 2"));
+            }
+            previous
+        } else {
+            producer.add_group(&self.names.group)?;
+            (producer.id, producer.epoch)
+        };
         let requested = Requested::new(&self.names, commit.offsets.keys());
         let topics = requested.0.iter().map(|(name, (_, partitions))| {
             let partitions = partitions.iter().map(|(&index, &partition)| {
@@ -113,8 +124,8 @@ impl Group<'_> {
         });
         let request = TxnOffsetCommitRequest::default()
             .with_transactional_id(text(&producer.transactional_id))
-            .with_producer_id(producer.id.into())
-            .with_producer_epoch(producer.epoch)
+            .with_producer_id(producer_id.into())
+            .with_producer_epoch(producer_epoch)
             .with_group_id(text(&self.names.group))
             .with_member_id(self.names.member(&commit.member))
             .with_generation_id(self.names.broker_epoch(&commit.member, commit.epoch))

@@ -53,6 +53,7 @@ impl Playable for Compaction {
             Operation::Truncate(_) | Operation::Fetch(_) => &[(true, Feature::Followers)],
             Operation::DeleteRecords(_) | Operation::DeleteSegments(_) => &[(true, Feature::SegmentDeletion)],
             Operation::ExpireProducers(_) => &[(true, Feature::ProducerExpiration)],
+            Operation::LookUp(_) => &[(true, Feature::IsolatedLookUp)],
             Operation::LookUpMs(_) => &[(true, Feature::TimeLookUp)],
             Operation::Alter(alter) => &[(alter.max_message_bytes.is_some(), Feature::MaxMessageBytes)],
             Operation::Roll(_)
@@ -143,7 +144,7 @@ impl Playable for Compaction {
             Operation::AppendBytes(_) => Some("client".to_owned()),
             Operation::EndTransaction(end) => Some(end.producer.to_string()),
             Operation::StartVerification(start) => Some(start.producer.to_string()),
-            Operation::Read(_) | Operation::LookUpMs(_) => Some("consumer".to_owned()),
+            Operation::Read(_) | Operation::LookUpMs(_) | Operation::LookUp(_) => Some("consumer".to_owned()),
             Operation::Clean(_)
             | Operation::StartRound(_)
             | Operation::BuildMap(_)

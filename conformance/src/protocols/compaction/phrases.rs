@@ -142,6 +142,9 @@ pub(crate) fn operation(operation: &Operation) -> String {
             let batches = read.batches.map(|batches| format!(", {batches} batches")).unwrap_or_default();
             format!("{isolation} read from {}{batches}", read.from)
         }
+        Operation::LookUp(look_up) => {
+            format!("offset lookup for timestamp {}, {}", look_up.timestamp_ms, word(&look_up.isolation))
+        }
         Operation::LookUpMs(timestamp) => format!("offset lookup for timestamp {timestamp}"),
     }
 }

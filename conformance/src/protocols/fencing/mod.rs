@@ -29,6 +29,7 @@ impl Playable for Fencing {
             (configure.assignment_interval_ms.is_some(), Feature::AssignmentInterval),
             (configure.max_size.is_some(), Feature::MaxSize),
             (configure.replication == Some(Replication::Held), Feature::LaggingHighWatermark),
+            (configure.transaction_protocol.is_some(), Feature::LateCommits),
         ];
         first_lacking(&needs, has)
     }
@@ -62,6 +63,7 @@ impl Playable for Fencing {
             ],
             Operation::TxnCommit(commit) => &[
                 (true, Feature::Transactions),
+                (commit.late, Feature::LateCommits),
                 (commit.instance.is_some(), Feature::StaticMembers),
                 (commit.offsets.values().any(|offset| offset.leader_epoch != -1), Feature::LeaderEpochs),
                 (names_unknown_topics(commit.offsets.keys(), configure), Feature::RequestValidation),
@@ -94,7 +96,14 @@ impl Playable for Fencing {
             && matches!(&function.outcome, Ok(Outcome::Member(member))
                 if !(member.assigned.is_empty() && member.pending_revocation.is_empty()));
         let log = matches!(function.call, Call::LoadLog { .. });
-        first_lacking(&[(bytes, Feature::Bytes), (epochs, Feature::AssignmentEpochs), (log, Feature::Logs)], has)
+        let transactions = matches!(&function.call, Call::LoadLog { records } if records.iter().any(|record| record.producer.is_some()));
+        let needs = [
+            (bytes, Feature::Bytes),
+            (epochs, Feature::AssignmentEpochs),
+            (log, Feature::Logs),
+            (transactions, Feature::TransactionalLogs),
+        ];
+        first_lacking(&needs, has)
     }
 
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {

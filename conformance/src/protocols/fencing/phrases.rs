@@ -102,7 +102,8 @@ pub(crate) fn operation(operation: &Operation) -> String {
             request(commit.id.as_ref())
         ),
         Operation::TxnCommit(commit) => format!(
-            "transactional commit by {} for {}, epoch {}: {}{}{}{}",
+            "{}transactional commit by {} for {}, epoch {}: {}{}{}{}",
+            if commit.late { "late " } else { "" },
             commit.producer,
             member(&commit.member),
             commit.epoch,

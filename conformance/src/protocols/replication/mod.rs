@@ -8,8 +8,10 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::replication::{
-    Answer, BrokerState, CONTROLLER, Completion, Configure, Content, Message, Operation, Replication, Setup, State,
+    Answer, BrokerState, CONTROLLER, Call, Completion, Configure, Content, Message, Operation, Replication, Setup,
+    State,
 };
+use fencepost_fixtures::trace::Function;
 
 use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
@@ -40,6 +42,7 @@ impl Playable for Replication {
                 (start.rules.is_some(), Feature::MixedVersions),
             ],
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
+            Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],
             Operation::Checkpoint(_) => &[(true, Feature::CheckpointOnDemand)],
             Operation::Expire(_) => &[(true, Feature::RequestTimeouts)],
             Operation::AlterLogDirs(_) | Operation::Copy(_) | Operation::DiskOffline(_) | Operation::DiskOnline(_) => {
@@ -48,6 +51,10 @@ impl Playable for Replication {
             _ => &[],
         };
         first_lacking(needs, has)
+    }
+
+    fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature> {
+        first_lacking(&[(matches!(function.call, Call::ControllerEvent(_)), Feature::ControllerEvents)], has)
     }
 
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {

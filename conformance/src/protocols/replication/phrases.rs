@@ -10,8 +10,8 @@ use fencepost_fixtures::open::replication::functions::Remote;
 use fencepost_fixtures::open::replication::messages::PartitionState;
 use fencepost_fixtures::open::replication::observed::TruncatedBelow;
 use fencepost_fixtures::open::replication::{
-    Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerState, Fetch, FetchReply, Given,
-    LogRecord, Message, Operation, Outcome, PartitionChange, Record, Setup, State,
+    Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerEvent, ControllerState, Fetch,
+    FetchReply, Given, LogRecord, Message, Operation, Outcome, PartitionChange, Record, Setup, State,
 };
 
 use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
@@ -90,6 +90,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::Fail(name) => format!("request {name} fails"),
         Operation::Expire(name) => format!("request {name} times out"),
         Operation::ShrinkIsr(_) => "checks the ISR for lagging replicas".to_owned(),
+        Operation::CheckIsr(_) => "checks the ISR for lagging replicas, without waiting".to_owned(),
         Operation::Checkpoint(_) => "checkpoints its high watermark".to_owned(),
         Operation::DeleteRecords(start) => format!("deletes the records below {start}"),
         Operation::Stop(_) => "shuts down cleanly".to_owned(),
@@ -282,6 +283,7 @@ pub(crate) fn given(given: &Given) -> Vec<String> {
         }),
         given.replicas.as_ref().map(|replicas| format!("replicas {}", list(replicas))),
         given.partition.as_ref().map(|partition| format!("partition: {}", controller(partition))),
+        given.last_known_leader.as_ref().map(|leader| format!("last known leader {leader}")),
         given.brokers.as_ref().map(|brokers| {
             let brokers = brokers.iter().map(|(broker, known)| {
                 record(&Record::Broker(BrokerChange {
@@ -334,6 +336,14 @@ pub(crate) fn call(call: &Call) -> String {
                 map(isr)
             )
         }
+        Call::ControllerEvent(event) => match event {
+            ControllerEvent::Fence(broker) => format!("the controller fences {broker}"),
+            ControllerEvent::Unfence(broker) => format!("the controller unfences {broker}"),
+            ControllerEvent::ShutDown(broker) => format!("{broker} requests a controlled shutdown"),
+            ControllerEvent::RegisterUnclean(broker) => format!("{broker} registers after an unclean shutdown"),
+            ControllerEvent::AlterIsr(isr) => format!("the leader proposes the ISR {}", set(isr)),
+            ControllerEvent::ElectUnclean(_) => "leader election: unclean".to_owned(),
+        },
         Call::Elect { kind } => format!("leader election: {}", word(kind)),
         Call::OffsetForLeaderEpochVersion { inter_broker_protocol } => {
             format!("which version of OffsetsForLeaderEpoch with inter-broker protocol {inter_broker_protocol}?")
@@ -356,6 +366,9 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
         Outcome::Brokers(brokers) => format!("brokers {}", set(brokers)),
         Outcome::Reaction(reaction) => word(reaction),
         Outcome::Partition(state) => partition_state(state),
+        Outcome::Controller(state) => {
+            controller(&state.partition) + &option(", last known leader ", state.last_known_leader.as_ref())
+        }
         Outcome::Version(version) => format!("version {version}"),
     }
 }

@@ -19,6 +19,7 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::write_file;
 use serde::{Deserialize, Serialize};
 
+use crate::replay::annotation::Annotations;
 use crate::replay::pattern;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
@@ -256,11 +257,11 @@ impl Expectations {
     /// Updates the entries to match `results`. Keeps reasons, comments, and the entries of traces that were not compared.
     #[must_use]
     pub fn updated(&self, results: &[&TraceResult]) -> Self {
-        self.with_entries_for(results, false)
+        self.with_entries_for(results, &Annotations::new(), false)
     }
 
     /// As [`Self::updated`]. After a `filtered` run a wildcard entry is kept, since it may match other traces too.
-    pub(crate) fn with_entries_for(&self, results: &[&TraceResult], filtered: bool) -> Self {
+    pub(crate) fn with_entries_for(&self, results: &[&TraceResult], annotations: &Annotations, filtered: bool) -> Self {
         let (mut blocks, indexed) = (Vec::new(), Results::new(results));
         for block in &self.blocks {
             blocks.extend(block.replaced_by(match &block.item {
@@ -272,7 +273,7 @@ impl Expectations {
         }
         let mut list = Self { path: self.path.clone(), blocks };
         list.inherit_reasons(self);
-        let (mut reasons, mut added) = (list.new_reasons(results), Vec::new());
+        let (mut reasons, mut added) = (list.new_reasons(results, annotations), Vec::new());
         for result in results {
             if let Some(Verdict::Failed(failure)) = &result.verdict
                 && let Some(reason) = reasons.remove(&result.id)

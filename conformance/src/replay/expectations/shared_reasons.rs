@@ -7,6 +7,7 @@ use fencepost_fixtures::TraceId;
 use super::file::Item;
 use super::index::Entries;
 use super::{Entry, Expectations, UNEXPLAINED};
+use crate::replay::annotation::Annotations;
 use crate::replay::cause;
 use crate::replay::runner::TraceResult;
 
@@ -32,9 +33,15 @@ impl<'a> Entries<'a> {
 
 impl Expectations {
     /// The reasons for the failures that have no entry yet. Only the first of each cause asks for an explanation.
-    pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> BTreeMap<&'a TraceId, String> {
+    pub(super) fn new_reasons<'a>(
+        &self,
+        results: &[&'a TraceResult],
+        annotations: &Annotations,
+    ) -> BTreeMap<&'a TraceId, String> {
         let (mut reasons, entries) = (BTreeMap::new(), self.index());
-        for failures in cause::group(results.iter().copied().filter(|result| entries.get(&result.id).is_none())) {
+        for failures in
+            cause::group(results.iter().copied().filter(|result| entries.get(&result.id).is_none()), annotations)
+        {
             let first = &failures[0].0.id;
             reasons.extend(failures.iter().map(|(result, _)| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());

@@ -7,15 +7,17 @@ use std::fmt::Display;
 use fencepost_fixtures::trace::Step;
 
 use crate::protocols::playable::{Difference, Playable};
+use crate::replay::cause::{Mismatch, changes};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Answered, Feature, Reply};
 
+/// Adds the differences in a step's output, and returns the kind of the first one.
 pub(super) fn compare_wire<V: Playable>(
     step: &Step<V>,
     reply: &Reply<V>,
     has: &BTreeSet<Feature>,
     differences: &mut Vec<Difference>,
-) {
+) -> Option<Mismatch> {
     let expected = step.answer.as_ref().and_then(|answer| V::visible_answer(answer, has));
     let got = match &reply.answered {
         Answered::Answer(answer) => V::visible_answer(answer, has).map_or(Answered::Nothing, Answered::Answer),
@@ -35,7 +37,29 @@ pub(super) fn compare_wire<V: Playable>(
         });
     }
     compare_sends::<V>(&step.sends, &reply.sends, differences);
+    let sends_differ = !differences.is_empty();
     compare_named("completes", &step.completes, &reply.completes, V::completion_phrase, differences);
+    if !equal {
+        let expected = step.error.map_or(Ok(expected), |error| Err(error.to_string()));
+        Some(Mismatch::of_results::<V, _>(expected, result_of(got)))
+    } else if sends_differ {
+        Some(Mismatch::Sends(changes::<V>(&only_in(&step.sends, &reply.sends), &only_in(&reply.sends, &step.sends))))
+    } else {
+        (!differences.is_empty()).then(|| Mismatch::Completes(changes::<V>(&step.completes, &reply.completes)))
+    }
+}
+
+/// The response, if there is one, or the error's name.
+pub(super) fn result_of<V: Playable>(answered: Answered<V>) -> Result<Option<V::Answer>, String> {
+    match answered {
+        Answered::Answer(answer) => Ok(Some(answer)),
+        Answered::Error(error) => Err(error),
+        Answered::Nothing | Answered::Skipped(_) => Ok(None),
+    }
+}
+
+fn only_in<'a, K, T: PartialEq>(these: &'a BTreeMap<K, T>, others: &BTreeMap<K, T>) -> Vec<&'a T> {
+    these.values().filter(|value| others.values().all(|other| other != *value)).collect()
 }
 
 pub(super) fn compare_named<K: Ord + Display, T: PartialEq>(

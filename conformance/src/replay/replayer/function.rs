@@ -2,51 +2,47 @@
 
 use fencepost_fixtures::trace::Function;
 
-use super::{End, Failure, Run};
+use super::{End, Failure, Run, lacks, skipped};
 use crate::protocols::playable::{Difference, Playable};
+use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::reason::Part;
 use crate::targets::{Decision, Kind, Place, Question};
 
 impl<V: Playable> Run<'_, V> {
     pub(super) fn function(&mut self, function: &Function<V>) -> Result<(), End> {
         if !self.has(Kind::Function) {
-            return Err(End::Inconclusive("the target has no functions to call".to_owned()));
+            return Err(End::other("the target has no functions to call"));
         }
         if let Some(feature) = V::call_lacks(function, &self.hello.features) {
-            return Err(End::Inconclusive(format!("the target does not have the feature `{feature}`")));
+            return Err(lacks(feature, Part::Call));
         }
         let question =
             Question { trace: self.id, given: &function.given, call: &function.call, settings: self.settings };
         let at = Place::step(1);
         let decision = self.target.call(&question).map_err(|fault| End::broken(at, fault))?;
         self.operations += 1;
-        let (equal, got) = match (&decision, &function.outcome) {
-            (Decision::Skipped(reason), _) => {
-                return Err(End::Inconclusive(format!("the target skipped the call: {reason}")));
-            }
-            (Decision::Outcome(got), expected) => {
-                let visible = |outcome| V::visible_outcome(outcome, &self.unseen);
-                (expected.as_ref().is_ok_and(|expected| visible(expected) == visible(got)), V::outcome_phrase(got))
-            }
-            (Decision::Error(got), expected) => {
-                (expected.as_ref().is_err_and(|expected| expected.to_string() == *got), format!("error {got}"))
-            }
+        let visible = |outcome| V::visible_outcome(outcome, &self.unseen);
+        let (got, got_phrase) = match &decision {
+            Decision::Skipped(reason) => return Err(skipped(Part::Call, reason.clone())),
+            Decision::Outcome(got) => (Ok(visible(got)), V::outcome_phrase(got)),
+            Decision::Error(got) => (Err(got.clone()), format!("error {got}")),
         };
         self.compared.functions += 1;
-        if equal {
+        let expected = function.outcome.as_ref().map(visible).map_err(ToString::to_string);
+        if expected == got {
             return Ok(());
         }
-        let expected = match &function.outcome {
-            Ok(outcome) => V::outcome_phrase(outcome),
-            Err(error) => format!("error {error}"),
-        };
-        Err(End::Wrong(Box::new(Failure {
+        let expected_phrase =
+            function.outcome.as_ref().map_or_else(|error| format!("error {error}"), V::outcome_phrase);
+        let failure = Failure {
             at,
             steps: 0,
             doing: V::call_phrase(&function.call),
-            differences: vec![Difference { part: "outcome".to_owned(), expected, got }],
+            differences: vec![Difference { part: "outcome".to_owned(), expected: expected_phrase, got: got_phrase }],
             before: Vec::new(),
             state_before: V::given_phrases(&function.given),
             state_at: None,
-        })))
+        };
+        Err(End::Wrong(Box::new(failure), Cause::new::<V>(&function.call, Mismatch::of_results::<V, _>(expected, got))))
     }
 }

@@ -24,7 +24,6 @@ mod refusals;
 mod verdict;
 
 use std::collections::BTreeSet;
-use std::fmt::Display;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::BrokerName;
@@ -32,6 +31,9 @@ use fencepost_fixtures::open::Released as _;
 use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
 
 use crate::protocols::playable::{Difference, Playable, step_lacks};
+use crate::replay::annotation::{Annotated, Annotation};
+use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::reason::{Part, Reason};
 use crate::replay::relay::Relay;
 use crate::targets::{
     Action, Answered, Fault, Feature, Hello, Input, Kind, Place, Prepared, Ready, Reply, Reset, Settings, Target,
@@ -50,19 +52,19 @@ pub fn replay<V: Playable>(
     target: &mut dyn Target<V>,
     settings: Settings<'_>,
 ) -> Replay {
-    replay_without(None, trace, &hello.widen(), target, settings).0
+    replay_without(None, trace, &hello.widen(), target, settings).replay
 }
 
 /// As [`replay`], but does not send the steps of the node `undriven` to the target, and takes its messages from the
-/// trace. Also returns the amount that was added to the trace's epochs.
+/// trace.
 pub(crate) fn replay_without<V: Playable>(
     undriven: Option<&str>,
     trace: &Trace<V>,
     hello: &Hello,
     target: &mut dyn Target<V>,
     settings: Settings<'_>,
-) -> (Replay, i32) {
-    let mut epoch_shift = 0;
+) -> Annotated {
+    let mut annotation = Annotation::default();
     let planned = planned(trace);
     let id = &trace.header.id;
     let mut run = Run {
@@ -85,19 +87,22 @@ pub(crate) fn replay_without<V: Playable>(
                     0 => run.behaviour(trace, behaviour, decisive),
                     by => {
                         let shifted = V::shift(behaviour, by);
-                        epoch_shift = if shifted == *behaviour { 0 } else { by };
+                        annotation.epoch_shift = if shifted == *behaviour { 0 } else { by };
                         run.behaviour(trace, &shifted, decisive)
                     }
                 })
             }
         }
     } else {
-        Err(End::Inconclusive(format!("the target does not have {}", V::PROTOCOL)))
+        Err(End::other(format!("the target does not have {}", V::PROTOCOL)))
     };
     let verdict = match end {
         Ok(()) => Verdict::Passed,
-        Err(End::Wrong(failure)) => Verdict::Failed(failure),
-        Err(End::Inconclusive(reason)) => Verdict::Inconclusive(reason),
+        Err(End::Wrong(failure, cause)) => {
+            annotation.cause = Some(cause);
+            Verdict::Failed(failure)
+        }
+        Err(End::Inconclusive(reason)) => Verdict::Inconclusive(annotation.reason.insert(reason).to_string()),
         Err(End::Broken(breakdown)) => Verdict::Broken(breakdown),
     };
     let compared = run.compared;
@@ -107,7 +112,7 @@ pub(crate) fn replay_without<V: Playable>(
         states: planned.states.saturating_sub(compared.states),
         functions: planned.functions.saturating_sub(compared.functions),
     };
-    (Replay { verdict, compared, not_compared, operations: run.operations }, epoch_shift)
+    Annotated { replay: Replay { verdict, compared, not_compared, operations: run.operations }, annotation }
 }
 
 /// The parts of the state that the target cannot show, according to its `hello`.
@@ -138,8 +143,8 @@ pub fn planned<V: Playable>(trace: &Trace<V>) -> Counts {
 
 /// The reason that a trace did not pass.
 enum End {
-    Wrong(Box<Failure>),
-    Inconclusive(String),
+    Wrong(Box<Failure>, Cause),
+    Inconclusive(Reason),
     Broken(Box<Breakdown>),
 }
 
@@ -150,7 +155,7 @@ impl End {
         at: Place,
         agreed: usize,
         doing: String,
-        differences: Vec<Difference>,
+        (differences, cause): (Vec<Difference>, Cause),
         state: Option<(usize, &V::State)>,
     ) -> Self {
         let before = (behaviour.steps.iter().zip(1..))
@@ -164,7 +169,11 @@ impl End {
         let (state_at, state_before) =
             state.map_or((None, Vec::new()), |(step, state)| (Some(step), V::state_phrases(state)));
         let steps = behaviour.steps.len();
-        Self::Wrong(Box::new(Failure { at, steps, doing, differences, before, state_before, state_at }))
+        Self::Wrong(Box::new(Failure { at, steps, doing, differences, before, state_before, state_at }), cause)
+    }
+
+    fn other(reason: impl Into<String>) -> Self {
+        Self::Inconclusive(Reason::Other(reason.into()))
     }
 
     fn broken(at: Place, fault: Fault) -> Self {
@@ -205,17 +214,17 @@ impl<V: Playable> Run<'_, V> {
     /// Resets the target to an empty system, and returns the amount to add to the trace's epochs.
     fn reset(&mut self, behaviour: &Behaviour<V>) -> Result<i32, End> {
         if !self.has(Kind::Wire) && !self.has(Kind::State) {
-            return Err(End::Inconclusive("the target has functions only".to_owned()));
+            return Err(End::other("the target has functions only"));
         }
         if let Some(feature) = V::configure_lacks(&behaviour.configure, &self.hello.features) {
-            return Err(lacks(feature, "the configuration"));
+            return Err(lacks(feature, Part::Configuration));
         }
         if let Some(feature) = V::state_lacks(&behaviour.start, &self.hello.features) {
-            return Err(lacks(feature, "the setup"));
+            return Err(lacks(feature, Part::Setup));
         }
         let brokers = V::brokers(&behaviour.configure);
         if brokers > 1 && self.settings.only.is_none() && !self.has_feature(Feature::Cluster) {
-            return Err(End::Inconclusive("the target runs only one broker; select it with --at".to_owned()));
+            return Err(End::other("the target runs only one broker; select it with --at"));
         }
         let reset = Reset { trace: self.id, configure: &behaviour.configure, settings: self.settings };
         match self.target.reset(&reset).map_err(|fault| End::Broken(Box::new(Breakdown { at: None, fault })))? {
@@ -223,7 +232,7 @@ impl<V: Playable> Run<'_, V> {
                 self.unseen.extend(unseen);
                 Ok(first_epoch.unwrap_or(self.hello.first_epoch).saturating_sub(1))
             }
-            Ready::Skipped(reason) => Err(End::Inconclusive(format!("the target can't be reset to this: {reason}"))),
+            Ready::Skipped(reason) => Err(skipped(Part::Configuration, reason)),
         }
     }
 
@@ -246,21 +255,21 @@ impl<V: Playable> Run<'_, V> {
                 return if evidence.is_sufficient(trace, self.hello) {
                     Ok(())
                 } else {
-                    Err(lacks(feature, &format!("step {number}")))
+                    Err(lacks(feature, Part::At(Place::step(number))))
                 };
             }
             match self.step(behaviour, step, number, &mut state)? {
                 Stepped::Matched(observation) => evidence.record(number, observation),
                 Stepped::Skipped(_) if evidence.is_sufficient(trace, self.hello) => return Ok(()),
                 Stepped::Skipped(reason) => {
-                    return Err(End::Inconclusive(format!("the target skipped step {number}: {reason}")));
+                    return Err(skipped(Part::At(Place::step(number)), reason));
                 }
             }
         }
         if evidence.is_sufficient(trace, self.hello) {
             Ok(())
         } else {
-            Err(End::Inconclusive(format!("the target cannot show the result of the decisive step, step {decisive}")))
+            Err(End::Inconclusive(Reason::HiddenResult(decisive)))
         }
     }
 
@@ -273,26 +282,28 @@ impl<V: Playable> Run<'_, V> {
         let at_it = |step: &Step<V>| step.at.as_ref() == Some(only);
         match behaviour.steps.iter().rposition(at_it) {
             Some(last) => Ok(last + 1),
-            None => Err(End::Inconclusive(format!("no step of the trace is at {only}"))),
+            None => Err(End::other(format!("no step of the trace is at {only}"))),
         }
     }
 
     fn setup(&mut self, behaviour: &Behaviour<V>) -> Result<(), End> {
         for (operation, number) in behaviour.setup.iter().zip(1..) {
             if let Some(feature) = V::setup_lacks(operation, &behaviour.configure, &self.hello.features) {
-                return Err(lacks(feature, "the setup"));
+                return Err(lacks(feature, Part::Setup));
             }
             let at = Place::within(0, number);
             let reply = self.ask(at, None, Action::Setup(operation), false)?;
             match reply.answered {
                 Answered::Nothing | Answered::Answer(_) => {}
                 Answered::Skipped(reason) => {
-                    return Err(End::Inconclusive(format!("the target skipped {at}: {reason}")));
+                    return Err(skipped(Part::At(at), reason));
                 }
                 Answered::Error(error) => {
                     let (expected, got) = ("no error in its setup".to_owned(), format!("error {error}"));
+                    let cause =
+                        Cause { operation: None, mismatch: Mismatch::Error { expected: None, got: Some(error) } };
                     let differences = vec![Difference { part: "answer".to_owned(), expected, got }];
-                    return Err(End::wrong(behaviour, at, 0, V::setup_phrase(operation), differences, None));
+                    return Err(End::wrong(behaviour, at, 0, V::setup_phrase(operation), (differences, cause), None));
                 }
             }
         }
@@ -313,7 +324,8 @@ impl<V: Playable> Run<'_, V> {
             Ok(Some(state))
         } else {
             let doing = "the state after the setup".to_owned();
-            Err(End::wrong(behaviour, Place::START, 0, doing, differences, None))
+            let cause = Cause { operation: None, mismatch: Mismatch::of_states::<V>(&expected, &state, &self.unseen) };
+            Err(End::wrong(behaviour, Place::START, 0, doing, (differences, cause), None))
         }
     }
 
@@ -331,7 +343,7 @@ impl<V: Playable> Run<'_, V> {
             Some(place) => self
                 .relay
                 .delivery(place, &step.operation)
-                .map_err(|error| End::Inconclusive(format!("the trace is broken at {at}: {error}")))?,
+                .map_err(|error| End::other(format!("the trace is broken at {at}: {error}")))?,
             None => None,
         };
         let action = Action::Operation(&step.operation);
@@ -341,7 +353,7 @@ impl<V: Playable> Run<'_, V> {
         if let Answered::Skipped(reason) = reply.answered {
             return Ok(Stepped::Skipped(reason));
         }
-        let mut differences = Vec::new();
+        let (mut differences, mut mismatch) = (Vec::new(), None);
         let mut observation = Observation::NotCompared;
         if wire {
             self.compared.answers += 1;
@@ -354,7 +366,7 @@ impl<V: Playable> Run<'_, V> {
                 (true, true) => Observation::HiddenState,
                 (true, false) => Observation::Absence,
             };
-            compare_wire(step, &reply, &self.hello.features, &mut differences);
+            mismatch = compare_wire(step, &reply, &self.hello.features, &mut differences);
         }
         if observe {
             let got = reply.state.as_ref().ok_or_else(|| no_state(at))?;
@@ -362,20 +374,23 @@ impl<V: Playable> Run<'_, V> {
                 self.compared.states += 1;
                 let expected = V::state_at(expected, &|place| self.drives(place));
                 differences.extend(V::differences(&expected, got, &self.unseen));
+                if mismatch.is_none() && !differences.is_empty() {
+                    mismatch = Some(Mismatch::of_states::<V>(&expected, got, &self.unseen));
+                }
                 if observation != Observation::Output {
                     let previous = state.as_ref().map(|(_, state)| state);
                     observation = Observation::of_state::<V>(&expected, previous, &self.unseen);
                 }
             }
         }
-        if !differences.is_empty() {
+        if let Some(mismatch) = mismatch {
             let before = state.as_ref().map(|(step, state)| (*step, state));
             return Err(End::wrong(
                 behaviour,
                 at,
                 number - 1,
                 V::operation_phrase(&step.operation),
-                differences,
+                (differences, Cause::new::<V>(&step.operation, mismatch)),
                 before,
             ));
         }
@@ -413,8 +428,12 @@ enum Stepped {
     Skipped(String),
 }
 
-fn lacks(feature: impl Display, whence: &str) -> End {
-    End::Inconclusive(format!("{whence} needs the feature `{feature}`, which the target does not have"))
+fn lacks(feature: Feature, part: Part) -> End {
+    End::Inconclusive(Reason::MissingFeature(feature, part))
+}
+
+fn skipped(part: Part, reason: String) -> End {
+    End::Inconclusive(Reason::Skipped(part, reason))
 }
 
 fn no_state(at: Place) -> End {

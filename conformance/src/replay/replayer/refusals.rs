@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
-use super::comparing::{answered_phrase, compare_named, error_phrase};
+use super::comparing::{answered_phrase, compare_named, error_phrase, result_of};
 use super::{End, Run, no_state};
 use crate::protocols::playable::{Difference, Playable};
+use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Action, Answered, Place};
 
@@ -47,7 +48,10 @@ impl<V: Playable> Run<'_, V> {
             compare_sends::<V>(&BTreeMap::new(), &reply.sends, &mut differences);
             if !differences.is_empty() {
                 let before = state.map(|state| (number, state));
-                return Err(End::wrong(behaviour, at, number, V::operation_phrase(operation), differences, before));
+                let mismatch =
+                    Mismatch::Error { expected: Some(error.to_string()), got: result_of(reply.answered).err() };
+                let found = (differences, Cause::new::<V>(operation, mismatch));
+                return Err(End::wrong(behaviour, at, number, V::operation_phrase(operation), found, before));
             }
         }
         let (Some(before), true) = (state, asked) else {
@@ -73,6 +77,7 @@ impl<V: Playable> Run<'_, V> {
             difference.part += " after the refusals";
         }
         let doing = "check that the refused requests did not change the state".to_owned();
-        Err(End::wrong(behaviour, at, number, doing, differences, state.map(|state| (number, state))))
+        let cause = Cause { operation: None, mismatch: Mismatch::of_states::<V>(before, &after, &self.unseen) };
+        Err(End::wrong(behaviour, at, number, doing, (differences, cause), state.map(|state| (number, state))))
     }
 }

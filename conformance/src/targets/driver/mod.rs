@@ -70,7 +70,7 @@ pub struct Driver {
     hello: Hello,
 }
 
-/// [`lines::HelloLine`], with the features of format version 1.
+/// A driver's response to `hello`, with the features of format version 1.
 #[derive(Deserialize, schemars::JsonSchema)]
 #[serde(deny_unknown_fields)]
 struct HelloLine {

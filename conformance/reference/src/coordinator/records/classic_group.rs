@@ -3,7 +3,7 @@
 //! The coordinator serves no classic groups, but a log can contain them. The whole record is validated, and only the part
 //! that affects loading is kept.
 
-use super::{EncodedRecord, Part, Reader, RecordError, Result, kind, read_group_id, read_key};
+use super::{EncodedRecord, Part, Reader, RecordError, Result, Strictness, kind, read_group_id, read_key};
 
 /// The highest version of the value, and the only one with compact types and tagged fields.
 const FLEXIBLE_VERSION: i16 = 4;
@@ -29,7 +29,7 @@ pub(crate) struct ClassicGroupRecord {
 impl ClassicGroupRecord {
     /// Decodes a record. Returns `None` if it is of another kind.
     pub(crate) fn decode(record: &EncodedRecord) -> Result<Option<Self>> {
-        let mut key = Reader::new(Part::Key, &record.key);
+        let mut key = Reader::new(Part::Key, &record.key, Strictness::AsKafka);
         if key.int16("kind")? != kind::CLASSIC_GROUP_METADATA {
             return Ok(None);
         }
@@ -40,7 +40,7 @@ impl ClassicGroupRecord {
 }
 
 fn read_state(bytes: &[u8]) -> Result<ClassicGroupState> {
-    let reader = &mut Reader::new(Part::Value, bytes);
+    let reader = &mut Reader::new(Part::Value, bytes, Strictness::AsKafka);
     let version = reader.int16("version")?;
     if !(0..=FLEXIBLE_VERSION).contains(&version) {
         return Err(RecordError::UnknownVersion { kind: kind::CLASSIC_GROUP_METADATA, version });

@@ -18,6 +18,7 @@ mod read;
 mod write;
 
 pub(super) use read::Reader;
+pub(crate) use read::Strictness;
 pub(super) use write::Writer;
 
 /// The maximum length of a string in bytes, in both encodings.

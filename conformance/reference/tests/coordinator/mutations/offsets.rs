@@ -47,6 +47,12 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             let newer = TxnOffsetCommitRequest { producer_epoch: ProducerEpoch(1), ..request.clone() };
             group.txn_request(newer).is_ok() && group.txn_request(request) == Err(ErrorCode::InvalidProducerEpoch)
         },
+        Mutation::TransactionNotVerified => |rules| {
+            let request = Request::TxnOffsetCommit(TxnOffsetCommitRequest::new("g", 9, "a", 2, Vec::new()));
+            let coordinator = Group::two(rules).coordinator;
+            coordinator.verify_transaction(&request, true).is_ok()
+                && coordinator.verify_transaction(&request, false) == Err(ErrorCode::TransactionAbortable)
+        },
         // KAFKA-19163: an open transaction keeps its group from expiring.
         Mutation::ExpiryForgetsTransactions => |rules| {
             let config = Config { offsets_retention_ms: 60, ..Config::default() };

@@ -321,8 +321,10 @@ impl Replica {
         Ok(Some(Answer { records: Some(all), next: Some(position.0), ..Answer::default() }))
     }
 
-    pub(super) fn look_up(&mut self, timestamp: i64) -> Done {
-        let found = self.partition()?.log().offset_for_timestamp(Millis(timestamp))?;
+    pub(super) fn look_up(&mut self, timestamp: i64, isolation: Isolation) -> Done {
+        let log = self.partition()?.log();
+        let is_visible = |offset| isolation == Isolation::ReadUncommitted || offset < log.last_stable_offset();
+        let found = log.offset_for_timestamp(Millis(timestamp))?.filter(|found| is_visible(found.offset));
         Ok(found.map(|found| Answer {
             first: Some(found.offset.0),
             timestamp_ms: Some(found.timestamp.0),

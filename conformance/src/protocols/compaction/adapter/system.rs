@@ -2,7 +2,8 @@
 
 use fencepost_fixtures::names::{BrokerName, ProducerName};
 use fencepost_fixtures::open::compaction::{
-    AbortedTransaction, Batch, Compaction, Configure, NoFields, Operation, ProducerState, State, TransactionResult,
+    AbortedTransaction, Batch, Compaction, Configure, Isolation, NoFields, Operation, ProducerState, State,
+    TransactionResult,
 };
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::log_rules::LogRules;
@@ -108,7 +109,8 @@ impl System {
             Operation::StartRound(_) => return replica.start_round(),
             Operation::BuildMap(_) => return replica.build_map(),
             Operation::Read(read) => return replica.read(read),
-            Operation::LookUpMs(timestamp) => return replica.look_up(*timestamp),
+            Operation::LookUpMs(timestamp) => return replica.look_up(*timestamp, Isolation::ReadUncommitted),
+            Operation::LookUp(look_up) => return replica.look_up(look_up.timestamp_ms, look_up.isolation),
             Operation::CleanGroup(_) => {
                 replica.group()?;
             }

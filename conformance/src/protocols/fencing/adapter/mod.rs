@@ -4,6 +4,7 @@ mod answers;
 mod functions;
 mod requests;
 mod rules;
+mod transactions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,6 +35,7 @@ pub(crate) struct System {
     topics: BTreeMap<Uuid, String>,
     /// The producers in order of first use. A producer's id is its index plus 1.
     producers: Vec<fencepost_fixtures::names::ProducerName>,
+    transactions: transactions::Transactions,
     /// The requests whose responses wait for replication.
     waiting: BTreeMap<Ticket, Waiting>,
 }
@@ -76,6 +78,7 @@ impl Adapter<Fencing> for System {
         let mut system = Self {
             slip: settings.slip.map(ToOwned::to_owned),
             configured: configure.topics.keys().cloned().collect(),
+            transactions: transactions::Transactions::new(configure.transaction_protocol),
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         system.set_topics(&configure.topics);
@@ -112,11 +115,18 @@ impl System {
             topics,
             configured: BTreeSet::new(),
             producers: Vec::new(),
+            transactions: transactions::Transactions::default(),
             waiting: BTreeMap::new(),
         }
     }
 
     fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
+        let reply = self.perform(operation);
+        self.coordinator.validate();
+        reply
+    }
+
+    fn perform(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
         match operation {
             Operation::Target(target) => {
                 self.coordinator.set_target(&GROUP.into(), requests::target(target));
@@ -154,14 +164,18 @@ impl System {
                     Err(error) => Ok(Reply::new(Answered::Error(format!("the log can't be loaded: {error}")))),
                 }
             }
-            request => {
-                let Some((request, name)) = self.request(request) else {
+            _ => {
+                let Some((mut request, name)) = self.request(operation) else {
                     return Err(Fault::broken("the operation is not a request"));
                 };
                 let commit = match request {
                     reference::Request::TxnOffsetCommit(_) => CommitKind::Transactional,
                     _ => CommitKind::Plain,
                 };
+                let is_in_transaction = self.transactions.prepare(operation, &mut request)?;
+                if let Err(error) = self.coordinator.verify_transaction(&request, is_in_transaction) {
+                    return Ok(Reply::new(self.answered(Err(error), commit)));
+                }
                 let output = self.coordinator.handle(&request);
                 match output.reply {
                     reference::Reply::Answered(answer) => Ok(Reply::new(self.answered(answer, commit))),

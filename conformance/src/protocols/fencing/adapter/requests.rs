@@ -62,7 +62,7 @@ impl System {
             Operation::Commit(commit) => (Request::OffsetCommit(self.commit(commit)), commit.id.clone()),
             Operation::TxnCommit(commit) => {
                 let version = commit.version.unwrap_or(NEWEST_TXN_COMMIT);
-                let producer = self.producer(&commit.producer);
+                let producer = producer_id(&mut self.producers, &commit.producer);
                 let partitions = self.offsets(&commit.offsets, version >= TXN_COMMIT_BY_ID);
                 let mut request =
                     TxnOffsetCommitRequest::new(GROUP, producer, commit.member.as_str(), commit.epoch.0, partitions);
@@ -75,7 +75,7 @@ impl System {
                     TransactionResult::Commit => TxnOutcome::Commit,
                     TransactionResult::Abort => TxnOutcome::Abort,
                 };
-                let producer = self.producer(&end.producer);
+                let producer = producer_id(&mut self.producers, &end.producer);
                 (Request::EndTxn(EndTxnRequest::new(producer, outcome)), end.id.clone())
             }
             Operation::Fetch(fetch) => {
@@ -175,15 +175,15 @@ impl System {
         });
         each.collect()
     }
+}
 
-    /// Returns a producer's id. Ids are assigned from 1, in order of first use.
-    fn producer(&mut self, name: &ProducerName) -> i64 {
-        let place = self.producers.iter().position(|known| known == name).unwrap_or_else(|| {
-            self.producers.push(name.clone());
-            self.producers.len() - 1
-        });
-        i64::try_from(place).unwrap_or(i64::MAX - 1) + 1
-    }
+/// Returns a producer's id. Ids are assigned from 1, in order of first use.
+pub(super) fn producer_id(producers: &mut Vec<ProducerName>, name: &ProducerName) -> i64 {
+    let place = producers.iter().position(|known| known == name).unwrap_or_else(|| {
+        producers.push(name.clone());
+        producers.len() - 1
+    });
+    i64::try_from(place).unwrap_or(i64::MAX - 1) + 1
 }
 
 fn sync(asked: &ClassicRequest) -> SyncGroupRequest {

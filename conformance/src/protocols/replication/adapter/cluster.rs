@@ -103,6 +103,7 @@ impl Adapter<Replication> for Cluster {
             Setup::Replicate(replicate) => self.replicate(replicate)?,
         }
         self.forget_what_is_in_flight()?;
+        self.brokers.values().for_each(Broker::validate);
         Ok(Reply::new(Answered::Nothing))
     }
 
@@ -112,7 +113,9 @@ impl Adapter<Replication> for Cluster {
         input: &targets::Input<'_, Replication>,
     ) -> Result<Reply<Replication>, Fault> {
         let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
-        self.apply(at, operation, input.message.as_ref())
+        let reply = self.apply(at, operation, input.message.as_ref())?;
+        self.brokers.values().for_each(Broker::validate);
+        Ok(reply)
     }
 
     fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
@@ -258,6 +261,10 @@ impl Cluster {
             Operation::Fail(_) => Input::Fail(self.message(Node::Broker(id), delivery)?.correlation),
             Operation::Expire(name) => self.expired(name)?,
             Operation::ShrinkIsr(_) => Input::ShrinkIsr,
+            Operation::CheckIsr(_) => {
+                let effects = self.broker(id)?.check_isr().map_err(|error| broken(&error))?;
+                return self.reply(effects);
+            }
             Operation::Checkpoint(_) => Input::Checkpoint,
             Operation::DeleteRecords(start) => Input::DeleteRecords(Offset(*start)),
             Operation::AlterLogDirs(_) => Input::AlterLogDirs,

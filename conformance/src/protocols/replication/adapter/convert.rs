@@ -283,8 +283,8 @@ pub(super) fn fetch_reply(reply: &Result<FetchReply, ErrorCode>) -> Result<trace
     })
 }
 
-pub(super) fn code(error: KafkaError) -> Result<ErrorCode, Fault> {
-    let code = ErrorCode::ALL.iter().find(|code| code.name() == error.name());
+pub(super) fn code(error: impl std::fmt::Display) -> Result<ErrorCode, Fault> {
+    let code = ErrorCode::ALL.iter().find(|code| code.name() == error.to_string());
     code.copied().ok_or_else(|| Fault::broken(format!("the reference's brokers do not support the error {error}")))
 }
 

@@ -2,10 +2,7 @@
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::replication::functions::{Reaction, Truncation};
-use fencepost_fixtures::open::replication::messages::PartitionState as ToldPartition;
-use fencepost_fixtures::open::replication::{self as trace, Call, Given, Outcome, Replication, Role};
-use fencepost_reference::replica::alter_partition::validate_alter_partition;
-use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
+use fencepost_fixtures::open::replication::{Call, Given, Outcome, Replication, Role};
 use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};
 use fencepost_reference::replica::epoch_check::{LocalReplica, check_leader_epoch};
 use fencepost_reference::replica::error::ErrorCode;
@@ -13,18 +10,13 @@ use fencepost_reference::replica::high_watermark::{
     Awaited, LeaderEnd, effective_min_isr, follower_high_watermark, risen_high_watermark,
 };
 use fencepost_reference::replica::isr::{AlterReaction, Candidate, may_expand, on_alter_partition_reply};
-use fencepost_reference::replica::message::{
-    AlterPartitionRequest, AlteredPartition, Content, EpochRequestVersion, Message,
-};
-use fencepost_reference::replica::metadata::BrokerRecord;
-use fencepost_reference::replica::names::{BrokerEpoch, Correlation, LeaderEpoch, Node, Offset, PartitionEpoch};
+use fencepost_reference::replica::message::{AlteredPartition, EpochRequestVersion};
+use fencepost_reference::replica::names::{LeaderEpoch, Offset, PartitionEpoch};
 use fencepost_reference::replica::rules::{self as reference, EpochMark, Rules, offset_for_leader_epoch_version};
-use fencepost_reference::replica::slip::Slip;
 use fencepost_reference::replica::truncation::{OwnLog, truncation_target};
 use fencepost_reference::storage::epoch_cache::{EpochCache, EpochEnd};
 
-use super::cluster;
-use super::convert::{self, Brokers};
+use super::{controller, convert};
 use crate::targets::{Decision, Fault};
 
 /// Evaluates `call`. The trace reader has already checked that `given` has every field that the call needs.
@@ -33,7 +25,9 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
         return Ok(Decision::Skipped(reason.to_owned()));
     }
     match call {
-        Call::AlterPartition { .. } | Call::Elect { .. } => controller_decision(rules.slip, given, call),
+        Call::AlterPartition { .. } | Call::Elect { .. } | Call::ControllerEvent(_) => {
+            controller::decide(rules.slip, given, call)
+        }
         _ if reads_epochs(call) => log_decision(rules, given, call),
         _ => broker_decision(given, call),
     }
@@ -72,7 +66,7 @@ fn unsupported(rules: Rules, call: &Call) -> Option<&'static str> {
     }
 }
 
-fn refused(error: ErrorCode) -> Decision<Replication> {
+pub(super) fn refused(error: ErrorCode) -> Decision<Replication> {
     Decision::Error(error.name().to_owned())
 }
 
@@ -254,60 +248,4 @@ fn may_join(given: &Given, broker: &BrokerName) -> bool {
         high_watermark: Offset(given.high_watermark.unwrap_or(0)),
         epoch_start: Offset(given.leader_epoch_start.unwrap_or(0)),
     })
-}
-
-fn controller_decision(slip: Option<Slip>, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
-    let replicas = given.replicas.clone().unwrap_or_default();
-    // An AlterPartition request may name a broker that is not a replica, and that broker needs an id too.
-    let mut known = replicas.clone();
-    if let Call::AlterPartition { from, isr, .. } = call {
-        known.extend(isr.keys().chain([from]).filter(|name| !replicas.contains(name)).cloned());
-    }
-    let names = Brokers::new(known);
-    let replicas = replicas.iter().map(|name| names.id(name)).collect::<Result<Vec<_>, Fault>>()?;
-    let partition = given.partition.as_ref().ok_or_else(|| Fault::broken("given: there is no partition"))?;
-    let registered = given.brokers.clone().unwrap_or_default();
-    let mut controller = Controller::new(ControllerSetup {
-        replicas: replicas.clone(),
-        min_isr: 1,
-        elr: !partition.elr.is_empty(),
-        unclean_election: false,
-        slip,
-    });
-    controller.set_state(names.partition(replicas, partition)?);
-    for (name, known) in &registered {
-        controller.set_broker(BrokerRecord {
-            broker: names.id(name)?,
-            broker_epoch: BrokerEpoch(known.broker_epoch),
-            fenced: known.fenced,
-            shutting_down: known.shutting_down,
-        });
-    }
-    match call {
-        Call::Elect { kind } => {
-            controller.handle(ControllerInput::Elect(cluster::kind(*kind)));
-        }
-        Call::AlterPartition { from, broker_epoch, leader_epoch, partition_epoch, isr, recovering } => {
-            let request = AlterPartitionRequest {
-                leader_epoch: LeaderEpoch(*leader_epoch),
-                partition_epoch: PartitionEpoch(*partition_epoch),
-                isr: names.incarnations(isr)?,
-                broker_epoch: BrokerEpoch(*broker_epoch),
-                recovered: !*recovering,
-            };
-            let from = names.id(from)?;
-            if let Err(error) = validate_alter_partition(controller.state(), controller.brokers(), from, &request, slip)
-            {
-                return Ok(refused(error));
-            }
-            let content = Content::AlterPartition(request);
-            let message =
-                Message { from: Node::Broker(from), to: Node::Controller, correlation: Correlation(0), content };
-            controller.handle(ControllerInput::Deliver(message));
-        }
-        other => return Err(Fault::broken(format!("{} is not a controller's decision", other.name()))),
-    }
-    let trace::ControllerState { leader, leader_epoch, partition_epoch, isr, .. } =
-        names.told_controller(controller.state())?;
-    Ok(Decision::Outcome(Outcome::Partition(ToldPartition { leader, leader_epoch, isr, partition_epoch })))
 }

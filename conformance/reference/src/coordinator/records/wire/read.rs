@@ -2,6 +2,15 @@
 
 use crate::coordinator::records::{Fault, Part, RecordError, Uuid};
 
+/// Selects how to treat bytes that Kafka reads but never writes, such as trailing bytes or repeated tags.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Strictness {
+    /// They are an error.
+    Canonical,
+    /// They are read as Kafka reads them.
+    AsKafka,
+}
+
 /// A cursor over a record's key or value.
 ///
 /// Each method takes the field's name for use in errors.
@@ -11,13 +20,14 @@ pub(in crate::coordinator::records) struct Reader<'a> {
     /// The input, up to the end of the key or value. While a tagged field is being read, it ends with that field.
     bytes: &'a [u8],
     at: usize,
+    is_strict: bool,
 }
 
 type Result<T> = std::result::Result<T, RecordError>;
 
 impl<'a> Reader<'a> {
-    pub(in crate::coordinator::records) fn new(part: Part, bytes: &'a [u8]) -> Self {
-        Self { part, bytes, at: 0 }
+    pub(in crate::coordinator::records) fn new(part: Part, bytes: &'a [u8], strictness: Strictness) -> Self {
+        Self { part, bytes, at: 0, is_strict: strictness == Strictness::Canonical }
     }
 
     fn left(&self) -> usize {
@@ -69,7 +79,7 @@ impl<'a> Reader<'a> {
         let mut value = 0;
         for shift in [0, 7, 14, 21, 28] {
             let [byte] = self.take_array(field)?;
-            if shift == 28 && byte > 0x0f {
+            if shift == 28 && byte > 0x0f && self.is_strict {
                 break;
             }
             value |= u32::from(byte & 0x7f) << shift;
@@ -90,7 +100,7 @@ impl<'a> Reader<'a> {
         let length = self.int16(field)?;
         match usize::try_from(length) {
             Ok(length) => self.text(field, length).map(Some),
-            Err(_) if length == -1 => Ok(None),
+            Err(_) if length == -1 || !self.is_strict => Ok(None),
             Err(_) => self.malformed(field, Fault::ImpossibleLength { length: length.into(), left: self.left() }),
         }
     }
@@ -159,7 +169,8 @@ impl<'a> Reader<'a> {
         match self.unsigned_varint(field)? {
             0 => Ok(None),
             1 => fields(self).map(Some),
-            marker => self.malformed(field, Fault::NoMarker { marker }),
+            marker if self.is_strict => self.malformed(field, Fault::NoMarker { marker }),
+            marker => (marker.cast_signed() > 0).then(|| fields(self)).transpose(),
         }
     }
 
@@ -174,16 +185,20 @@ impl<'a> Reader<'a> {
         let mut lowest = 0;
         for _ in 0..count {
             let tag = self.unsigned_varint(FIELD)?;
-            if u64::from(tag) < lowest {
+            if u64::from(tag) < lowest && self.is_strict {
                 return self.malformed(FIELD, Fault::TagOrder { tag });
             }
             lowest = u64::from(tag) + 1;
             let size = self.unsigned_varint(FIELD)?;
+            // Kafka ignores the declared size of a field that it knows.
+            if !self.is_strict && known(self, tag)? {
+                continue;
+            }
             let size = self.possible_length(FIELD, size)?;
             let whole = self.bytes;
             let end = self.at + size;
             self.bytes = &whole[..end];
-            if known(self, tag)? {
+            if self.is_strict && known(self, tag)? {
                 self.end(FIELD)?;
             }
             self.bytes = whole;
@@ -197,17 +212,20 @@ impl<'a> Reader<'a> {
         self.tagged_fields(|_, _| Ok(false))
     }
 
-    /// Fails if any input remains.
+    /// Fails if any input remains and the reader is strict.
     pub(in crate::coordinator::records) fn end(&self, field: &'static str) -> Result<()> {
         match self.left() {
-            0 => Ok(()),
-            left => self.malformed(field, Fault::LeftOver { left }),
+            left @ 1.. if self.is_strict => self.malformed(field, Fault::LeftOver { left }),
+            _ => Ok(()),
         }
     }
 
     fn text(&mut self, field: &'static str, length: usize) -> Result<String> {
         let at = self.at;
         let bytes = self.take(field, length)?;
+        if !self.is_strict {
+            return Ok(String::from_utf8_lossy(bytes).into_owned());
+        }
         String::from_utf8(bytes.to_vec()).map_err(|_| RecordError::Malformed {
             part: self.part,
             field,

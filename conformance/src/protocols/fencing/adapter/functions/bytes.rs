@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::Epoch;
 use fencepost_fixtures::open::fencing::{Fencing, GivenMember, LogRecord, Outcome};
 use fencepost_reference::coordinator as reference;
-use fencepost_reference::coordinator::log::{Entry, Log};
+use fencepost_reference::coordinator::log::{Entry, Log, Producer};
 use fencepost_reference::coordinator::records::{
     ConsumerGroupCurrentMemberAssignmentValue, CurrentTopicPartitions, EncodedRecord, MemberKey, Record, RecordFormat,
 };
-use fencepost_reference::coordinator::{Config, Coordinator, Rules};
+use fencepost_reference::coordinator::{Config, Coordinator, ProducerEpoch, ProducerId, Rules, StoredRecord};
 
 use super::super::answers::phase;
+use super::super::requests::producer_id;
 use super::super::{GROUP, System};
 use super::{current, name_of, topic_of};
 use crate::protocols::hex;
@@ -60,15 +61,20 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
 /// Loads a log and returns the coordinator's state. A log that cannot be decoded or loaded gives
 /// `UNKNOWN_SERVER_ERROR`.
 pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing> {
-    let decode = |LogRecord { key, value }: &LogRecord| {
-        let value = match value {
-            Some(value) => Some(hex::decode(value).ok()?),
-            None => None,
-        };
-        Some(EncodedRecord { key: hex::decode(key).ok()?, value })
+    let mut producers = Vec::new();
+    let decode = |LogRecord { key, value, producer, control }: &LogRecord| {
+        let producer = producer
+            .as_ref()
+            .map(|name| Producer { id: ProducerId(producer_id(&mut producers, name)), epoch: ProducerEpoch(0) });
+        let value = value.as_deref().map(hex::decode).transpose().ok()?;
+        Some(StoredRecord {
+            record: EncodedRecord { key: hex::decode(key).ok()?, value },
+            producer,
+            is_control: *control,
+        })
     };
     let records: Option<Vec<_>> = records.iter().map(decode).collect();
-    let loaded = records.and_then(|records| Coordinator::load_encoded(rules.clone(), Config::default(), &records).ok());
+    let loaded = records.and_then(|records| Coordinator::load_stored(rules.clone(), Config::default(), &records).ok());
     let Some(coordinator) = loaded else { return Decision::Error("UNKNOWN_SERVER_ERROR".to_owned()) };
     let mut topics = BTreeMap::new();
     for (_, entry) in coordinator.log().entries() {
@@ -80,7 +86,7 @@ pub(super) fn load_log(rules: &Rules, records: &[LogRecord]) -> Decision<Fencing
             topics.extend(held.map(|entry| (entry.topic_id, topic_of(entry.topic_id))));
         }
     }
-    Decision::Outcome(Outcome::State(System::loaded(coordinator, topics).state()))
+    Decision::Outcome(Outcome::State(System { producers, ..System::loaded(coordinator, topics) }.state()))
 }
 
 /// Returns the hex-encoded value of a member's assignment record.

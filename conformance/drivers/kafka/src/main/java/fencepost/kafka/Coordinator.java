@@ -141,6 +141,12 @@ final class Coordinator {
         writeUnasked(new CoordinatorResult<>(records));
     }
 
+    /** One stored record of an earlier coordinator. */
+    void load(byte[] key, byte[] value, long producerId) {
+        log.load(key, value, producerId, shard);
+        settle(null, null, () -> null);
+    }
+
     /** What the broker tells its coordinators about deleted topics; their committed offsets go. */
     void topicsDeleted(Map<String, ClusterMetadata.Topic> topics) {
         writeUnasked(KafkaRelease.topicsDeleted(shard, topics));

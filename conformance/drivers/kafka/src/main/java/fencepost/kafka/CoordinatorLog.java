@@ -54,6 +54,13 @@ final class CoordinatorLog {
         entries.add(new Bytes(SERDE.serializeKey(record), SERDE.serializeValue(record), producerId, producerEpoch));
     }
 
+    /** Appends a record as it was stored, which may differ from what Kafka would write for it, and replays it. */
+    void load(byte[] key, byte[] value, long producerId, GroupCoordinatorShard shard) {
+        Entry entry = new Bytes(key, value, producerId, producerId == NO_PRODUCER_ID ? NO_PRODUCER_EPOCH : FIRST_PRODUCER_EPOCH);
+        entry.replay(shard, endOffset());
+        entries.add(entry);
+    }
+
     void appendMarker(long producerId, TransactionResult result) {
         entries.add(new Marker(producerId, result));
     }

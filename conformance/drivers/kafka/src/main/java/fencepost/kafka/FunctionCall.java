@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +20,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.*;
+import org.apache.kafka.common.record.internal.*;
+import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.Deserializer;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.modern.Assignment;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
@@ -181,16 +187,38 @@ final class FunctionCall {
 
     /** Replays the records into an empty coordinator. */
     private Reply loadLog() {
-        List<CoordinatorRecord> log = new ArrayList<>();
+        List<String> producers = new ArrayList<>();
         try {
-            call.path("records").forEach(record ->
-                log.add(MemberRecords.decode(record.path("key").asText(), record.path("value").asText(null))));
-            coordinator.load(log);
+            call.path("records").forEach(record -> replay(record, producers));
         } catch (RuntimeException failure) {
             // A log that does not load is an outcome of this function, not a failure of the driver.
             return Reply.of(Errors.forException(failure));
         }
-        return Reply.of(JSON.objectNode().set("state", observation.of(coordinator, id -> id, String::valueOf)));
+        return Reply.of(JSON.objectNode().set("state",
+            observation.of(coordinator, id -> id, id -> producers.get((int) (id - PRODUCER_ID)))));
+    }
+
+    /** Treats one record as {@code CoordinatorLoaderImpl} does. */
+    private void replay(JsonNode record, List<String> producers) {
+        byte[] key = HexFormat.of().parseHex(record.path("key").asText());
+        String producer = Requests.word(record, "producer");
+        if (producer != null && !producers.contains(producer)) {
+            producers.add(producer);
+        }
+        long producerId = producer == null ? CoordinatorLog.NO_PRODUCER_ID : PRODUCER_ID + producers.indexOf(producer);
+        if (record.path("control").asBoolean()) {
+            ControlRecordType type = ControlRecordType.parse(ByteBuffer.wrap(key));
+            if (type == ControlRecordType.COMMIT || type == ControlRecordType.ABORT) {
+                coordinator.endTransaction(null, producerId, TransactionResult.forId(type == ControlRecordType.COMMIT), null);
+            }
+            return;
+        }
+        byte[] value = record.hasNonNull("value") ? HexFormat.of().parseHex(record.get("value").asText()) : null;
+        try {
+            coordinator.load(key, value, producerId);
+        } catch (Deserializer.UnknownRecordTypeException skipped) {
+            // The loader logs a warning and continues.
+        }
     }
 
     private Reply writeAssignment() {

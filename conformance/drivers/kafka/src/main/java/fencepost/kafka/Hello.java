@@ -27,6 +27,7 @@ final class Hello {
             "checkpoint_damage", "request_timeouts", "truncation_effects", "old_message_formats", "mixed_versions",
             "offsets_retention", "future_replica").forEach(features::add);
         List.of("max_message_bytes", "marker_epochs", "transaction_verification", "recovery_state").forEach(features::add);
+        List.of("transactional_logs", "early_lag_check", "controller_events", "isolated_look_up").forEach(features::add);
         if (KafkaRelease.hasAssignmentInterval()) {
             features.add("assignment_interval");
         }

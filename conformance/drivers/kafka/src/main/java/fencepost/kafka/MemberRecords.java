@@ -70,12 +70,6 @@ final class MemberRecords {
         return SERDE.deserialize(ByteBuffer.wrap(key), ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
     }
 
-    /** Decodes a record from hexadecimal; a null value is a tombstone. */
-    static CoordinatorRecord decode(String key, String value) {
-        HexFormat hex = HexFormat.of();
-        return SERDE.deserialize(ByteBuffer.wrap(hex.parseHex(key)), value == null ? null : ByteBuffer.wrap(hex.parseHex(value)));
-    }
-
     /** The value that Kafka writes for a member, with its two bytes of version. */
     static String written(ConsumerGroupMember member) {
         return HexFormat.of().formatHex(SERDE.serializeValue(

@@ -161,7 +161,10 @@ public final class CompactionTrace implements Trace {
             case "read":
                 return read(body, log);
             case "look_up_ms":
-                return lookUp(body.asLong(), log);
+                return lookUp(body.asLong(), log.highWatermark(), log);
+            case "look_up":
+                boolean isCommitted = body.path("isolation").asText().equals("read_committed");
+                return lookUp(body.path("timestamp_ms").asLong(), isCommitted ? log.lastStableOffset() : log.highWatermark(), log);
             default:
                 throw new Skipped("this driver has no operation `" + name + "`");
         }
@@ -299,9 +302,9 @@ public final class CompactionTrace implements Trace {
     }
 
     /** As {@code Partition#fetchOffsetForTimestamp}: what is not below the high watermark is not found. */
-    private static Outcome lookUp(long timestampMs, UnifiedLog log) {
+    private static Outcome lookUp(long timestampMs, long bound, UnifiedLog log) {
         return log.fetchOffsetByTimestamp(timestampMs, Optional.empty()).timestampAndOffsetOpt()
-            .filter(found -> found.offset < log.highWatermark())
+            .filter(found -> found.offset < bound)
             .map(found -> answer(answer().put("first", found.offset).put("timestamp_ms", found.timestamp)))
             .orElse(Outcome.NOTHING);
     }

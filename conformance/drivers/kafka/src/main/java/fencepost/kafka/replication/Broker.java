@@ -162,6 +162,11 @@ final class Broker {
     /** The lag time passes, and whoever lags is taken out of the in-sync replicas. */
     void shrinkIsr() {
         clock.advance(config.replicaLagTimeMaxMs() + PAST_LAG_MS);
+        checkIsr();
+    }
+
+    /** Runs the periodic lag check at the current time. */
+    void checkIsr() {
         partition().ifPresent(Partition::maybeShrinkIsr);
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.controller.ControllerDecision;
+import org.apache.kafka.controller.ControllerEvent;
 import org.apache.kafka.storage.internals.checkpoint.LeaderEpochCheckpointFile;
 import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
@@ -63,6 +64,7 @@ public final class ReplicationFunction {
                     return epochs(cache);
                 });
                 case "alter_partition" -> ControllerDecision.alterPartition(given, body);
+                case "controller_event" -> ControllerEvent.apply(given, body);
                 case "elect" -> ControllerDecision.elect(given, body);
                 default -> PartitionDecision.decide(given, only.getKey(), body, logs);
             };

@@ -169,6 +169,7 @@ public final class ReplicationTrace implements Trace {
             case "deliver" -> deliver(place, body.asText(), message);
             case "fail" -> fail(place, message);
             case "expire" -> place.served().expire(body.asText());
+            case "check_isr" -> broker.checkIsr();
             case "shrink_isr" -> broker.shrinkIsr();
             case "checkpoint" -> broker.checkpoint();
             case "alter_log_dirs" -> broker.alterLogDirs();

@@ -14,9 +14,11 @@ import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -35,8 +37,8 @@ import org.apache.kafka.timeline.SnapshotRegistry;
  * PartitionChangeBuilder}. It is in this package because their makers are open to it only.
  */
 public final class ControllerDecision {
-    private static final String TOPIC = "t";
-    private static final Uuid TOPIC_ID = new Uuid(7, 7);
+    static final String TOPIC = "t";
+    static final Uuid TOPIC_ID = new Uuid(7, 7);
     private static final int NO_LEADER = -1;
     private static final byte RECOVERING = 1;
     private static final long SESSION_NS = 9_000_000_000L;
@@ -45,7 +47,7 @@ public final class ControllerDecision {
     /** A broker's id is its place here. */
     private final List<String> names = new ArrayList<>();
 
-    private ControllerDecision(JsonNode given) {
+    ControllerDecision(JsonNode given) {
         this.given = given;
         given.path("replicas").forEach(name -> names.add(name.asText()));
         given.path("brokers").fieldNames().forEachRemaining(this::add);
@@ -103,8 +105,7 @@ public final class ControllerDecision {
         return builder;
     }
 
-    private Reply alter(JsonNode call) {
-        ReplicationControlManager controller = controller();
+    ControllerResult<AlterPartitionResponseData> propose(ReplicationControlManager controller, JsonNode call) {
         var partition = new AlterPartitionRequestData.PartitionData()
             .setPartitionIndex(0)
             .setLeaderEpoch(call.path("leader_epoch").asInt())
@@ -121,7 +122,11 @@ public final class ControllerDecision {
         ControllerRequestContext context = new ControllerRequestContext(
             new RequestHeaderData().setRequestApiVersion(ApiKeys.ALTER_PARTITION.latestVersion()),
             KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
-        AlterPartitionResponseData response = controller.alterPartition(context, request).response();
+        return controller.alterPartition(context, request);
+    }
+
+    private Reply alter(JsonNode call) {
+        AlterPartitionResponseData response = propose(controller(), call).response();
         if (response.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(response.errorCode()));
         }
@@ -132,7 +137,7 @@ public final class ControllerDecision {
         return partition(answer.leaderId(), answer.leaderEpoch(), answer.isr(), answer.partitionEpoch());
     }
 
-    private ReplicationControlManager controller() {
+    ReplicationControlManager controller() {
         SnapshotRegistry registry = KafkaRelease.newSnapshotRegistry();
         FeatureControlManager features = new FeatureControlManager.Builder()
             .setSnapshotRegistry(registry)
@@ -151,15 +156,20 @@ public final class ControllerDecision {
             .setBrokerShutdownHandler((id, isClean, records) -> { })
             .build();
         cluster.activate();
+        ConfigurationControlManager configuration = new ConfigurationControlManager.Builder()
+            .setSnapshotRegistry(registry)
+            .setFeatureControl(features)
+            .setKafkaConfigSchema(kafka.server.KafkaRaftServer.configSchema())
+            .build();
+        if (given.has("min_isr")) {
+            configuration.replay(new ConfigRecord().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(TOPIC)
+                .setName("min.insync.replicas").setValue(given.get("min_isr").asText()));
+        }
         ReplicationControlManager controller = new ReplicationControlManager.Builder()
             .setSnapshotRegistry(registry)
             .setFeatureControl(features)
             .setClusterControl(cluster)
-            .setConfigurationControl(new ConfigurationControlManager.Builder()
-                .setSnapshotRegistry(registry)
-                .setFeatureControl(features)
-                .setKafkaConfigSchema(kafka.server.KafkaRaftServer.configSchema())
-                .build())
+            .setConfigurationControl(configuration)
             .build();
         given.path("brokers").fields().forEachRemaining(broker -> cluster.replay(registration(broker), 0));
         controller.replay(new TopicRecord().setName(TOPIC).setTopicId(TOPIC_ID));
@@ -190,12 +200,15 @@ public final class ControllerDecision {
         if (hasElr()) {
             record.setEligibleLeaderReplicas(ids(partition.path("elr")));
         }
+        if (given.has("last_known_leader")) {
+            record.setLastKnownElr(List.of(id(given.get("last_known_leader").asText())));
+        }
         return record;
     }
 
-    /** Whether the feature is on does not stand anywhere: it is where there are eligible leader replicas. */
+    /** ELR is on if the partition has eligible leader replicas, and for every event, which alone has {@code min_isr}. */
     private boolean hasElr() {
-        return given.path("partition").path("elr").size() > 0;
+        return given.path("partition").path("elr").size() > 0 || given.has("min_isr");
     }
 
     private boolean isActive(int id) {
@@ -214,7 +227,11 @@ public final class ControllerDecision {
         return Reply.of(outcome);
     }
 
-    private int id(String name) {
+    String name(int id) {
+        return names.get(id);
+    }
+
+    int id(String name) {
         return names.indexOf(name);
     }
 

@@ -1,0 +1,67 @@
+//! The reasons for an inconclusive trace.
+
+use std::fmt;
+
+use crate::targets::{Feature, Place};
+
+/// The reason why a trace is inconclusive. `Display` gives the text of its verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    /// The target lacks the feature that this part of the trace needs.
+    MissingFeature(Feature, Part),
+    /// The target refused this part of the trace. The string is the target's own explanation.
+    Skipped(Part, String),
+    /// The target cannot show the result of the decisive step, which has this number.
+    HiddenResult(usize),
+    /// A reason that needs no special treatment in reports.
+    Other(String),
+}
+
+/// The part of a trace that a target cannot run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Configuration,
+    Setup,
+    At(Place),
+    Call,
+}
+
+impl Reason {
+    /// The text under which reports count this reason. It does not name a step.
+    pub(crate) fn heading(&self) -> String {
+        match self {
+            Self::MissingFeature(feature, _) => format!("the target lacks the feature `{feature}`"),
+            Self::Skipped(_, why) => format!("skipped: {why}"),
+            Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
+            Self::Other(text) => text.clone(),
+        }
+    }
+}
+
+impl fmt::Display for Reason {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::MissingFeature(feature, Part::Call) => {
+                write!(formatter, "the target does not have the feature `{feature}`")
+            }
+            Self::MissingFeature(feature, input) => {
+                write!(formatter, "{input} needs the feature `{feature}`, which the target does not have")
+            }
+            Self::Skipped(Part::Configuration, why) => write!(formatter, "the target can't be reset to this: {why}"),
+            Self::Skipped(input, why) => write!(formatter, "the target skipped {input}: {why}"),
+            Self::HiddenResult(step) => write!(formatter, "{}, step {step}", self.heading()),
+            Self::Other(text) => formatter.write_str(text),
+        }
+    }
+}
+
+impl fmt::Display for Part {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Configuration => formatter.write_str("the configuration"),
+            Self::Setup => formatter.write_str("the setup"),
+            Self::At(place) => place.fmt(formatter),
+            Self::Call => formatter.write_str("the call"),
+        }
+    }
+}
