@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::TopicPartition;
 use fencepost_fixtures::open::KafkaError;
 use fencepost_fixtures::open::fencing::{Answer, Commit, Fetch, Offset, TransactionProtocol, TxnCommit};
+use kafka_protocol::ResponseError;
 use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
 use kafka_protocol::messages::txn_offset_commit_request::{
@@ -27,6 +28,10 @@ const COMMIT_VERSION: i16 = 9;
 const FETCH_VERSION: i16 = 9;
 const TXN_COMMIT_VERSION: i16 = 6;
 const V1_TXN_COMMIT_VERSION: i16 = 4;
+
+/// The first `TxnOffsetCommit` version whose clients know `TRANSACTION_ABORTABLE`.
+const ABORTABLE_SINCE: i16 = 4;
+const LATE_COMMIT_RETRIES: usize = 3;
 
 /// A broker repeats the error of a whole request for each partition. These errors concern single partitions.
 const PARTITION_ERRORS: [KafkaError; 4] = [
@@ -131,15 +136,34 @@ impl Group<'_> {
             .with_generation_id(self.names.broker_epoch(&commit.member, commit.epoch))
             .with_group_instance_id(self.names.instance(commit.instance.as_ref()))
             .with_topics(topics.collect());
-        let mut codes = Codes::new();
-        if version == TXN_COMMIT_VERSION {
-            let ids: Vec<_> = requested.0.values().map(|(id, _)| *id).collect();
-            codes = requested.codes(&self.client.txn_offset_commit_v6(&self.coordinator, &request, &ids)?)?;
-        } else {
-            for topic in self.client.send(&self.coordinator, &request, version..=version)?.topics {
-                for result in topic.partitions {
-                    codes.push((requested.find(&topic.name, Uuid::nil(), result.partition_index)?, result.error_code));
+        let send = || -> Result<Codes> {
+            let mut codes = Codes::new();
+            if version == TXN_COMMIT_VERSION {
+                let ids: Vec<_> = requested.0.values().map(|(id, _)| *id).collect();
+                codes = requested.codes(&self.client.txn_offset_commit_v6(&self.coordinator, &request, &ids)?)?;
+            } else {
+                for topic in self.client.send(&self.coordinator, &request, version..=version)?.topics {
+                    for result in topic.partitions {
+                        codes.push((
+                            requested.find(&topic.name, Uuid::nil(), result.partition_index)?,
+                            result.error_code,
+                        ));
+                    }
                 }
+            }
+            Ok(codes)
+        };
+        // Kafka verifies concurrent writes in one batch, and picks the error for the request version of the first. A
+        // rejected commit changes nothing, so send it again if it got the error for another version.
+        let for_other_version = if version < ABORTABLE_SINCE {
+            ResponseError::TransactionAbortable
+        } else {
+            ResponseError::InvalidTxnState
+        };
+        let mut codes = send()?;
+        for _ in 0..LATE_COMMIT_RETRIES {
+            if commit.late && codes.iter().all(|(_, code)| *code == for_other_version.code()) {
+                codes = send()?;
             }
         }
         let (accepted, refused) = split(codes)?;
