@@ -43,7 +43,7 @@ fn static_leaver(
     instance_id: &InstanceId,
     member_id: &MemberId,
 ) -> Result<MemberId, ErrorCode> {
-    match draft.group().static_members.get(instance_id) {
+    match draft.group().static_members.get(instance_id).filter(|known| draft.member(known).is_some()) {
         None => Err(ErrorCode::UnknownMemberId),
         // Mutant: `LeaveIgnoresMemberId` lets a replaced member remove its successor.
         Some(known) if known != member_id && !context.rules.slips(Mutation::LeaveIgnoresMemberId) => {

@@ -31,6 +31,8 @@ pub(crate) fn admit(
     match known {
         None if request.member_epoch == Epoch::JOIN => Ok(()),
         None => Err(ErrorCode::UnknownMemberId),
+        // `ConsumerGroup#staticMember` throws if the instance id maps to a member that has left (KAFKA-20747).
+        Some(known) if draft.member(&known).is_none() => Err(ErrorCode::UnknownMemberId),
         Some(known) if request.member_epoch == Epoch::JOIN && !rejoins(context, draft, &known, member_id) => {
             static_member::replace(context, draft, &known, member_id, Protocol::Consumer)
         }

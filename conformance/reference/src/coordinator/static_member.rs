@@ -23,11 +23,8 @@ pub(crate) fn replace(
     joiner: Protocol,
 ) -> Result<(), ErrorCode> {
     let rules = context.rules;
-    let Some(old) = draft.member(old_id).cloned() else {
-        // The instance id maps to a member that no longer exists (KAFKA-20747), so the new member has nothing to
-        // inherit.
-        return Ok(());
-    };
+    // Before Kafka 4.4, an instance id can map to a member that no longer exists (KAFKA-20747).
+    let old = draft.member(old_id).cloned().ok_or(ErrorCode::UnknownMemberId)?;
     let both_consumer = old.protocol() == Protocol::Consumer && joiner == Protocol::Consumer;
     let has_left = old.member_epoch() == Epoch::LEAVE_TEMPORARILY;
     // Mutant: `InstanceIdNeverUnreleased` replaces a member that is still active.

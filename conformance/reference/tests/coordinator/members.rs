@@ -336,3 +336,14 @@ fn a_commit_from_before_a_rejoin_is_accepted_if_the_partition_never_moved() {
     assert_eq!(group.assigned("a").get(&tp("t-0")), Some(&2));
     assert_eq!(group.commit("a", 2, &[("t-0", 5)]), Ok(()));
 }
+
+/// `ConsumerGroup#staticMember` throws for such an id (KAFKA-20747).
+#[test]
+fn an_instance_id_that_maps_to_a_departed_member_is_unusable_before_4_4() {
+    let mut group = Group::new(Rules::kafka_4_1());
+    group.join_static("a", "i", &["t"]).expect("a joins");
+    group.join_static("a", "j", &["t"]).expect("a changes its instance id");
+    group.leave_static("a", "j", -1).expect("a leaves");
+    assert_eq!(group.join_static("b", "i", &["t"]), Err(ErrorCode::UnknownMemberId));
+    assert_eq!(group.leave_static("b", "i", -1), Err(ErrorCode::UnknownMemberId));
+}
