@@ -33,10 +33,18 @@ import collections, json
 report = json.load(open("report.json"))
 passed = collections.Counter(trace["protocol"] for trace in report["traces"] if trace["verdict"] == "passed")
 print("passed:", dict(passed))
-assert passed["fencing"] >= 240 and passed["compaction"] >= 20 and passed["consumer"] >= 150
+assert passed["fencing"] >= 240 and passed["compaction"] >= 20 and passed["consumer"] >= 170
 assert "fencing/late-commit-after-second-revocation" in report["known_bugs"]
 PYTHON
 done
+
+# A client without the newest versions and the describe APIs decides fewer traces, and fails none.
+"$program" replay 'fencing/transaction/*' 'consumer/transactions/*' --bootstrap "$BOOTSTRAP" --step-timeout 60 \
+  --max-version TxnOffsetCommit=3,Fetch=11,Metadata=10,CreateTopics=3,DescribeTransactions=off | tee output
+grep -q '^fencing: [1-9]' output
+grep -q '^consumer: [1-9]' output
+"$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version Metadata=9 |
+  grep 'Metadata has no topic ids'
 
 # secure TEXT [PROPERTY...]: the output must contain TEXT and no password. Later properties override earlier ones.
 secure() {

@@ -1,11 +1,12 @@
 //! Runs a black-box compaction trace on one compacted topic.
 //!
-//! A client cannot start the cleaner. For `clean`, it writes a sentinel key twice and waits until the older record is
-//! gone. The trace sees neither the sentinels nor the offsets that they take up.
+//! The trace sees neither the sentinels that [`Cleaner`] writes nor the offsets that they take up.
 
+use std::cell::Cell;
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
@@ -13,27 +14,19 @@ use fencepost_fixtures::open::compaction::{
     TransactionResult, Verification,
 };
 use fencepost_fixtures::trace::Behaviour;
-use fencepost_reference::storage::log_read;
-use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
-use fencepost_reference::storage::reader::{Handed, hand_out};
+use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::record::Record;
-use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::fetch_response::PartitionData;
 use kafka_protocol::messages::produce_response::PartitionProduceResponse;
-use kafka_protocol::messages::{ApiVersionsRequest, BrokerId};
 
-use super::client::error::{Error, Result, check, check_except, compared, until};
-use super::client::text;
-use super::partition::{Partition, Reader, now_ms, record_name};
+use super::admin::Replicas;
+use super::cleaner::{Cleaner, SEGMENT_MS};
+use super::client::error::{Error, Result, compared, until};
+use super::partition::{Partition, Reader, consume, now_ms, record_name};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
 use crate::targets::{Action, Answered, Input, Reply};
 
-const SEGMENT_MS: &str = "100";
-/// Longer than `SEGMENT_MS`, so that the next record rolls the segment.
-const FIRST_POLL: Duration = Duration::from_millis(150);
-const MAX_POLL: Duration = Duration::from_secs(2);
 /// The longest step of a trace's clock, which the run waits out.
 const CLOCK_STEP_LIMIT: Duration = Duration::from_secs(10);
 
@@ -42,10 +35,39 @@ pub(super) fn is_black_box(behaviour: &Behaviour<Compaction>) -> bool {
     behaviour.start == State::default() && behaviour.steps.iter().all(|step| step.state.is_none())
 }
 
-pub(super) struct CompactedTopic {
+/// The producers of a trace that never use a transaction.
+pub(super) fn idempotent_producers(behaviour: &Behaviour<Compaction>) -> BTreeSet<ProducerName> {
+    let steps = behaviour
+        .steps
+        .iter()
+        .flat_map(|step| std::iter::once(&step.operation).chain(step.refuse.iter().map(|refusal| &refusal.operation)));
+    let (mut all, mut transactional) = (BTreeSet::new(), BTreeSet::new());
+    for operation in behaviour.setup.iter().chain(steps) {
+        match operation {
+            Operation::Append(append) if append.transactional => transactional.extend(append.producer.clone()),
+            Operation::Append(append) => all.extend(append.producer.clone()),
+            Operation::EndTransaction(end) => transactional.extend([end.producer.clone()]),
+            _ => {}
+        }
+    }
+    &all - &transactional
+}
+
+/// The handling of a read that cannot reach the end of the log.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ShortReads {
+    /// Such a read returns the records that it has got.
+    Tolerated,
+    /// As `Tolerated`, and one has occurred.
+    Seen,
+    Fail,
+}
+
+pub(super) struct CompactedTopic<'a> {
     resources: Resources,
     partition: Partition,
-    clean_timeout: Duration,
+    cleaner: &'a Cleaner,
+    short_reads: &'a Cell<ShortReads>,
     uses_protocol_1: bool,
     /// The trace's clock.
     clock_ms: i64,
@@ -53,13 +75,18 @@ pub(super) struct CompactedTopic {
     clock_offset_ms: i64,
     /// The offsets of the records whose timestamp the trace chose.
     dated: Vec<i64>,
-    /// The offsets of the sentinels, in ascending order. A sentinel is an extra record, written to detect that the
-    /// cleaner has run.
+    /// The offsets of the sentinels, in ascending order.
     sentinels: Vec<i64>,
 }
 
-impl CompactedTopic {
-    pub(super) fn start(namespace: &Arc<Namespace>, configure: &Configure, clean_timeout: Duration) -> Result<Self> {
+impl<'a> CompactedTopic<'a> {
+    pub(super) fn start(
+        namespace: &Arc<Namespace>,
+        cleaner: &'a Cleaner,
+        short_reads: &'a Cell<ShortReads>,
+        idempotent: BTreeSet<ProducerName>,
+        configure: &Configure,
+    ) -> Result<Self> {
         let Configure {
             min_compaction_lag_ms: None,
             max_compaction_lag_ms: None,
@@ -73,13 +100,16 @@ impl CompactedTopic {
             return Err(Error::unsupported("--bootstrap sets only delete_retention_ms and max_message_bytes"));
         };
         let mut resources = Resources::new(namespace);
-        let partition = create(&mut resources, &[], configure.delete_retention_ms, configure.max_message_bytes)?;
+        resources.idempotent = idempotent;
+        let partition =
+            create(&mut resources, Replicas::Default, configure.delete_retention_ms, configure.max_message_bytes)?;
         let uses_protocol_1 = configure.transaction_protocol == 1;
         let (clock_ms, clock_offset_ms) = (configure.now_ms, now_ms().saturating_sub(configure.now_ms));
         Ok(Self {
             resources,
             partition,
-            clean_timeout,
+            cleaner,
+            short_reads,
             uses_protocol_1,
             clock_ms,
             clock_offset_ms,
@@ -138,8 +168,8 @@ impl CompactedTopic {
         let is_numbered = append.epoch.is_some() || append.sequence.is_some();
         if append.transactional {
             // An ordinary batch gets the same response under both protocols.
-            if is_numbered && !self.uses_protocol_1 {
-                require_protocol_2(&self.partition)?;
+            if is_numbered && !self.uses_protocol_1 && !producer.uses_protocol_2() {
+                return Err(Error::unsupported("the cluster does not have transaction.version 2"));
             }
             match (append.verification, header.producer_epoch.0.cmp(&producer.epoch)) {
                 (None, Ordering::Equal) => producer.add_topic(&self.partition.topic)?,
@@ -176,7 +206,6 @@ impl CompactedTopic {
     fn read(&self, read: &Read) -> Result<Answer> {
         let reader = Reader { read_committed: read.isolation == Isolation::ReadCommitted, ..Reader::PLAIN };
         let (mut position, mut records) = (self.broker_offset(read.from), Vec::new());
-        let end = self.partition.high_watermark()?;
         loop {
             let response = self.partition.fetch(position, reader)?;
             compared(response.error_code)?;
@@ -186,11 +215,20 @@ impl CompactedTopic {
                     [&record.key, &record.value].map(|bytes| bytes.as_deref().map(record_name).transpose());
                 records.push(LogRecord(self.trace_offset(record.offset.0), key?, value?));
             }
-            if fetched.position.0 == position || fetched.position.0 >= end {
-                return Ok(Answer { records: Some(records), ..Answer::default() });
+            if fetched.position.0 >= reader.end(&response) {
+                break;
+            }
+            if fetched.position.0 == position {
+                if self.short_reads.get() == ShortReads::Fail {
+                    let stuck = self.trace_offset(position);
+                    return Err(Error::Response(format!("(a consumer is stuck at offset {stuck}, before the end)")));
+                }
+                self.short_reads.set(ShortReads::Seen);
+                break;
             }
             position = fetched.position.0;
         }
+        Ok(Answer { records: Some(records), ..Answer::default() })
     }
 
     fn look_up(&self, look_up: &LookUp) -> Result<Answered<Compaction>> {
@@ -210,15 +248,25 @@ impl CompactedTopic {
 
     fn clean(&mut self) -> Result<()> {
         if !self.resources.producers.values().any(|producer| producer.in_transaction) {
-            return await_cleaning(&self.partition, self.clean_timeout, &mut self.sentinels);
+            return self.cleaner.clean(&self.partition, &mut self.sentinels);
         }
         // The cleaner stops at an open transaction, so it would never compact a sentinel record written now. Instead,
         // roll the segment and wait until the same broker has cleaned another topic twice. It has then had time for
         // this topic too.
-        self.partition.client.wait(FIRST_POLL)?;
-        self.sentinels.push(write_sentinel(&self.partition, "roll")?);
-        let witness = create(&mut self.resources, &self.partition.replicas, 0, None)?;
-        (0..2).try_for_each(|_| await_cleaning(&witness, self.clean_timeout, &mut Vec::new()))
+        self.sentinels.push(self.cleaner.roll(&self.partition)?);
+        let witness = self.witness()?;
+        (0..2).try_for_each(|_| self.cleaner.clean(&witness, &mut Vec::new()))
+    }
+
+    /// Another compacted topic, with the same leader if the broker lets a client choose one.
+    fn witness(&mut self) -> Result<Partition> {
+        if self.partition.client.replica_limit()? > 1 {
+            match create(&mut self.resources, Replicas::On(&self.partition.replicas), 0, None) {
+                Err(Error::Setup { .. }) => {}
+                result => return result,
+            }
+        }
+        create(&mut self.resources, Replicas::Default, 0, None)
     }
 
     fn advance_clock(&mut self, to_ms: i64) -> Result<()> {
@@ -231,7 +279,7 @@ impl CompactedTopic {
     }
 }
 
-impl Session<Compaction> for CompactedTopic {
+impl Session<Compaction> for CompactedTopic<'_> {
     fn step(&mut self, input: &Input<'_, Compaction>) -> Result<Reply<Compaction>> {
         let (Action::Setup(operation) | Action::Operation(operation)) = input.action else {
             unreachable!("hello lacks the kind `state`")
@@ -255,22 +303,9 @@ impl Session<Compaction> for CompactedTopic {
     }
 }
 
-fn require_protocol_2(partition: &Partition) -> Result<()> {
-    let client = &partition.client;
-    let request = ApiVersionsRequest::default()
-        .with_client_software_name(text("fencepost"))
-        .with_client_software_version(text(env!("CARGO_PKG_VERSION")));
-    let features = client.send(client.bootstrap(), &request, 0..=3)?.finalized_features;
-    if features.iter().any(|feature| feature.name.as_str() == "transaction.version" && feature.max_version_level >= 2) {
-        Ok(())
-    } else {
-        Err(Error::unsupported("the cluster does not have transaction.version 2"))
-    }
-}
-
 fn create(
     resources: &mut Resources,
-    replicas: &[BrokerId],
+    replicas: Replicas<'_>,
     delete_retention_ms: i64,
     max_message_bytes: Option<u32>,
 ) -> Result<Partition> {
@@ -281,51 +316,9 @@ fn create(
     match resources.topic(replicas, &[&required[..], &eager].concat()) {
         // The broker may reject the segment settings because it has no segments. It may still compact in time without
         // them.
-        Err(Error::Setup { error: ResponseError::InvalidConfig | ResponseError::PolicyViolation, .. }) => {
+        Err(Error::Setup { error, .. }) if error != ResponseError::TopicAuthorizationFailed => {
             resources.topic(replicas, &required)
         }
         result => result,
     }
-}
-
-/// Waits until the cleaner has passed the current log end. Adds the offsets that it writes to `sentinels`.
-fn await_cleaning(partition: &Partition, timeout: Duration, sentinels: &mut Vec<i64>) -> Result<()> {
-    let superseded = write_sentinel(partition, "sentinel")?;
-    sentinels.extend([superseded, write_sentinel(partition, "sentinel")?]);
-    let (start, mut pause) = (Instant::now(), FIRST_POLL);
-    while start.elapsed() < timeout {
-        partition.client.wait(pause)?;
-        pause = MAX_POLL.min(pause * 3 / 2);
-        let response = partition.fetch(superseded, Reader::PLAIN)?;
-        check_except("Fetch", response.error_code, ResponseError::OffsetOutOfRange)?;
-        let fetched = consume(&response, superseded, Reader::PLAIN)?;
-        let Offset(first) = fetched.records.first().map_or(fetched.position, |record| record.offset);
-        if response.error_code != 0 || first > superseded {
-            return Ok(());
-        }
-        sentinels.push(write_sentinel(partition, "roll")?);
-    }
-    Err(Error::Unsupported(format!("the broker did not compact the topic within {timeout:?} (--clean-timeout)")))
-}
-
-fn write_sentinel(partition: &Partition, key: &str) -> Result<i64> {
-    // No key of a trace contains a space.
-    let record = Record::new(Offset(0), Millis(now_ms()), Some(format!("fencepost {key}").as_bytes()), Some(b"-"));
-    let response = partition.produce(vec![record], None)?;
-    check("Produce", response.error_code).map(|()| response.base_offset)
-}
-
-/// The records that a consumer returns from a fetch response.
-fn consume(response: &PartitionData, from: i64, reader: Reader) -> Result<Handed> {
-    let aborted = response.aborted_transactions.iter().flatten().map(|aborted| AbortedTxn {
-        first_offset: Offset(aborted.first_offset),
-        producer_id: ProducerId(*aborted.producer_id),
-        // A fetch response lacks the next two fields, and filtering aborted records does not need them.
-        last_offset: Offset(-1),
-        last_stable_offset: Offset(-1),
-    });
-    let isolation =
-        if reader.read_committed { log_read::Isolation::Committed } else { log_read::Isolation::Uncommitted };
-    hand_out(response.records.as_deref().unwrap_or_default(), &aborted.collect::<Vec<_>>(), Offset(from), isolation)
-        .map_err(Error::malformed)
 }

@@ -4,22 +4,28 @@
 //! `leader_epochs` send the requests. Like every target, they never see an expected response.
 
 mod admin;
+mod cleaner;
 mod client;
 mod compaction;
 mod fencing;
+mod hook;
 mod leader_epochs;
+mod offset_fetch;
 mod partition;
 mod producer;
 mod resources;
 mod target;
 
+use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use fencepost_fixtures::consumer::{CONSUMER, Consumer, Operation};
+use fencepost_fixtures::consumer::{CONSUMER, Consumer, Operation, Position};
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::open::compaction::{self as log, Compaction};
-use fencepost_fixtures::trace::{Behaviour, Body, Header};
+use fencepost_fixtures::open::fencing::Fencing;
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, Trace};
 
 use crate::protocols::reference::ReferenceConsumer;
@@ -28,15 +34,16 @@ use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::{Replay, Verdict, replay_without};
+use crate::replay::runner::lock;
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, Feature, Hello, Kind, Settings, v0};
+use cleaner::Cleaner;
 use client::error::Error;
-pub(crate) use client::{Client, Security};
-use compaction::{CompactedTopic, is_black_box};
-use fencing::{Group, Plan, Pool};
+pub(crate) use client::{Client, Security, VersionCap};
+use compaction::{CompactedTopic, ShortReads, idempotent_producers, is_black_box};
+use fencing::{Group, Plan, Pool, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
-use target::BrokerTarget;
 
 const FEATURES: [Feature; 11] = [
     Feature::IsolatedLookUp,
@@ -52,6 +59,20 @@ const FEATURES: [Feature; 11] = [
     Feature::TransactionVerification,
 ];
 const NEEDS_DRIVER: &str = "the trace needs a driver";
+/// The fencing variant that follows a target assignment even for an unsubscribed topic (KAFKA-19431). The planner
+/// cannot make a broker compute such a target.
+const KEEPS_UNSUBSCRIBED: &str = "kafka-4.0";
+/// The node to which a consumer trace's commits are moved, so that the replayer sends them.
+const COORDINATOR: &str = "coordinator";
+
+/// How a run moves leaders and gets topics compacted.
+pub(crate) struct Administration {
+    pub(crate) clean_timeout: Duration,
+    /// The shell command of `--compact`.
+    pub(crate) compact: Option<String>,
+    /// The shell command of `--move-leader`.
+    pub(crate) move_leader: Option<String>,
+}
 
 /// The cluster under test, for the duration of one run.
 pub(crate) struct Cluster {
@@ -59,11 +80,11 @@ pub(crate) struct Cluster {
     hello: Hello,
     pool: Mutex<Pool>,
     histories: Histories,
-    clean_timeout: Duration,
+    cleaner: Cleaner,
 }
 
 impl Cluster {
-    pub(crate) fn new(client: Client, clean_timeout: Duration) -> Self {
+    pub(crate) fn new(client: Client, administration: Administration) -> Self {
         let hello = Hello {
             protocols: [Protocol::Fencing, Protocol::Compaction, Protocol::Consumer].into(),
             kinds: [Kind::Wire].into(),
@@ -74,18 +95,22 @@ impl Cluster {
         Self {
             hello,
             pool: Mutex::new(Pool::new(&namespace)),
-            histories: Histories::new(&namespace),
+            histories: Histories::new(&namespace, administration.move_leader),
             namespace,
-            clean_timeout,
+            cleaner: Cleaner::new(administration.clean_timeout, administration.compact),
         }
     }
 
-    /// False for the traces that test only internals or only a client.
+    /// False for the traces that test only internals, and for those whose decisive step concerns only a client.
     pub(crate) fn can_run(document: &Document) -> bool {
         match document {
             Document::Fencing(Trace { body: Body::Behaviour(_), .. }) => true,
             Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) => is_black_box(behaviour),
-            Document::Consumer(Trace { body: Body::Behaviour(behaviour), .. }) => last_request(behaviour).is_some(),
+            Document::Consumer(Trace { header, body: Body::Behaviour(behaviour) }) => {
+                let mut steps = behaviour.steps.iter().take(header.decisive.unwrap_or(usize::MAX));
+                last_request(behaviour).is_some()
+                    && (steps.clone().any(is_request) || steps.next_back().is_some_and(|step| !step.sends.is_empty()))
+            }
             _ => false,
         }
     }
@@ -99,6 +124,13 @@ impl Cluster {
             }
             None => self.replay(document),
         };
+        if let Verdict::Failed(failure) = &judged.replay.verdict
+            && release.and_then(|release| release.variant(Protocol::Fencing)) == Some(KEEPS_UNSUBSCRIBED)
+            && let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document
+            && Plan::new(behaviour).keeps_unsubscribed_at.is_some_and(|at| at <= failure.at)
+        {
+            return Replay::inconclusive("`range` never assigns a partition of an unsubscribed topic").into();
+        }
         if let Some(Reason::MissingFeature(feature, _)) = judged.annotation.reason {
             judged.replay.verdict = Verdict::Inconclusive(format!("{NEEDS_DRIVER} with `{feature}`"));
             judged.annotation.reason = None;
@@ -108,10 +140,8 @@ impl Cluster {
 
     fn replay(&self, document: &Document) -> Annotated {
         match Some(document).filter(|document| Self::can_run(document)) {
-            Some(Document::Fencing(trace @ Trace { body: Body::Behaviour(behaviour), .. })) => {
-                let plan = Plan::new(behaviour);
-                let start = |configure: &_| Group::start(&self.namespace, &self.pool, &plan, configure);
-                BrokerTarget::new(&self.hello, &start).replay(None, trace)
+            Some(Document::Fencing(Trace { header, body: Body::Behaviour(behaviour) })) => {
+                self.fencing(header.clone(), behaviour.clone())
             }
             Some(Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.compaction(header.clone(), behaviour.clone())
@@ -123,6 +153,15 @@ impl Cluster {
         }
     }
 
+    fn fencing(&self, header: Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
+        let has_consumer_protocol = lock(&self.pool).has_consumer_protocol();
+        lower_versions(&mut behaviour, &self.namespace.client, has_consumer_protocol);
+        let plan = Plan::new(&behaviour);
+        let trace = Trace { header, body: Body::Behaviour(behaviour) };
+        let start = |configure: &_, _| Group::start(&self.namespace, &self.pool, &plan, configure);
+        target::replay(&self.namespace, &self.hello, None, &trace, &start)
+    }
+
     fn compaction(&self, header: Header, mut behaviour: Behaviour<Compaction>) -> Annotated {
         for (step, number) in behaviour.steps.iter_mut().zip(1..) {
             if matches!(step.operation, log::Operation::Clean(_)) {
@@ -132,9 +171,17 @@ impl Cluster {
                 step.answer = None;
             }
         }
+        let idempotent = idempotent_producers(&behaviour);
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
-        let start = |configure: &_| CompactedTopic::start(&self.namespace, configure, self.clean_timeout);
-        BrokerTarget::new(&self.hello, &start).replay(None, &trace)
+        let short_reads = Cell::new(ShortReads::Tolerated);
+        let start = |configure: &_, _| {
+            CompactedTopic::start(&self.namespace, &self.cleaner, &short_reads, idempotent.clone(), configure)
+        };
+        let replay = || target::replay(&self.namespace, &self.hello, None, &trace, &start);
+        // Wrong records explain a failure better than a stuck consumer does, so look for them first.
+        let first = replay();
+        let is_stuck = short_reads.replace(ShortReads::Fail) == ShortReads::Seen;
+        if is_stuck && first.replay.verdict == Verdict::Passed { replay() } else { first }
     }
 
     /// Compares only the responses to the consumer's requests. The trace passes if all of them match.
@@ -150,28 +197,42 @@ impl Cluster {
         if !claims_correct && matches!(on_reference.verdict, Verdict::Failed(_)) {
             return Replay::inconclusive("the trace records a broker with a mutant or a rejected design").into();
         }
-        for step in &mut behaviour.steps {
-            (step.answer, step.error, step.refuse) = (None, None, Vec::new());
+        let mut commits = BTreeMap::new();
+        for (step, number) in behaviour.steps.iter_mut().zip(1..) {
+            if let Some(position) = committed(step) {
+                commits.insert(number, position);
+                step.at = Some(COORDINATOR.parse().expect("a valid name"));
+            } else {
+                step.answer = None;
+            }
+            (step.error, step.refuse) = (None, Vec::new());
         }
         trace.body = Body::Behaviour(behaviour);
-        let start = |configure: &_| Brokers::start(&self.histories, configure);
-        BrokerTarget::new(&hello, &start).replay(Some(CONSUMER), &trace)
+        let start = |configure: &_, is_restart| Brokers::start(&self.histories, &commits, configure, is_restart);
+        target::replay(&self.namespace, &hello, Some(CONSUMER), &trace, &start)
     }
 
     /// Removes the shared topics and settings. Returns a warning if anything of this run is left.
     pub(crate) fn close(self) -> Option<String> {
         drop((self.pool, self.histories));
-        let (prefix, error) = (&self.namespace.prefix, self.namespace.cleanup_error.get()?);
-        Some(format!("Topics, groups or transactions named {prefix}* may be left on the cluster: {error}."))
+        self.namespace.leftovers()
     }
+}
+
+/// The position that the consumer commits in this step. It is the content of a request, and the expected response.
+fn committed(step: &Step<Consumer>) -> Option<Position> {
+    step.answer.as_ref()?.committed.filter(|_| step.sends.is_empty())
+}
+
+/// True if a broker receives a request in this step.
+fn is_request(step: &Step<Consumer>) -> bool {
+    let is_at_broker = step.at.as_ref().is_some_and(|at| at.as_str() != CONSUMER);
+    (is_at_broker && matches!(step.operation, Operation::Deliver(_))) || committed(step).is_some()
 }
 
 /// The number of the last step in which a broker receives a request.
 fn last_request(behaviour: &Behaviour<Consumer>) -> Option<usize> {
-    let index = behaviour.steps.iter().rposition(|step| {
-        matches!(step.operation, Operation::Deliver(_)) && step.at.as_ref().is_some_and(|at| at.as_str() != CONSUMER)
-    });
-    index.map(|index| index + 1)
+    behaviour.steps.iter().rposition(is_request).map(|index| index + 1)
 }
 
 /// The runner launches again after each fault, and gives up if the cluster no longer responds.

@@ -1,11 +1,16 @@
-//! A topic with one partition, and the requests that write and read it.
+//! Partition 0 of a topic, and the requests that write and read it.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use bytes::Bytes;
 use fencepost_fixtures::names::RecordName;
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
-use fencepost_reference::storage::names::Offset;
+use fencepost_reference::storage::log_read;
+use fencepost_reference::storage::names::{Offset, ProducerId};
+use fencepost_reference::storage::reader::{Handed, hand_out};
 use fencepost_reference::storage::record::Record;
+use fencepost_reference::storage::transaction_tracker::AbortedTxn;
+use kafka_protocol::ResponseError;
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
 use kafka_protocol::messages::fetch_response::PartitionData;
 use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
@@ -15,20 +20,27 @@ use kafka_protocol::messages::produce_response::PartitionProduceResponse;
 use kafka_protocol::messages::{BrokerId, FetchRequest, ListOffsetsRequest, ProduceRequest};
 use uuid::Uuid;
 
-use super::client::error::{Error, Result, check, compared, single};
+use super::client::error::{Error, Result, check, check_except, compared, single, until};
 use super::client::{Address, Client, address_of, text};
 use super::producer::Producer;
 
 pub(super) const LATEST: i64 = -1;
 pub(super) const EARLIEST: i64 = -2;
 pub(super) const CONSUMER_ID: BrokerId = BrokerId(-1);
-const FETCH_BYTES: i32 = 1 << 20;
+// The defaults of Kafka's consumer.
+const FETCH_MAX_BYTES: i32 = 50 << 20;
+const MAX_PARTITION_FETCH_BYTES: i32 = 1 << 20;
+const FETCH_MAX_WAIT_MS: i32 = 500;
+/// How often a fetch is repeated if the response omits records that the partition has.
+const EMPTY_FETCH_RETRIES: usize = 3;
 
 #[derive(Clone)]
 pub(super) struct Partition {
     pub(super) client: Client,
     pub(super) topic: String,
     pub(super) topic_id: Uuid,
+    /// The number of partitions in the topic. A broker may create more than one.
+    pub(super) partition_count: i32,
     /// The broker that receives the requests: the leader, unless a caller changes it.
     pub(super) broker: Address,
     pub(super) leader_epoch: i32,
@@ -45,6 +57,11 @@ pub(super) struct Reader {
 
 impl Reader {
     pub(super) const PLAIN: Self = Self { current_leader_epoch: -1, read_committed: false };
+
+    /// The offset up to which this reader may read.
+    pub(super) fn end(self, response: &PartitionData) -> i64 {
+        if self.read_committed { response.last_stable_offset } else { response.high_watermark }
+    }
 }
 
 impl Partition {
@@ -52,14 +69,18 @@ impl Partition {
     pub(super) fn locate(client: &Client, topic: &str) -> Result<Self> {
         let cluster = client.metadata(client.bootstrap(), Some(topic))?;
         let found = single(cluster.topics.clone())?;
-        check("Metadata", found.error_code)?;
-        let mut state = single(found.partitions)?;
-        check("Metadata", state.error_code)?;
+        check(found.error_code)?;
+        let partition_count = found.partitions.len().try_into().map_err(Error::malformed)?;
+        let state = found.partitions.into_iter().find(|state| state.partition_index == 0);
+        let mut state = state.ok_or(Error::Pending("the topic has a partition"))?;
+        // An offline follower does not keep the leader from serving the partition.
+        check_except(state.error_code, ResponseError::ReplicaNotAvailable)?;
         state.replica_nodes.sort_by_key(|id| *id != state.leader_id);
         let partition = Self {
             client: client.clone(),
             topic: topic.to_owned(),
             topic_id: found.topic_id,
+            partition_count,
             broker: address_of(&cluster, state.leader_id)?,
             leader_epoch: state.leader_epoch,
             replicas: state.replica_nodes,
@@ -68,9 +89,29 @@ impl Partition {
         Ok(partition)
     }
 
+    pub(super) fn require_leader_epoch(&self) -> Result<()> {
+        if self.leader_epoch < 0 {
+            Err(Error::unsupported("the broker's Metadata has no leader epoch"))
+        } else {
+            Ok(())
+        }
+    }
+
+    /// The same partition, with its requests sent to a follower that knows the current leader epoch.
+    pub(super) fn at_follower(&self) -> Result<Self> {
+        let id = self.replicas.get(1).ok_or_else(|| Error::unsupported("the broker gave a topic only one replica"))?;
+        self.client.retry(|| {
+            let broker = address_of(&self.client.cluster()?, *id)?;
+            let topics = self.client.metadata(&broker, Some(&self.topic))?.topics;
+            let mut states = topics.iter().flat_map(|topic| &topic.partitions);
+            let is_current = states.any(|state| state.partition_index == 0 && state.leader_epoch >= self.leader_epoch);
+            until(is_current, "a follower knows its leader").map(|()| Self { broker, ..self.clone() })
+        })
+    }
+
     pub(super) fn high_watermark(&self) -> Result<i64> {
         let response = self.list_offset(LATEST, Reader { current_leader_epoch: self.leader_epoch, ..Reader::PLAIN })?;
-        check("ListOffsets", response.error_code).map(|()| response.offset)
+        check(response.error_code).map(|()| response.offset)
     }
 
     /// Writes one batch with `acks=all`, in the transaction of `producer` if there is one.
@@ -101,31 +142,80 @@ impl Partition {
         let batch = batch.map_err(|error| Error::Unsupported(format!("cannot encode the batch: {error}")))?;
         let data = PartitionProduceData::default().with_records(Some(batch.into()));
         let request = ProduceRequest::default()
-            .with_transactional_id(producer.map(|producer| text(&producer.transactional_id)))
+            .with_transactional_id(producer.map(Producer::transactional_id))
             .with_acks(-1)
             .with_timeout_ms(self.client.timeout_ms())
             .with_topic_data(vec![
                 TopicProduceData::default().with_name(text(&self.topic)).with_partition_data(vec![data]),
             ]);
         // Version 12 selects transaction protocol 2, and version 11 replaces INVALID_TXN_STATE with a newer error.
-        let newest = if producer.is_some_and(|producer| producer.uses_protocol_1) { 10 } else { 12 };
+        let newest = if producer.is_some_and(|producer| !producer.uses_protocol_2()) { 10 } else { 12 };
         single(single(self.client.send(&self.broker, &request, 3..=newest)?.responses)?.partition_responses)
     }
 
+    /// Fetches as a consumer does: again if the broker throttles the response or leaves out records that it has.
     pub(super) fn fetch(&self, offset: i64, reader: Reader) -> Result<PartitionData> {
+        let mut retries = 0..EMPTY_FETCH_RETRIES;
+        loop {
+            let data = match self.fetch_unthrottled(offset, reader)? {
+                Some(data) => data,
+                None => self.empty_response(reader)?,
+            };
+            let is_empty = data.error_code == 0 && data.records.as_ref().is_none_or(Bytes::is_empty);
+            if !is_empty || offset >= reader.end(&data) || retries.next().is_none() {
+                return Ok(data);
+            }
+        }
+    }
+
+    /// Joins the responses of as many fetches as it takes to reach the end. A broker may return one batch at a time.
+    pub(super) fn fetch_to_end(&self, offset: i64, reader: Reader) -> Result<PartitionData> {
+        let (mut position, mut batches, mut aborted) = (offset, Vec::new(), Vec::new());
+        loop {
+            let response = self.fetch(position, reader)?;
+            let next = consume(&response, position, reader)?.position.0;
+            batches.extend_from_slice(response.records.as_deref().unwrap_or_default());
+            for transaction in response.aborted_transactions.iter().flatten() {
+                if !aborted.contains(transaction) {
+                    aborted.push(transaction.clone());
+                }
+            }
+            if response.error_code != 0 || next == position || next >= reader.end(&response) {
+                return Ok(response.with_records(Some(batches.into())).with_aborted_transactions(Some(aborted)));
+            }
+            position = next;
+        }
+    }
+
+    /// Returns `None` if the response does not mention the partition.
+    fn fetch_unthrottled(&self, offset: i64, reader: Reader) -> Result<Option<PartitionData>> {
         let partition = FetchPartition::default()
             .with_fetch_offset(offset)
             .with_current_leader_epoch(reader.current_leader_epoch)
-            .with_partition_max_bytes(FETCH_BYTES);
+            .with_partition_max_bytes(MAX_PARTITION_FETCH_BYTES);
         let topic = FetchTopic::default().with_topic(text(&self.topic)).with_topic_id(self.topic_id);
         let request = FetchRequest::default()
-            .with_max_bytes(FETCH_BYTES)
+            .with_max_wait_ms(FETCH_MAX_WAIT_MS.min(self.client.timeout_ms() / 2))
+            .with_min_bytes(1)
+            .with_max_bytes(FETCH_MAX_BYTES)
             .with_isolation_level(reader.read_committed.into())
             .with_topics(vec![topic.with_partitions(vec![partition])]);
         // Version 13 identifies the topic by its id.
-        let response = self.client.send(&self.broker, &request, 4..=if self.topic_id.is_nil() { 12 } else { 13 })?;
-        compared(response.error_code)?;
-        single(single(response.responses)?.partitions)
+        let newest = if self.topic_id.is_nil() { 12 } else { 13 };
+        self.client.retry(|| {
+            let response = self.client.send(&self.broker, &request, 4..=newest)?;
+            compared(response.error_code)?;
+            let partitions: Vec<_> = response.responses.into_iter().flat_map(|topic| topic.partitions).collect();
+            until(!partitions.is_empty() || response.throttle_time_ms <= 0, "the quota allows a fetch")?;
+            (!partitions.is_empty()).then(|| single(partitions)).transpose()
+        })
+    }
+
+    /// What a consumer concludes from a fetch response that does not mention the partition.
+    fn empty_response(&self, reader: Reader) -> Result<PartitionData> {
+        let stable = self.list_offset(LATEST, Reader { read_committed: reader.read_committed, ..Reader::PLAIN })?;
+        check(stable.error_code)?;
+        Ok(PartitionData::default().with_last_stable_offset(stable.offset).with_high_watermark(self.high_watermark()?))
     }
 
     pub(super) fn list_offset(&self, timestamp: i64, reader: Reader) -> Result<ListOffsetsPartitionResponse> {
@@ -138,7 +228,9 @@ impl Partition {
             .with_topics(vec![
                 ListOffsetsTopic::default().with_name(text(&self.topic)).with_partitions(vec![partition]),
             ]);
-        single(single(self.client.send(&self.broker, &request, 2..=7)?.topics)?.partitions)
+        // Version 2 adds the isolation level.
+        let oldest = if reader.read_committed { 2 } else { 1 };
+        single(single(self.client.send(&self.broker, &request, oldest..=7)?.topics)?.partitions)
     }
 }
 
@@ -149,4 +241,19 @@ pub(super) fn now_ms() -> i64 {
 /// A fetched key or value as a trace writes it.
 pub(super) fn record_name(bytes: &[u8]) -> Result<RecordName> {
     String::from_utf8_lossy(bytes).parse().map_err(|_| Error::malformed("a record that was never produced"))
+}
+
+/// The records that a consumer returns from a fetch response.
+pub(super) fn consume(response: &PartitionData, from: i64, reader: Reader) -> Result<Handed> {
+    let aborted = response.aborted_transactions.iter().flatten().map(|aborted| AbortedTxn {
+        first_offset: Offset(aborted.first_offset),
+        producer_id: ProducerId(*aborted.producer_id),
+        // A fetch response lacks the next two fields, and filtering aborted records does not need them.
+        last_offset: Offset(-1),
+        last_stable_offset: Offset(-1),
+    });
+    let isolation =
+        if reader.read_committed { log_read::Isolation::Committed } else { log_read::Isolation::Uncommitted };
+    hand_out(response.records.as_deref().unwrap_or_default(), &aborted.collect::<Vec<_>>(), Offset(from), isolation)
+        .map_err(Error::malformed)
 }

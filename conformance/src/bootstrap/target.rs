@@ -1,48 +1,125 @@
-//! Presents one trace's session on the broker to the replayer as a [`Target`].
+//! Presents one trace's session on the broker to the replayer as a [`Target`], and restarts the trace after an error
+//! that an ordinary client would retry.
+
+use std::time::Duration;
 
 use fencepost_fixtures::Trace;
 use fencepost_fixtures::open::Terms;
+use kafka_protocol::ResponseError;
 
-use super::client::error::{Error, Result};
+use super::client::error::{Error, Result, error_named, is_retriable};
+use super::client::response::Exchange;
+use super::resources::Namespace;
 use crate::protocols::playable::Playable;
 use crate::replay::annotation::Annotated;
-use crate::replay::reason::Reason;
-use crate::replay::replayer::replay_without;
-use crate::targets::{Fault, Hello, Input, Prepared, Ready, Reply, Reset, Settings, Target, v0};
+use crate::replay::replayer::{Replay, Verdict, replay_without};
+use crate::targets::{Answered, Fault, Hello, Input, Prepared, Ready, Reply, Reset, Settings, Target, v0};
+
+/// The pause before each restart of a trace.
+const RESTART_PAUSES: [Duration; 3] = [Duration::from_millis(100), Duration::from_millis(500), Duration::from_secs(2)];
+const AUTHORIZATION_ERRORS: [ResponseError; 4] = [
+    ResponseError::TopicAuthorizationFailed,
+    ResponseError::GroupAuthorizationFailed,
+    ResponseError::ClusterAuthorizationFailed,
+    ResponseError::TransactionalIdAuthorizationFailed,
+];
 
 /// The topics and groups of one trace on the broker.
 pub(super) trait Session<V: Terms> {
     fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>>;
-}
 
-pub(super) struct BrokerTarget<'a, V: Terms, S> {
-    hello: &'a Hello,
-    start: &'a dyn Fn(&V::Configure) -> Result<S>,
-    session: Option<S>,
-    /// The API whose absence made the last call fail.
-    missing_api: Option<String>,
-}
-
-impl<'a, V: Playable, S> BrokerTarget<'a, V, S> {
-    pub(super) fn new(hello: &'a Hello, start: &'a dyn Fn(&V::Configure) -> Result<S>) -> Self {
-        Self { hello, start, session: None, missing_api: None }
+    /// The names of the errors inside a reply that is not an error as a whole.
+    fn inner_errors(_reply: &Reply<V>) -> Vec<String> {
+        Vec::new()
     }
 
-    /// Replays `trace` without the steps of the node `undriven`.
-    pub(super) fn replay(mut self, undriven: Option<&str>, trace: &Trace<V>) -> Annotated
-    where
-        S: Session<V>,
-    {
-        let mut annotated = replay_without(undriven, trace, self.hello, &mut self, Settings::default());
-        if matches!(annotated.annotation.reason, Some(Reason::Skipped(..))) {
-            annotated.annotation.unlocked_by = self.missing_api;
+    /// A note that helps to find a failed step in the broker's log.
+    fn note(&self) -> Option<String> {
+        None
+    }
+}
+
+/// Starts a session. The flag is true if the trace has been restarted.
+type Start<'a, V, S> = &'a dyn Fn(&<V as Terms>::Configure, bool) -> Result<S>;
+
+/// Replays `trace` without the steps of the node `undriven`.
+pub(super) fn replay<V: Playable, S: Session<V>>(
+    namespace: &Namespace,
+    hello: &Hello,
+    undriven: Option<&str>,
+    trace: &Trace<V>,
+    start: Start<'_, V, S>,
+) -> Annotated {
+    let (mut pauses, mut is_restart) = (RESTART_PAUSES.into_iter(), false);
+    loop {
+        let mut target = BrokerTarget {
+            namespace,
+            hello,
+            start,
+            is_restart,
+            session: None,
+            errors: Vec::new(),
+            is_transient: false,
+            simulated_steps: 0,
+            last_sent_step: None,
+        };
+        let annotated = replay_without(undriven, trace, hello, &mut target, Settings::default());
+        let pause = pauses.next().filter(|_| target.is_transient && annotated.replay.verdict != Verdict::Passed);
+        let Some(pause) = pause else { return target.conclude(annotated, trace.header.decisive) };
+        drop(target);
+        if let Err(Error::Fault(interrupted)) = namespace.client.wait(pause) {
+            return Replay::not_started(interrupted).into();
+        }
+        is_restart = true;
+    }
+}
+
+struct BrokerTarget<'a, V: Terms, S> {
+    namespace: &'a Namespace,
+    hello: &'a Hello,
+    start: Start<'a, V, S>,
+    is_restart: bool,
+    session: Option<S>,
+    /// The errors in the last reply.
+    errors: Vec<ResponseError>,
+    /// True if an ordinary client would have repeated the last call.
+    is_transient: bool,
+    /// The number of steps that had no response from the broker to compare.
+    simulated_steps: usize,
+    /// The last step for which the broker received a request.
+    last_sent_step: Option<usize>,
+}
+
+impl<V: Playable, S: Session<V>> BrokerTarget<'_, V, S> {
+    /// Corrects the replayer's result by what only this target knows.
+    fn conclude(&self, mut annotated: Annotated, decisive: Option<usize>) -> Annotated {
+        let Annotated { replay, annotation } = &mut annotated;
+        replay.compared.answers -= self.simulated_steps;
+        replay.not_compared.answers += self.simulated_steps;
+        let request = Exchange::last();
+        match &replay.verdict {
+            Verdict::Passed if self.last_sent_step < decisive.or(Some(0)) => {
+                replay.verdict = Verdict::Inconclusive("the decisive step sends no request to the broker".to_owned());
+            }
+            Verdict::Failed(_) if self.errors.iter().any(|error| AUTHORIZATION_ERRORS.contains(error)) => {
+                let reason = format!("the user is not authorized to send {}", request.unwrap_or_default());
+                replay.verdict = Verdict::Inconclusive(reason);
+            }
+            Verdict::Failed(_) => {
+                annotation.explanation.extend(self.session.as_ref().and_then(S::note));
+                if let Some(request) = request.filter(|_| !self.errors.is_empty()) {
+                    let message = self.namespace.anonymize(&request.message_suffix());
+                    annotation.explanation.push(format!("the error is from {request}{message}"));
+                }
+                if self.is_transient {
+                    let restarts = RESTART_PAUSES.len();
+                    annotation.explanation.push(format!("the error is retriable, but outlasted {restarts} restarts"));
+                }
+            }
+            Verdict::Broken(_) => annotation.is_broker_fault = true,
+            Verdict::Passed | Verdict::Inconclusive(_) => {}
         }
         annotated
-    }
-
-    fn note<T>(&mut self, result: Result<T>) -> Result<T> {
-        self.missing_api = if let Err(Error::MissingApi(api)) = &result { Some(api.clone()) } else { None };
-        result
     }
 }
 
@@ -52,18 +129,39 @@ impl<V: Playable, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
     }
 
     fn reset(&mut self, reset: &Reset<'_, V>) -> std::result::Result<Ready, Fault> {
-        match self.note((self.start)(reset.configure)) {
+        let result = (self.start)(reset.configure, self.is_restart);
+        self.is_transient = result.as_ref().is_err_and(Error::is_transient);
+        match result {
             Ok(session) => {
                 self.session = Some(session);
                 Ok(Ready::Ok(Prepared::default()))
             }
             Err(Error::Fault(fault)) => Err(fault),
-            Err(reason) => Ok(Ready::Skipped(reason.to_string())),
+            Err(reason) => Ok(Ready::Skipped(self.namespace.anonymize(&reason.to_string()))),
         }
     }
 
     fn step(&mut self, input: &Input<'_, V>) -> std::result::Result<Reply<V>, Fault> {
+        Exchange::forget();
         let result = self.session.as_mut().expect("reset comes first").step(input);
-        self.note(result).or_else(Error::into_reply)
+        self.is_transient = result.as_ref().is_err_and(Error::is_transient);
+        let mut reply = result.or_else(Error::into_reply)?;
+        let mut errors = S::inner_errors(&reply);
+        match &mut reply.answered {
+            Answered::Skipped(reason) => *reason = self.namespace.anonymize(reason),
+            answered => {
+                if Exchange::last().is_some() {
+                    self.last_sent_step = Some(input.at.step);
+                }
+                if let Answered::Error(name) = answered {
+                    errors.push(name.clone());
+                }
+                let is_silent = matches!(answered, Answered::Nothing) && reply.sends.is_empty();
+                self.simulated_steps += usize::from(is_silent && input.at.within.is_none());
+            }
+        }
+        self.errors = errors.iter().filter_map(|name| error_named(name)).collect();
+        self.is_transient |= self.errors.iter().copied().any(is_retriable);
+        Ok(reply)
     }
 }

@@ -8,7 +8,7 @@ use fencepost_fixtures::program::{interruption_flag, limit_shutdown};
 
 use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};
-use crate::bootstrap::{Client, Cluster, Security};
+use crate::bootstrap::{Administration, Client, Cluster, Security, VersionCap};
 
 /// The time allowed for shutdown after a signal. It is long because the run must delete its topics and groups.
 const SHUTDOWN_SECONDS: u64 = 60;
@@ -25,6 +25,15 @@ pub(super) struct BootstrapArgs {
     /// Time limit for the broker to compact a topic
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, requires = "bootstrap")]
     clean_timeout: Duration,
+    /// The highest version of an API to use, such as `Fetch=11`, or `off` to do without the API (repeatable)
+    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap")]
+    max_version: Vec<VersionCap>,
+    /// Shell command that makes `$NEW_LEADER` the leader of `$TOPIC` [default: a reassignment and an election]
+    #[arg(long, value_name = "COMMAND", requires = "bootstrap")]
+    move_leader: Option<String>,
+    /// Shell command that starts a compaction of `$TOPIC` [default: wait for the broker's cleaner]
+    #[arg(long, value_name = "COMMAND", requires = "bootstrap")]
+    compact: Option<String>,
 }
 
 impl BootstrapArgs {
@@ -42,10 +51,17 @@ impl BootstrapArgs {
         let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;
         self.command_config().map_or(Ok(()), |path| refuse_text("--command-config", path))?;
         let security = self.command_config().map(Security::read).transpose()?.unwrap_or_default();
-        let client =
-            Client::connect(&addresses, security, target.step_timeout, target.start_timeout, interruption_flag())?;
+        let client = Client::connect(
+            &addresses,
+            security,
+            &self.max_version,
+            target.step_timeout,
+            target.start_timeout,
+            interruption_flag(),
+        )?;
         limit_shutdown(SHUTDOWN_SECONDS);
-        Ok(Cluster::new(client, self.clean_timeout))
+        let (compact, move_leader) = (self.compact.clone(), self.move_leader.clone());
+        Ok(Cluster::new(client, Administration { clean_timeout: self.clean_timeout, compact, move_leader }))
     }
 }
 

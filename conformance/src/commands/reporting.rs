@@ -168,7 +168,7 @@ fn try_run(
     };
 
     let planned: Vec<&TraceResult> = assessment.planned().collect();
-    if arguments.update_expect && matches!(assessment.exit(), Exit::Broken | Exit::CutShort) {
+    if arguments.update_expect && (Summary { annotations: &annotations, ..Summary::new(&assessment) }).is_incomplete() {
         notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
     } else if arguments.update_expect {
         match update_list(list.path(), &assessment, &annotations, filtered, &mut notes) {

@@ -16,6 +16,7 @@ use crate::targets::{Feature, Hello, Place};
 pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Annotation {
     /// The reason, if the replayer found the trace inconclusive.
     pub(crate) reason: Option<Reason>,
@@ -37,8 +38,10 @@ pub(crate) struct Annotation {
     pub(crate) title_states_rule: bool,
     /// The feature or API that the target needs for this trace.
     pub(crate) unlocked_by: Option<String>,
-    /// What a client did or omitted, if that explains its failure.
+    /// Notes on a failure, such as what a client omitted or a broker's error message.
     pub(crate) explanation: Vec<String>,
+    /// A broker broke this trace. Reports group such traces, and an expectation list may allow them.
+    pub(crate) is_broker_fault: bool,
 }
 
 /// A replay with its annotation.

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::annotation::Annotations;
-use super::replayer::Failure;
+use super::replayer::{Failure, Verdict};
 use super::runner::TraceResult;
 use crate::protocols::playable::Playable;
 use crate::targets::Unseen;
@@ -202,6 +202,26 @@ pub(crate) fn group<'a>(
     }
     causes.sort_by_key(|traces| Reverse(traces.len()));
     causes
+}
+
+/// The broken traces, in the order of `results`. A broker's faults with the same message form one group. A driver's
+/// faults are not grouped, because each has its own standard error.
+pub(crate) fn group_broken<'a>(
+    results: impl IntoIterator<Item = &'a TraceResult>,
+    annotations: &Annotations,
+) -> Vec<Vec<&'a TraceResult>> {
+    let (mut groups, mut by_message) = (Vec::<Vec<_>>::new(), BTreeMap::new());
+    for result in results {
+        let Some(Verdict::Broken(breakdown)) = &result.verdict else { continue };
+        let is_grouped = annotations.get(&result.id).is_some_and(|annotation| annotation.is_broker_fault);
+        let index =
+            if is_grouped { *by_message.entry(breakdown.message()).or_insert(groups.len()) } else { groups.len() };
+        match groups.get_mut(index) {
+            Some(group) => group.push(result),
+            None => groups.push(vec![result]),
+        }
+    }
+    groups
 }
 
 #[cfg(test)]

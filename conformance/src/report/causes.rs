@@ -42,11 +42,34 @@ impl<'a> Summary<'a> {
                 let traces = failures.iter().map(|(result, _)| &result.id).collect();
                 // Prefer a trace that fails at the step it was written to test, because its title describes the broken
                 // rule.
-                let mut results = failures.iter().map(|(result, _)| *result);
-                let about = results.find(|result| self.annotation(result).is_some_and(|found| found.title_states_rule));
+                let mut results: Vec<_> = failures.iter().map(|(result, _)| *result).collect();
+                if self.is_of_broker() {
+                    self.retain_typical(&mut results);
+                }
+                let states_rule =
+                    |result: &&TraceResult| self.annotation(result).is_some_and(|found| found.title_states_rule);
+                let about = results.iter().copied().find(states_rule).or(results.first().copied());
                 Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }
             });
         causes.collect()
+    }
+
+    /// Keeps the traces that cite the most common source. The others hit the difference while they test something else.
+    fn retain_typical(&self, results: &mut Vec<&TraceResult>) {
+        let sources = |result: &TraceResult| self.annotation(result).into_iter().flat_map(|found| &found.rests_on);
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+        for source in results.iter().flat_map(|result| sources(result)) {
+            *counts.entry(source).or_default() += 1;
+        }
+        let most = counts.values().max();
+        results.retain(|result| sources(result).any(|source| counts.get(source) == most));
+    }
+
+    /// The broken traces, grouped by fault and by whether the expectation list allows it.
+    pub(super) fn breakdowns(&self) -> Vec<Vec<&'a TraceResult>> {
+        let (listed, unlisted): (Vec<_>, Vec<_>) =
+            self.reported().partition(|result| self.assessment.is_listed(result));
+        [unlisted, listed].into_iter().flat_map(|results| cause::group_broken(results, self.annotations)).collect()
     }
 
     fn rule(&self, result: &TraceResult) -> String {
@@ -76,8 +99,15 @@ impl<'a> Summary<'a> {
 
     /// The inconclusive traces by missing feature or other reason, the largest group first.
     pub(super) fn inconclusive(&self) -> Vec<(String, Vec<&'a TraceId>)> {
+        self.inconclusive_among(|_| true)
+    }
+
+    pub(super) fn inconclusive_among(
+        &self,
+        is_included: impl Fn(&TraceResult) -> bool,
+    ) -> Vec<(String, Vec<&'a TraceId>)> {
         let mut groups: BTreeMap<String, Vec<&TraceId>> = BTreeMap::new();
-        for result in self.assessment.planned() {
+        for result in self.assessment.planned().filter(|result| is_included(result)) {
             if let Some(Verdict::Inconclusive(reason)) = &result.verdict {
                 let typed = self.annotation(result).and_then(|annotation| annotation.reason.as_ref());
                 let heading = typed.map_or_else(|| reason.clone(), Reason::heading);

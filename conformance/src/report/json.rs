@@ -1,5 +1,7 @@
 //! A run as JSON, with all the information of the other formats.
 
+use std::collections::BTreeMap;
+
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -43,10 +45,12 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     });
     let inconclusive =
         summary.inconclusive().into_iter().map(|(reason, ids)| json!({ "reason": reason, "count": ids.len() }));
+    let protocols: BTreeMap<_, _> = summary.protocols().map(|(protocol, totals)| (protocol.name(), totals)).collect();
     let head = json!({
         "target": run.hello,
         "exit": summary.exit().number(),
         "totals": assessment.totals(),
+        "protocols": protocols,
         "compared": run.compared(),
         "not_compared": run.not_compared(),
         "seconds": run.elapsed.as_secs_f64(),

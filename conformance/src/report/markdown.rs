@@ -37,6 +37,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), exit.meaning())?,
     }
     section(out, "", summary.problems().iter().map(|(_, problem)| format!("- {}", cell(problem))))?;
+    section(out, "", summary.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
     writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
     writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;
     writeln!(
@@ -70,11 +71,12 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         (false, true) => "new trace",
         (false, false) => "",
     };
-    let broken = summary.reported().filter_map(|result| {
+    let broken = summary.breakdowns().into_iter().filter_map(|group| {
+        let result = group[0];
         let Some(Verdict::Broken(breakdown)) = &result.verdict else { return None };
         let place = breakdown.at.map(|at| at.to_string()).unwrap_or_default();
         let message = cell(&breakdown.fault.with_standard_error());
-        Some(format!("| `{}` | broken | {place} | {message} | {} | 1 | |", result.id, listed(result)))
+        Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
     let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule }| {
         let message = cell(&[vec![failure.message()], summary.remarks(shortest)].concat().join("; "));

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::TraceId;
+use fencepost_fixtures::{Protocol, TraceId};
 
 use super::Assessment;
 use crate::exit::Exit;
 use crate::replay::annotation::Annotations;
+use crate::replay::expectations::is_listable;
 use crate::replay::replayer::Verdict;
-use crate::replay::runner::TraceResult;
+use crate::replay::runner::{Totals, TraceResult};
 
 /// An assessment, with what only the command knows about the run.
 pub(crate) struct Summary<'a> {
@@ -43,6 +44,41 @@ impl<'a> Summary<'a> {
         self.problems().into_iter().map(|(exit, _)| exit).chain(of_traces).min().unwrap_or(Exit::AsExpected)
     }
 
+    /// True if the results are too incomplete to update an expectation list.
+    pub(crate) fn is_incomplete(&self) -> bool {
+        self.problems().iter().any(|(exit, _)| matches!(exit, Exit::Broken | Exit::CutShort))
+            || self.reported().any(|result| result.is_broken() && !is_listable(result, self.annotations))
+    }
+
+    pub(super) fn is_of_broker(&self) -> bool {
+        self.target_noun == "broker"
+    }
+
+    /// The totals of each protocol that has a planned trace.
+    pub(super) fn protocols(&self) -> impl Iterator<Item = (Protocol, Totals)> {
+        let totals = |protocol| Totals::of(self.assessment.planned().filter(|result| result.protocol == protocol));
+        Protocol::ALL.into_iter().map(move |protocol| (protocol, totals(protocol))).filter(|(_, all)| all.planned > 0)
+    }
+
+    /// For a broker, one sentence per protocol that says how much of it was tested.
+    pub(super) fn coverage(&self) -> Vec<String> {
+        let describe = |(protocol, totals): (Protocol, Totals)| {
+            let Totals { planned, passed, broken, .. } = totals;
+            let (failed, decided) = (totals.failed - broken, passed + totals.failed - broken);
+            let mut sentence = match decided {
+                0 => format!("{protocol}: NOT TESTED, 0 of {planned} traces decided."),
+                _ => format!("{protocol}: {decided} of {planned} traces decided ({passed} passed, {failed} failed)."),
+            };
+            let reasons = self.inconclusive_among(|result| result.protocol == protocol);
+            if let Some((reason, ids)) = reasons.first().filter(|(_, ids)| ids.len() > decided) {
+                sentence =
+                    format!("{sentence} {} inconclusive: {}.", ids.len(), reason.trim_start_matches("skipped: "));
+            }
+            sentence
+        };
+        self.protocols().filter(|_| self.is_of_broker()).map(describe).collect()
+    }
+
     /// The reasons for a non-zero exit code, other than the verdicts of single traces.
     pub(super) fn problems(&self) -> Vec<(Exit, String)> {
         let assessment = self.assessment;
@@ -59,8 +95,9 @@ impl<'a> Summary<'a> {
             result.verdict == Some(Verdict::Passed) || (result.was_compared() && !self.is_new(result))
         };
         if problems.is_empty() && !assessment.planned().any(counts) {
-            let text = "Nothing was compared conclusively. Check the selected traces and the target's hello.";
-            problems.push((Exit::Broken, text.to_owned()));
+            let other = if self.is_of_broker() { "the reasons in this report" } else { "the target's hello" };
+            let text = format!("Nothing was compared conclusively. Check the selected traces and {other}.");
+            problems.push((Exit::Broken, text));
         }
         let stale = assessment.checked.iter().flat_map(|checked| &checked.stale);
         problems.extend(stale.map(|stale| (Exit::Stale, stale.clone())));

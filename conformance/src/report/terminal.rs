@@ -72,8 +72,19 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     let kinds: Vec<String> = hello.kinds.iter().map(ToString::to_string).collect();
     let protocols: Vec<&str> = hello.protocols.iter().map(|protocol| protocol.name()).collect();
     writeln!(out, "{} ({}): {}", printable(&hello.title()), kinds.join(", "), protocols.join(", "))?;
-    for result in summary.reported().filter(|result| style.verbose || result.is_broken()) {
-        write_result(out, summary, result, style)?;
+    for sentence in summary.coverage() {
+        writeln!(out, "{}", printable(&sentence))?;
+    }
+    if style.verbose {
+        summary.reported().try_for_each(|result| write_result(out, summary, result, style))?;
+    } else {
+        for group in summary.breakdowns().iter().filter(|group| !assessment.is_listed(group[0])) {
+            write_result(out, summary, group[0], style)?;
+            if group.len() > 1 {
+                let others = some_ids(group[1..].iter().map(|result| &result.id), 2);
+                writeln!(out, "    count     {} traces have this cause; also {others}", group.len())?;
+            }
+        }
     }
     write_causes(out, summary, style)?;
     writeln!(out)?;

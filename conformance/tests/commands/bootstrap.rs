@@ -32,9 +32,9 @@ fn server(respond: impl Fn(&[u8], SocketAddr) -> Vec<u8> + Copy + Send + 'static
     address
 }
 
-/// The response of a broker that has only `Metadata` v4 and `ConsumerGroupHeartbeat` v0.
+/// The response of a broker that has only `Metadata` v4 and `DeleteTopics` v0.
 fn old_broker(request: &[u8], advertised: SocketAddr) -> Vec<u8> {
-    broker_with(ApiKey::ConsumerGroupHeartbeat, 0, request, advertised)
+    broker_with(ApiKey::DeleteTopics, 0, request, advertised)
 }
 
 /// The response of a broker that has `Metadata` v4, and lists one more API.
@@ -80,9 +80,11 @@ fn a_server_that_is_not_kafka_is_an_error() {
 }
 
 #[test]
-fn a_missing_api_or_version_is_named_and_never_lowered() {
-    let report = error(format!("{} 'compaction/black-box/log-*'", server(old_broker)));
-    for part in ["3 inconclusive", "the broker lacks ConsumerGroupHeartbeat v1", "`CreateTopics` would unlock"] {
+fn a_missing_api_is_named() {
+    let command =
+        format!("fencepost-conformance replay 'compaction/black-box/log-*' --bootstrap {}", server(old_broker));
+    let report = Sandbox::new().run(&command, 2);
+    for part in ["2 inconclusive: the broker lacks CreateTopics", "Check the selected traces and the reasons"] {
         assert_contains(&report, part);
     }
 }
@@ -118,7 +120,8 @@ fn a_fault_during_a_trace_is_attributed_to_the_broker() {
             broker_with(ApiKey::CreateTopics, 7, request, address)
         }
     });
-    let report = error(format!("{address} 'compaction/black-box/log-*'"));
+    let report = Sandbox::new()
+        .run(&format!("fencepost-conformance replay 'compaction/black-box/log-*' --bootstrap {address}"), 2);
     assert_contains(&report, "BROKER BROKEN");
     assert!(!report.to_lowercase().contains("driver"), "{report}");
 }

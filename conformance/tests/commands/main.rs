@@ -1,6 +1,7 @@
 //! Tests of the `fencepost-conformance` commands and the files that they read and write.
 
 mod bootstrap;
+mod bootstrap_quirks;
 mod causes;
 mod command_line;
 mod compatibility;
@@ -8,6 +9,7 @@ mod expectations;
 mod fuzz;
 mod help_examples;
 mod inputs;
+mod mock_broker;
 mod pinned_lists;
 mod reports;
 mod sandbox;

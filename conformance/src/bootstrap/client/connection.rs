@@ -8,19 +8,20 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::messages::{ApiKey, ApiVersionsRequest};
-use kafka_protocol::protocol::Request;
+use kafka_protocol::protocol::{Request, StrBytes};
 use rustls::pki_types::ServerName;
 use rustls::{ClientConfig, ClientConnection};
 
 use super::error::{Error, Result, check};
-use super::tls;
+use super::response::{Exchange, Response, api_name};
+use super::versions::{VersionCap, Versions};
+use super::{text, tls};
 use crate::codec::{self, CodecError};
 use crate::targets::{Fault, FaultKind};
 
 const FRAME_LIMIT: usize = 4 << 20;
-/// The age at which a connection is replaced, because brokers close idle connections and expired SASL sessions.
+/// The age at which a connection is replaced, because brokers close idle connections.
 const MAX_AGE: Duration = Duration::from_secs(30);
 /// A broker that expects SASL responds to `ApiVersions` and closes the connection at the second request.
 const HANDSHAKE_REQUESTS: i32 = 2;
@@ -36,8 +37,11 @@ pub(super) struct Connection {
     timeout: Duration,
     cancelled: Arc<AtomicBool>,
     opened: Instant,
+    max_age: Duration,
     correlation_id: i32,
-    apis: Vec<ApiVersion>,
+    pub(super) versions: Versions,
+    /// The pause that the last response asked for.
+    pub(super) throttle: Duration,
 }
 
 impl Connection {
@@ -48,46 +52,55 @@ impl Connection {
         cancelled: &Arc<AtomicBool>,
     ) -> Result<Self> {
         let failed = |error| Fault::new(FaultKind::NotStarted, format!("cannot connect to {address}: {error}"));
-        let mut connection = Self {
+        Ok(Self {
             address: address.to_owned(),
             socket: connect(address, timeout).map_err(failed)?,
             tls: tls.map(|config| start_tls(address, config)).transpose().map_err(failed)?,
             timeout,
             cancelled: Arc::clone(cancelled),
             opened: Instant::now(),
+            max_age: MAX_AGE,
             correlation_id: 0,
-            apis: Vec::new(),
-        };
-        // Every broker understands version 0.
-        let response = connection.send_version(&ApiVersionsRequest::default(), 0)?;
-        check("ApiVersions", response.error_code)?;
-        connection.apis = response.api_keys;
-        Ok(connection)
-    }
-
-    pub(super) fn is_fresh(&self) -> bool {
-        self.opened.elapsed() < MAX_AGE
-    }
-
-    /// The highest of `versions` that the broker supports.
-    pub(super) fn version(&self, key: i16, versions: RangeInclusive<i16>) -> Result<i16> {
-        let Some(api) = self.apis.iter().find(|api| api.api_key == key) else {
-            return Err(Error::MissingApi(api_name(key)));
-        };
-        let (lowest, highest) = versions.into_inner();
-        (lowest.max(api.min_version)..=highest.min(api.max_version)).next_back().ok_or_else(|| {
-            let up_to = if highest > lowest { format!(" to v{highest}") } else { String::new() };
-            Error::MissingApi(format!("{} v{lowest}{up_to}", api_name(key)))
+            versions: Versions::default(),
+            throttle: Duration::ZERO,
         })
     }
 
-    pub(super) fn send<R: Request>(&mut self, request: &R, versions: RangeInclusive<i16>) -> Result<R::Response> {
-        self.send_version(request, self.version(R::KEY, versions)?)
+    /// Sends `ApiVersions` in this version, and keeps the response.
+    pub(super) fn negotiate(&mut self, version: i16, caps: &[VersionCap]) -> Result<()> {
+        let request = ApiVersionsRequest::default()
+            .with_client_software_name(text("fencepost"))
+            .with_client_software_version(text(env!("CARGO_PKG_VERSION")));
+        let offered = self.send_version(&request, version)?;
+        check(offered.error_code)?;
+        if offered.api_keys.is_empty() {
+            return Err(Error::malformed("it lists no APIs"));
+        }
+        self.versions = Versions { offered, caps: caps.to_vec() };
+        Ok(())
     }
 
-    fn send_version<R: Request>(&mut self, request: &R, version: i16) -> Result<R::Response> {
+    /// Makes the client replace this connection long before its SASL session ends (KIP-368).
+    pub(super) fn limit_to_session(&mut self, lifetime: Duration) {
+        self.max_age = self.max_age.min(lifetime / 2);
+    }
+
+    pub(super) fn is_fresh(&self) -> bool {
+        self.opened.elapsed() < self.max_age
+    }
+
+    pub(super) fn send<R: Request<Response: Response>>(
+        &mut self,
+        request: &R,
+        versions: RangeInclusive<i16>,
+    ) -> Result<R::Response> {
+        self.send_version(request, self.versions.choose(R::KEY, versions)?)
+    }
+
+    fn send_version<R: Request<Response: Response>>(&mut self, request: &R, version: i16) -> Result<R::Response> {
         self.exchange(
             R::KEY,
+            version,
             |id| codec::encode_request(request, version, id),
             |frame, id| codec::decode_response::<R>(frame, version, id),
         )
@@ -95,16 +108,20 @@ impl Connection {
 
     /// Sends one request frame and reads the response. The closures that encode and decode both receive the correlation
     /// id.
-    pub(super) fn exchange<T>(
+    pub(super) fn exchange<T: Response>(
         &mut self,
         key: i16,
+        version: i16,
         encode: impl FnOnce(i32) -> std::result::Result<Bytes, CodecError>,
         decode: impl FnOnce(Bytes, i32) -> std::result::Result<T, CodecError>,
     ) -> Result<T> {
         self.correlation_id += 1;
         let id = self.correlation_id;
         let response = encode(id).and_then(|frame| decode(self.round_trip(&frame)?, id));
-        response.map_err(|error| self.explain(key, &error))
+        let response = response.map_err(|error| self.explain(key, version, &error))?;
+        Exchange::record(key, version, response.error_message().map(StrBytes::as_str));
+        self.throttle = Duration::from_millis(response.throttle_time_ms().try_into().unwrap_or(0));
+        Ok(response)
     }
 
     fn round_trip(&mut self, frame: &[u8]) -> std::result::Result<Bytes, CodecError> {
@@ -120,29 +137,33 @@ impl Connection {
         }
     }
 
-    fn explain(&self, key: i16, error: &CodecError) -> Error {
+    fn explain(&self, key: i16, version: i16, error: &CodecError) -> Error {
+        let api = api_name(key);
         let (kind, problem) = match error {
-            CodecError::Unencodable(_) => return Error::Unsupported(format!("{}: {error}", api_name(key))),
+            CodecError::Unencodable(_) => return Error::Unsupported(format!("{api} v{version}: {error}")),
             CodecError::Io(error) if error.kind() == io::ErrorKind::TimedOut => {
                 (FaultKind::TimedOut, format!("no response within {:?} (--step-timeout)", self.timeout))
             }
             CodecError::Closed | CodecError::Io(_) => (FaultKind::Died, error.to_string()),
             _ => (FaultKind::Garbage, error.to_string()),
         };
-        let mut message = format!("{} request to {} failed: {problem}", api_name(key), self.address);
+        let mut message = format!("{api} v{version} to {} failed: {problem}", self.address);
         if let CodecError::Io(error) = error
             && let Some(advice) = tls::advice(error)
         {
             message.extend([". ", advice]);
-        } else if self.correlation_id <= HANDSHAKE_REQUESTS {
+        } else if matches!(error, CodecError::Malformed(_)) && version > 0 {
+            message = format!("{message}. To try an older version, add --max-version {api}={}", version - 1);
+        } else if self.correlation_id <= HANDSHAKE_REQUESTS && is_first_contact(key) {
             message += ". Check that this is a Kafka listener, and that --command-config has its TLS and SASL settings";
         }
         Fault::new(kind, message).into()
     }
 }
 
-fn api_name(key: i16) -> String {
-    format!("{:?}", ApiKey::try_from(key).expect("the key of a request type"))
+/// True for the requests with which a client starts to use a cluster.
+fn is_first_contact(key: i16) -> bool {
+    [ApiKey::ApiVersions, ApiKey::SaslHandshake, ApiKey::Metadata].iter().any(|api| *api as i16 == key)
 }
 
 fn connect(address: &str, timeout: Duration) -> io::Result<TcpStream> {

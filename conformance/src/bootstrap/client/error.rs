@@ -3,6 +3,7 @@
 use fencepost_fixtures::open::Terms;
 use kafka_protocol::ResponseError;
 
+use super::response::Exchange;
 use crate::targets::{Answered, Fault, FaultKind, Reply};
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
@@ -15,16 +16,16 @@ pub(crate) enum Error {
     Response(String),
     /// A request that only prepares the test, such as `CreateTopics`, failed. Unless a retry helps, the trace is
     /// inconclusive.
-    #[error("{api} failed with {}", error_name(*error))]
-    Setup { api: &'static str, error: ResponseError },
+    #[error("{request} failed with {}{}", error_name(*error), request.message_suffix())]
+    Setup { request: Exchange, error: ResponseError },
     /// The broker has not reached this condition yet.
     #[error("still waiting until {0}")]
     Pending(&'static str),
     /// The trace cannot run on this broker for the given reason, so it is inconclusive.
     #[error("{0}")]
     Unsupported(String),
-    /// The broker does not offer this API or version, so the trace is inconclusive.
-    #[error("the broker lacks {0}")]
+    /// The client cannot use an API or version, so the trace is inconclusive.
+    #[error("{0}")]
     MissingApi(String),
     #[error(transparent)]
     Fault(#[from] Fault),
@@ -35,16 +36,26 @@ impl Error {
         Self::Unsupported(reason.into())
     }
 
+    /// The response to the last request is invalid.
     pub(crate) fn malformed(what: impl std::fmt::Display) -> Self {
-        Fault::new(FaultKind::Garbage, format!("the broker sent an invalid response: {what}")).into()
+        let request = Exchange::last().unwrap_or_default();
+        Fault::new(FaultKind::Garbage, format!("the response to {request} is invalid: {what}")).into()
     }
 
     pub(super) fn is_retriable(&self) -> bool {
         match self {
-            // Kafka's producer also retries CONCURRENT_TRANSACTIONS.
-            Self::Setup { error, .. } => error.is_retriable() || *error == ResponseError::ConcurrentTransactions,
+            Self::Setup { error, .. } => is_retriable(*error),
             other => matches!(other, Self::Pending(_)),
         }
+    }
+
+    pub(super) fn is_disconnect(&self) -> bool {
+        matches!(self, Self::Fault(fault) if fault.kind == FaultKind::Died)
+    }
+
+    /// True if an ordinary client would try again.
+    pub(crate) fn is_transient(&self) -> bool {
+        self.is_retriable() || self.is_disconnect()
     }
 
     pub(crate) fn into_reply<V: Terms>(self) -> std::result::Result<Reply<V>, Fault> {
@@ -56,14 +67,20 @@ impl Error {
     }
 }
 
-/// Checks the error code of a request that only prepares the test.
-pub(crate) fn check(api: &'static str, code: i16) -> Result<()> {
-    ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(Error::Setup { api, error }))
+/// Kafka's producer also retries `CONCURRENT_TRANSACTIONS`.
+pub(crate) fn is_retriable(error: ResponseError) -> bool {
+    error.is_retriable() || error == ResponseError::ConcurrentTransactions
+}
+
+/// Checks the error code of the last request, which only prepares the test.
+pub(crate) fn check(code: i16) -> Result<()> {
+    let Some(error) = ResponseError::try_from_code(code) else { return Ok(()) };
+    Err(Error::Setup { request: Exchange::last().unwrap_or_default(), error })
 }
 
 /// As [`check`], where `harmless` means that there was nothing left to do.
-pub(crate) fn check_except(api: &'static str, code: i16, harmless: ResponseError) -> Result<()> {
-    if code == harmless.code() { Ok(()) } else { check(api, code) }
+pub(crate) fn check_except(code: i16, harmless: ResponseError) -> Result<()> {
+    if code == harmless.code() { Ok(()) } else { check(code) }
 }
 
 /// Checks the error code of a request from the trace. An error is compared with the trace's expected response.
@@ -76,6 +93,14 @@ pub(crate) fn trace_error<E: std::str::FromStr>(code: i16) -> Result<Option<E>> 
     compared(code).err().map(|error| error.to_string().parse().map_err(|_| error)).transpose()
 }
 
+/// Ignores a request that the broker lacks or refuses.
+pub(crate) fn optional<T>(result: Result<T>) -> Result<Option<T>> {
+    match result {
+        Err(fault @ Error::Fault(_)) => Err(fault),
+        other => Ok(other.ok()),
+    }
+}
+
 pub(crate) fn until(reached: bool, condition: &'static str) -> Result<()> {
     if reached { Ok(()) } else { Err(Error::Pending(condition)) }
 }
@@ -85,6 +110,11 @@ pub(crate) fn single<T>(results: Vec<T>) -> Result<T> {
     let [result] =
         <[T; 1]>::try_from(results).map_err(|all| Error::malformed(format!("{} results instead of 1", all.len())))?;
     Ok(result)
+}
+
+/// The error that has this name in Kafka.
+pub(crate) fn error_named(name: &str) -> Option<ResponseError> {
+    (-1..=i16::from(u8::MAX)).filter_map(ResponseError::try_from_code).find(|error| error_name(*error) == name)
 }
 
 /// Kafka's name for an error, such as `STALE_MEMBER_EPOCH`.

@@ -1,21 +1,25 @@
-//! A small blocking Kafka client: version negotiation, routing, and retries for set-up requests.
+//! A small blocking Kafka client: version negotiation, routing, throttling, and retries for set-up requests.
 
 mod connection;
 pub(super) mod error;
 mod jaas;
 mod properties;
+pub(super) mod response;
 mod sasl;
 mod tls;
 mod txn_offset_commit;
+mod versions;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
-use kafka_protocol::messages::{BrokerId, FindCoordinatorRequest, MetadataRequest, MetadataResponse};
+use kafka_protocol::messages::{
+    ApiVersionsRequest, BrokerId, FindCoordinatorRequest, MetadataRequest, MetadataResponse,
+};
 use kafka_protocol::protocol::{Request, StrBytes};
 
 use crate::replay::runner::lock;
@@ -23,9 +27,17 @@ use crate::targets::{Fault, FaultKind};
 use connection::Connection;
 use error::{Error, Result, check};
 pub(crate) use properties::Security;
+use response::Response;
+pub(crate) use versions::VersionCap;
 
 const FIRST_BACKOFF: Duration = Duration::from_millis(5);
 const MAX_BACKOFF: Duration = Duration::from_millis(200);
+/// The limit for retrying an error that has already outlasted `--start-timeout` once.
+const REPEATED_RETRY_TIMEOUT: Duration = Duration::from_secs(2);
+/// How often a set-up request is sent again after the broker closed the connection.
+const RECONNECTS: usize = 2;
+/// The first version of `ApiVersions` that reports the cluster's feature levels.
+const API_VERSIONS_WITH_FEATURES: i16 = 3;
 
 /// `HOST:PORT`.
 pub(super) type Address = String;
@@ -41,11 +53,14 @@ pub(super) enum Coordinator {
 pub(crate) struct Client {
     bootstrap: Address,
     security: Arc<Security>,
+    caps: Arc<[VersionCap]>,
     request_timeout: Duration,
     retry_timeout: Duration,
     cancelled: Arc<AtomicBool>,
     is_cleaning_up: bool,
     idle: Arc<Mutex<BTreeMap<Address, Vec<Connection>>>>,
+    /// The errors that have outlasted `retry_timeout`.
+    persistent: Arc<Mutex<BTreeSet<String>>>,
 }
 
 impl Client {
@@ -53,6 +68,7 @@ impl Client {
     pub(crate) fn connect(
         addresses: &[Address],
         security: Security,
+        caps: &[VersionCap],
         request_timeout: Duration,
         retry_timeout: Duration,
         cancelled: Arc<AtomicBool>,
@@ -61,11 +77,13 @@ impl Client {
         let mut client = Self {
             bootstrap: Address::new(),
             security,
+            caps: caps.into(),
             request_timeout,
             retry_timeout,
             cancelled,
             is_cleaning_up: false,
             idle: Arc::default(),
+            persistent: Arc::default(),
         };
         let mut errors = Vec::new();
         for address in addresses {
@@ -104,7 +122,7 @@ impl Client {
     }
 
     /// Sends `request` once, in the highest of `versions` that the broker supports.
-    pub(super) fn send<R: Request>(
+    pub(super) fn send<R: Request<Response: Response>>(
         &self,
         broker: &str,
         request: &R,
@@ -113,9 +131,20 @@ impl Client {
         self.with_connection(broker, |connection| connection.send(request, versions))
     }
 
-    /// Fails if the broker supports none of these versions of an API.
-    pub(super) fn require<R: Request>(&self, versions: RangeInclusive<i16>) -> Result<()> {
-        self.with_connection(&self.bootstrap, |connection| connection.version(R::KEY, versions).map(drop))
+    /// The highest of `versions` that the cluster supports. Fails if there is none.
+    pub(super) fn require<R: Request>(&self, versions: RangeInclusive<i16>) -> Result<i16> {
+        self.with_connection(&self.bootstrap, |connection| connection.versions.choose(R::KEY, versions))
+    }
+
+    pub(super) fn supports<R: Request>(&self, versions: RangeInclusive<i16>) -> Result<bool> {
+        Ok(error::optional(self.require::<R>(versions))?.is_some())
+    }
+
+    /// True if producers may use the request versions of KIP-890. A broker offers them even if the feature is off.
+    pub(super) fn has_transaction_protocol_2(&self) -> Result<bool> {
+        self.with_connection(&self.bootstrap, |connection| {
+            Ok(connection.versions.feature_level("transaction.version") >= 2)
+        })
     }
 
     fn with_connection<T>(&self, broker: &str, call: impl FnOnce(&mut Connection) -> Result<T>) -> Result<T> {
@@ -123,12 +152,19 @@ impl Client {
         let idle = lock(&self.idle).get_mut(broker).and_then(Vec::pop).filter(Connection::is_fresh);
         let result = idle.map_or_else(|| self.open(broker), Ok).and_then(|mut connection| {
             let result = call(&mut connection);
-            if !matches!(result, Err(Error::Fault(_))) {
+            let throttle = std::mem::take(&mut connection.throttle);
+            // The caller gets the response even if Ctrl-C ends the pause, because it may have created something.
+            let is_unmuted = self.wait(throttle.min(self.retry_timeout)).is_ok() && throttle <= self.retry_timeout;
+            if is_unmuted && !matches!(result, Err(Error::Fault(_))) {
                 lock(&self.idle).entry(broker.to_owned()).or_default().push(connection);
             }
             result
         });
-        if matches!(result, Err(Error::Fault(_))) {
+        if let Err(error @ Error::Fault(_)) = &result {
+            if error.is_disconnect() {
+                // The broker has probably closed the other connections too.
+                lock(&self.idle).remove(broker);
+            }
             // An interruption shortens the wait for a response, which is no fault of the broker.
             self.check_cancelled()?;
         }
@@ -136,27 +172,51 @@ impl Client {
     }
 
     fn open(&self, broker: &str) -> Result<Connection> {
-        let mut connection =
-            Connection::open(broker, self.security.tls.as_ref(), self.request_timeout, &self.cancelled)?;
+        let open = |version| {
+            let mut connection =
+                Connection::open(broker, self.security.tls.as_ref(), self.request_timeout, &self.cancelled)?;
+            connection.negotiate(version, &self.caps).map(|()| connection)
+        };
+        let newest = VersionCap::highest(&self.caps, ApiVersionsRequest::KEY).clamp(0, API_VERSIONS_WITH_FEATURES);
+        let mut connection = match open(newest) {
+            Err(Error::Fault(fault)) if matches!(fault.kind, FaultKind::NotStarted | FaultKind::TimedOut) => {
+                return Err(fault.into());
+            }
+            // An older broker responds with an error in the layout of version 0, or closes the connection.
+            Err(_) if newest > 0 => open(0)?,
+            result => result?,
+        };
         if let Some(sasl) = &self.security.sasl {
             sasl.authenticate(&mut connection)?;
         }
         Ok(connection)
     }
 
-    /// Repeats `attempt` while it fails with a retriable error. Never use this for a request from the trace, whose
-    /// first response must be compared.
-    pub(super) fn retry<T>(&self, mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
-        let (start, mut backoff) = (Instant::now(), FIRST_BACKOFF);
+    /// Repeats `attempt` while it fails with a retriable error. If the error persists, the trace is inconclusive.
+    ///
+    /// Never use this for a request from the trace, whose first response must be compared.
+    pub(super) fn retry<T>(&self, attempt: impl FnMut() -> Result<T>) -> Result<T> {
+        self.retry_for(self.retry_timeout, attempt)
+    }
+
+    /// As [`Self::retry`], but for at most `limit`.
+    pub(super) fn retry_for<T>(&self, limit: Duration, mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
+        let (start, mut backoff, mut reconnects) = (Instant::now(), FIRST_BACKOFF, 0..RECONNECTS);
         loop {
             match attempt() {
-                Err(error) if error.is_retriable() && start.elapsed() > self.retry_timeout => {
-                    let message = format!("gave up after {:?} (--start-timeout): {error}", self.retry_timeout);
-                    return Err(Fault::new(FaultKind::TimedOut, message).into());
+                Err(error) if error.is_retriable() => {
+                    let (text, mut persistent) = (error.to_string(), lock(&self.persistent));
+                    let limit = if persistent.contains(&text) { limit.min(REPEATED_RETRY_TIMEOUT) } else { limit };
+                    if start.elapsed() > limit.min(self.retry_timeout) {
+                        let reason = format!("gave up retrying (--start-timeout): {text}");
+                        persistent.insert(text);
+                        return Err(Error::Unsupported(reason));
+                    }
                 }
-                Err(error) if error.is_retriable() => self.wait(backoff)?,
+                Err(error) if error.is_disconnect() && reconnects.next().is_some() => {}
                 result => return result,
             }
+            self.wait(backoff)?;
             backoff = MAX_BACKOFF.min(backoff * 2);
         }
     }
@@ -171,11 +231,19 @@ impl Client {
         Ok(())
     }
 
-    fn check_cancelled(&self) -> Result<()> {
+    pub(super) fn check_cancelled(&self) -> Result<()> {
         if self.cancelled.load(Ordering::Relaxed) && !self.is_cleaning_up {
             return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted").into());
         }
         Ok(())
+    }
+
+    pub(super) fn interruption_flag(&self) -> Arc<AtomicBool> {
+        Arc::clone(&self.cancelled)
+    }
+
+    pub(super) fn retry_timeout(&self) -> Duration {
+        self.retry_timeout
     }
 
     /// The value for the `timeout_ms` field of a request.
@@ -186,7 +254,11 @@ impl Client {
     pub(super) fn metadata(&self, broker: &str, topic: Option<&str>) -> Result<MetadataResponse> {
         let topics = topic.map(|name| MetadataRequestTopic::default().with_name(Some(text(name))));
         let request = MetadataRequest::default().with_topics(Some(Vec::from_iter(topics)));
-        self.send(broker, &request.with_allow_auto_topic_creation(false), 4..=13)
+        self.with_connection(broker, |connection| {
+            let version = connection.versions.choose(MetadataRequest::KEY, 1..=13)?;
+            // A client can forbid the creation of a topic only since version 4.
+            connection.send(&request.with_allow_auto_topic_creation(version < 4), version..=version)
+        })
     }
 
     pub(super) fn cluster(&self) -> Result<MetadataResponse> {
@@ -200,8 +272,9 @@ impl Client {
 
     pub(super) fn coordinator(&self, kind: Coordinator, key: &str) -> Result<Address> {
         let request = FindCoordinatorRequest::default().with_key(text(key)).with_key_type(kind as i8);
-        let response = self.send(&self.bootstrap, &request, 1..=3)?;
-        check("FindCoordinator", response.error_code)?;
+        // Version 0 finds only group coordinators.
+        let response = self.send(&self.bootstrap, &request, i16::from(kind as i8)..=3)?;
+        check(response.error_code)?;
         Ok(address(&response.host, response.port))
     }
 }

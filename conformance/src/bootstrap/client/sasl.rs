@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use kafka_protocol::messages::{SaslAuthenticateRequest, SaslHandshakeRequest};
 use kafka_protocol::protocol::StrBytes;
@@ -40,7 +41,7 @@ impl Sasl {
 
     fn exchange(&self, connection: &mut Connection) -> Result<(), Error> {
         let handshake = SaslHandshakeRequest::default().with_mechanism(StrBytes::from_static_str(self.mechanism));
-        check("SaslHandshake", connection.send(&handshake, 1..=1)?.error_code)?;
+        check(connection.send(&handshake, 1..=1)?.error_code)?;
         let name = Mechname::parse(self.mechanism.as_bytes()).expect("a standard name");
         let mut session =
             SASLClient::new(Arc::clone(&self.config)).start_suggested(&[name]).expect("an enabled mechanism");
@@ -53,7 +54,10 @@ impl Sasl {
             if state.has_sent_message() {
                 let response =
                     connection.send(&SaslAuthenticateRequest::default().with_auth_bytes(message.into()), 0..=2)?;
-                check("SaslAuthenticate", response.error_code)?;
+                check(response.error_code)?;
+                if let Ok(lifetime @ 1..) = u64::try_from(response.session_lifetime_ms) {
+                    connection.limit_to_session(Duration::from_millis(lifetime));
+                }
                 challenge = Some(response.auth_bytes);
             }
             if state.is_finished() {

@@ -25,9 +25,10 @@ impl Client {
     ) -> Result<OffsetCommitResponse> {
         self.with_connection(broker, |connection| {
             let key = TxnOffsetCommitRequest::KEY;
-            connection.version(key, VERSION..=VERSION)?;
+            connection.versions.choose(key, VERSION..=VERSION)?;
             connection.exchange(
                 key,
+                VERSION,
                 |id| encode(request, topic_ids, id),
                 |frame, id| codec::decode_response::<OffsetCommitRequest>(frame, 10, id),
             )

@@ -6,7 +6,9 @@ use std::collections::BTreeSet;
 use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, TopicName};
 use fencepost_fixtures::open::fencing::{Answer, Heartbeat, Leave};
 use kafka_protocol::messages::consumer_group_heartbeat_request::TopicPartitions;
-use kafka_protocol::messages::{self, ConsumerGroupHeartbeatRequest};
+use kafka_protocol::messages::{
+    self, ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse,
+};
 
 use super::Group;
 use super::names::AUXILIARY;
@@ -16,7 +18,6 @@ use crate::bootstrap::client::error::{Error, Result, check, compared};
 use crate::bootstrap::client::text;
 use crate::targets::Place;
 
-const VERSION: i16 = 1;
 const ASSIGNOR: &str = "range";
 
 /// The client's side of a member.
@@ -30,6 +31,8 @@ pub(super) struct Member {
 
 impl Group<'_> {
     pub(super) fn heartbeat(&mut self, heartbeat: &Heartbeat, at: Place) -> Result<Answer> {
+        let profile = self.profile.clone()?;
+        self.names.require_topic_ids()?;
         if self.plan.ends_at == Some(at) {
             return Err(Error::unsupported("no subscriptions force this sequence of target assignments"));
         }
@@ -44,6 +47,11 @@ impl Group<'_> {
         let rebalance = self.plan.rebalances.get(&at);
         let resubscribes = rebalance.is_some_and(|rebalance| rebalance.subscription != member.subscription);
         if let Some(rebalance) = rebalance {
+            // The response to a join shows the whole target assignment if the group has no other member.
+            let is_sole_join = heartbeat.epoch == Epoch(0) && self.members.is_empty() && rebalance.withheld.is_empty();
+            if !is_sole_join {
+                self.client.require::<ConsumerGroupDescribeRequest>(0..=1)?;
+            }
             self.prepare(rebalance)?;
             member.subscription.clone_from(&rebalance.subscription);
         }
@@ -51,7 +59,7 @@ impl Group<'_> {
         let was_full = is_full(&request);
         if resubscribes && request.subscribed_topic_names.is_none() {
             request.subscribed_topic_names = Some(self.subscription(&member));
-            if self.profile.needs_full_heartbeats {
+            if profile.needs_full_heartbeats {
                 request.rebalance_timeout_ms = heartbeat.rebalance_timeout_ms.unwrap_or(REBALANCE_TIMEOUT_MS);
                 // A full heartbeat must list its owned partitions. Listing all of them acknowledges no revocation, like
                 // omitting the list.
@@ -60,11 +68,10 @@ impl Group<'_> {
                     .get_or_insert_with(|| self.owned(&self.names.topics.keys().cloned().collect()));
             }
         }
-        let version = heartbeat.version.unwrap_or(VERSION);
-        let response = self.client.send(&self.coordinator, &request, version..=version)?;
-        compared(response.error_code)?;
-        if let Some(rebalance) = rebalance {
-            self.read_back(rebalance, heartbeat.topics.is_some().then_some(&request))?;
+        let response = self.send_heartbeat(&request, heartbeat.version)?;
+        if !profile.can_describe {
+            let instance = request.instance_id.as_ref().map(ToString::to_string);
+            self.resources.members.insert((self.names.group.clone(), request.member_id.to_string(), instance));
         }
 
         let mut assigned = None;
@@ -78,6 +85,16 @@ impl Group<'_> {
             let is_extra = is_full(&request) && !was_full && previous == member.assignment;
             assigned = member.assignment.clone().filter(|_| !is_extra);
         }
+        match rebalance {
+            Some(rebalance) if profile.can_describe => {
+                self.read_back(rebalance, heartbeat.topics.is_some().then_some(&request))?;
+            }
+            Some(rebalance) if member.assignment.iter().flatten().eq(rebalance.target.keys()) => {
+                self.names.add_target(rebalance.epoch, response.member_epoch);
+            }
+            Some(_) => return Err(Error::unsupported("the broker delays assignments and lacks ConsumerGroupDescribe")),
+            None => {}
+        }
         self.members.insert(identity, member);
         let epoch = self.names.receive_epoch(name, response.member_epoch);
         Ok(Answer { epoch: Some(epoch), assigned: Some(assigned), ..Answer::default() })
@@ -85,12 +102,25 @@ impl Group<'_> {
 
     pub(super) fn leave(&mut self, leave: &Leave) -> Result<Answer> {
         let request = self.request(&leave.member, leave.epoch, leave.instance.as_ref());
-        let response = self.client.send(&self.coordinator, &request, VERSION..=VERSION)?;
-        compared(response.error_code)?;
+        let response = self.send_heartbeat(&request, None)?;
         if leave.epoch != STATIC_LEAVE {
             self.forget(&leave.member)?;
         }
         Ok(Answer { epoch: Some(Epoch(response.member_epoch)), ..Answer::default() })
+    }
+
+    /// Sends a heartbeat of the trace, in `version` if it names one.
+    fn send_heartbeat(
+        &mut self,
+        request: &ConsumerGroupHeartbeatRequest,
+        version: Option<i16>,
+    ) -> Result<ConsumerGroupHeartbeatResponse> {
+        self.profile.clone()?;
+        self.own_group();
+        // In version 0, an empty member id asks the coordinator for a new one.
+        let versions = version.map_or(i16::from(request.member_id.is_empty())..=1, |version| version..=version);
+        let response = self.client.heartbeat(&self.coordinator, request, versions)?;
+        compared(response.error_code).map(|()| response)
     }
 
     /// Forgets a removed member. If it was the last, our extra member (`AUXILIARY`) leaves too, so that the group is
@@ -139,10 +169,11 @@ impl Group<'_> {
     }
 
     fn owned(&self, partitions: &Partitions) -> Vec<TopicPartitions> {
-        let locations = partitions.iter().map(|partition| self.names.locate(partition));
-        locations
-            .map(|at| TopicPartitions::default().with_topic_id(at.topic_id).with_partitions(vec![at.index]))
-            .collect()
+        let topics = partitions.iter().map(|partition| {
+            let topic_id = self.names.locate(partition).topic_id;
+            TopicPartitions::default().with_topic_id(topic_id).with_partitions(self.names.indexes(partition))
+        });
+        topics.collect()
     }
 
     /// Subscribes our extra member (`AUXILIARY`) to the partitions that no member of the trace may get. Its leaving or
@@ -166,12 +197,8 @@ impl Group<'_> {
             .with_subscribed_topic_names(Some(withheld.chain([self.names.absent_topic(AUXILIARY)]).collect()))
             .with_topic_partitions(Some(Vec::new()));
         self.withheld = Some(rebalance.withheld.clone());
-        self.client.retry(|| {
-            check(
-                "ConsumerGroupHeartbeat",
-                self.client.send(&self.coordinator, &request, VERSION..=VERSION)?.error_code,
-            )
-        })
+        self.own_group();
+        check(self.client.heartbeat(&self.coordinator, &request, 0..=1)?.error_code)
     }
 
     pub(super) fn remove_auxiliary(&mut self) -> Result<()> {

@@ -5,6 +5,7 @@ mod names;
 mod offsets;
 mod plan;
 mod pool;
+mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, RwLockReadGuard};
@@ -16,7 +17,7 @@ use fencepost_fixtures::open::fencing::{
 };
 
 use super::client::error::{Error, Result};
-use super::client::{Address, Client, Coordinator};
+use super::client::{Address, Client};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
 use crate::replay::runner::lock;
@@ -26,6 +27,7 @@ pub(super) use plan::Plan;
 use plan::{Identity, Partitions, STATIC_LEAVE};
 pub(super) use pool::Pool;
 use pool::Profile;
+pub(super) use versions::lower_versions;
 
 /// The most partitions in a trace. Each one needs its own topic on the broker.
 const PARTITION_LIMIT: usize = 64;
@@ -41,7 +43,8 @@ pub(super) struct Group<'a> {
     coordinator: Address,
     resources: Resources,
     plan: &'a Plan,
-    profile: Profile,
+    /// An error if the broker lacks the consumer protocol (KIP-848). Only the steps without a member can run then.
+    profile: Result<Profile>,
     names: Names,
     /// The subscription of a join that names no topics.
     all_topics: BTreeSet<TopicName>,
@@ -52,6 +55,8 @@ pub(super) struct Group<'a> {
     /// No member's session started before this time.
     sessions_since: Instant,
     transaction_protocol: Option<TransactionProtocol>,
+    /// True once a commit has carried a leader epoch.
+    has_leader_epochs: bool,
 }
 
 impl<'a> Group<'a> {
@@ -69,14 +74,15 @@ impl<'a> Group<'a> {
         if partitions.len() > PARTITION_LIMIT {
             return Err(Error::Unsupported(format!("the trace has more than {PARTITION_LIMIT} partitions")));
         }
-        let (group, topics, profile) = lock(pool).take(partitions.len())?;
+        let profile = lock(pool).profile();
+        if let Err(fault @ Error::Fault(_)) = profile {
+            return Err(fault);
+        }
+        let (group, topics) = lock(pool).take(partitions.len())?;
         let client = namespace.client.clone();
-        // Describing the group waits until its coordinator has loaded.
-        client.describe_group(&group)?;
-        let mut resources = Resources::new(namespace);
-        resources.groups.push(group.clone());
+        let resources = Resources::new(namespace);
         Ok(Self {
-            coordinator: client.retry(|| client.coordinator(Coordinator::Group, &group))?,
+            coordinator: client.await_coordinator(&group, topics.first().map_or(&group, |first| &first.topic))?,
             namespace,
             frozen_topics: Some(namespace.freeze_topics()),
             client,
@@ -89,12 +95,23 @@ impl<'a> Group<'a> {
             withheld: None,
             transaction_protocol: configure.transaction_protocol,
             sessions_since: Instant::now(),
+            has_leader_epochs: false,
         })
+    }
+
+    /// Call this before a request that may create the group, so that the clean-up deletes it.
+    fn own_group(&mut self) {
+        self.resources.groups = vec![self.names.group.clone()];
+    }
+
+    fn session_timeout(&self) -> Option<Duration> {
+        self.profile.as_ref().ok()?.session_timeout
     }
 
     /// Simulates a member's session timeout, usually with a leave request. Waiting for the timeout would expire the
     /// other members too.
     fn expire_session(&mut self, name: Option<&MemberName>) -> Result<()> {
+        self.profile.clone()?;
         let id = name.map(|name| self.names.member(name));
         let mut members = self.client.describe_group(&self.names.group)?.members;
         members.retain(|member| member.member_id.as_str() != AUXILIARY);
@@ -112,7 +129,7 @@ impl<'a> Group<'a> {
 
     /// Waits for the real timer, which alone removes a static member that has left temporarily.
     fn await_expiry(&mut self) -> Result<()> {
-        let timeout = self.profile.session_timeout.filter(|timeout| *timeout <= SESSION_TIMEOUT_LIMIT);
+        let timeout = self.session_timeout().filter(|timeout| *timeout <= SESSION_TIMEOUT_LIMIT);
         let timeout =
             timeout.ok_or_else(|| Error::unsupported("group.consumer.session.timeout.ms is unknown or above 60 s"))?;
         self.remove_auxiliary()?;
@@ -140,6 +157,7 @@ impl<'a> Group<'a> {
             Operation::TxnCommit(commit) => self.txn_commit(commit)?,
             Operation::Fetch(fetch) => self.fetch(fetch)?,
             Operation::EndTransaction(end) => {
+                self.own_group();
                 let producer = self.resources.producer(&end.producer)?;
                 producer.uses_protocol_1 = self.transaction_protocol == Some(TransactionProtocol::V1);
                 producer.add_group(&self.names.group)?;
@@ -167,11 +185,15 @@ impl Session<Fencing> for Group<'_> {
             unreachable!("hello lacks the kind `state`")
         };
         let result = self.apply(operation, input);
-        let may_have_expired =
-            self.profile.session_timeout.is_some_and(|timeout| self.sessions_since.elapsed() > timeout);
+        let may_have_expired = self.session_timeout().is_some_and(|timeout| self.sessions_since.elapsed() > timeout);
         if may_have_expired && !matches!(result, Err(Error::Fault(_))) {
             return Err(Error::unsupported("the trace took longer than the broker's session timeout"));
         }
         result.map(Reply::new)
+    }
+
+    fn inner_errors(reply: &Reply<Fencing>) -> Vec<String> {
+        let Answered::Answer(answer) = &reply.answered else { return Vec::new() };
+        answer.refused.values().map(ToString::to_string).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! Translates a trace's members, partitions and epochs to the broker's and back.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, TopicPartition};
 use kafka_protocol::messages::TopicName;
@@ -54,6 +54,11 @@ impl Names {
         if name.is_empty() { StrBytes::default() } else { text(&format!("m{rank:04}-{name}")) }
     }
 
+    pub(super) fn require_topic_ids(&self) -> Result<()> {
+        let is_missing = self.topics.values().any(|topic| topic.topic_id.is_nil());
+        if is_missing { Err(Error::unsupported("the broker's Metadata has no topic ids")) } else { Ok(()) }
+    }
+
     /// A topic that does not exist.
     pub(super) fn absent_topic(&self, name: &str) -> TopicName {
         text(&format!("{}-{name}", self.group))
@@ -64,16 +69,31 @@ impl Names {
     pub(super) fn locate(&self, partition: &TopicPartition) -> Location {
         let index = if self.topics.contains_key(partition) { 0 } else { partition.partition.into() };
         match self.topics.get(partition).or_else(|| self.topics.get(&TopicPartition::new(&partition.topic, 0))) {
-            Some(found) => Location { topic: text(&found.topic), topic_id: found.topic_id, index },
+            Some(found) => {
+                // The broker may have given the topic more than one partition.
+                let index = if index > 0 { found.partition_count.saturating_add(index - 1) } else { index };
+                Location { topic: text(&found.topic), topic_id: found.topic_id, index }
+            }
             None => Location { topic: self.absent_topic(&partition.topic), topic_id: Uuid::new_v4(), index },
         }
+    }
+
+    /// The broker's partition indexes that a member owns if it owns this partition of the trace.
+    pub(super) fn indexes(&self, partition: &TopicPartition) -> Vec<i32> {
+        let topic = self.topics.get(partition);
+        topic.map_or_else(|| vec![self.locate(partition).index], |topic| (0..topic.partition_count).collect())
     }
 
     /// The trace's partition for one topic of an assignment.
     pub(super) fn assigned(&self, topic_id: Uuid, indexes: &[i32]) -> Result<Option<TopicPartition>> {
         match (self.topics.iter().find(|(_, topic)| topic.topic_id == topic_id), indexes) {
             (_, []) => Ok(None),
-            (Some((partition, _)), [0]) => Ok(Some(partition.clone())),
+            (Some((partition, _)), _) if BTreeSet::from_iter(indexes).into_iter().eq(&self.indexes(partition)) => {
+                Ok(Some(partition.clone()))
+            }
+            (Some((_, topic)), _) if topic.partition_count > 1 => {
+                Err(Error::unsupported("the trace needs topics with one partition; set num.partitions=1"))
+            }
             _ => Err(Error::malformed("an assignment with an unknown partition")),
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::names::TopicPartition;
+use fencepost_fixtures::names::{Epoch, TopicPartition};
 use fencepost_fixtures::open::KafkaError;
 use fencepost_fixtures::open::fencing::{Answer, Commit, Fetch, Offset, TransactionProtocol, TxnCommit};
 use kafka_protocol::ResponseError;
@@ -11,26 +11,24 @@ use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, Of
 use kafka_protocol::messages::txn_offset_commit_request::{
     TxnOffsetCommitRequestPartition, TxnOffsetCommitRequestTopic,
 };
-use kafka_protocol::messages::{
-    OffsetCommitRequest, OffsetCommitResponse, OffsetFetchRequest, TopicName, TxnOffsetCommitRequest,
-};
+use kafka_protocol::messages::{OffsetCommitRequest, OffsetCommitResponse, TopicName, TxnOffsetCommitRequest};
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use super::Group;
 use super::names::Names;
 use super::plan::Partitions;
-use crate::bootstrap::client::error::{Error, Result, compared, single, trace_error};
+use crate::bootstrap::client::error::{Error, Result, compared, trace_error};
 use crate::bootstrap::client::text;
 
-/// The request versions to use if a step names none. If the broker lacks them, the step is inconclusive.
-const COMMIT_VERSION: i16 = 9;
-const FETCH_VERSION: i16 = 9;
-const TXN_COMMIT_VERSION: i16 = 6;
-const V1_TXN_COMMIT_VERSION: i16 = 4;
+/// The request versions to use if a step names none. `versions.rs` names an older one where it can.
+pub(super) const COMMIT_VERSION: i16 = 9;
+pub(super) const TXN_COMMIT_VERSION: i16 = 6;
+/// The last version of transaction protocol 1.
+pub(super) const V1_TXN_COMMIT_VERSION: i16 = 4;
 
 /// The first `TxnOffsetCommit` version whose clients know `TRANSACTION_ABORTABLE`.
-const ABORTABLE_SINCE: i16 = 4;
+pub(super) const ABORTABLE_SINCE: i16 = 4;
 const LATE_COMMIT_RETRIES: usize = 3;
 
 /// A broker repeats the error of a whole request for each partition. These errors concern single partitions.
@@ -76,6 +74,12 @@ impl<'a> Requested<'a> {
 
 impl Group<'_> {
     pub(super) fn commit(&mut self, commit: &Commit) -> Result<Answer> {
+        let version = commit.version.unwrap_or(COMMIT_VERSION);
+        self.client.require::<OffsetCommitRequest>(version..=version)?;
+        if version >= COMMIT_VERSION {
+            self.profile.clone()?;
+        }
+        self.note_commit(&commit.offsets);
         let requested = Requested::new(&self.names, commit.offsets.keys());
         let topics = requested.0.iter().map(|(name, (_, partitions))| {
             let partitions = partitions.iter().map(|(&index, &partition)| {
@@ -94,7 +98,6 @@ impl Group<'_> {
             .with_generation_id_or_member_epoch(self.names.broker_epoch(&commit.member, commit.epoch))
             .with_group_instance_id(self.names.instance(commit.instance.as_ref()))
             .with_topics(topics.collect());
-        let version = commit.version.unwrap_or(COMMIT_VERSION);
         let response = self.client.send(&self.coordinator, &request, version..=version)?;
         let (accepted, refused) = split(requested.codes(&response)?)?;
         Ok(Answer { committed: Some(accepted), refused, ..Answer::default() })
@@ -102,8 +105,12 @@ impl Group<'_> {
 
     pub(super) fn txn_commit(&mut self, commit: &TxnCommit) -> Result<Answer> {
         let is_v1 = self.transaction_protocol == Some(TransactionProtocol::V1);
-        let version = commit.version.unwrap_or(if is_v1 { V1_TXN_COMMIT_VERSION } else { TXN_COMMIT_VERSION });
+        let version = commit.version.unwrap_or(default_txn_commit_version(self.transaction_protocol));
         self.client.require::<TxnOffsetCommitRequest>(version..=version)?;
+        if version > V1_TXN_COMMIT_VERSION && !self.client.has_transaction_protocol_2()? {
+            return Err(Error::unsupported("the cluster does not have transaction.version 2"));
+        }
+        self.note_commit(&commit.offsets);
         let producer = self.resources.producer(&commit.producer)?;
         let (producer_id, producer_epoch) = if commit.late {
             let previous = producer.previous.ok_or_else(|| Error::unsupported("`late` needs an ended transaction"))?;
@@ -128,7 +135,7 @@ impl Group<'_> {
             TxnOffsetCommitRequestTopic::default().with_name(name.clone()).with_partitions(partitions.collect())
         });
         let request = TxnOffsetCommitRequest::default()
-            .with_transactional_id(text(&producer.transactional_id))
+            .with_transactional_id(producer.transactional_id())
             .with_producer_id(producer_id.into())
             .with_producer_epoch(producer_epoch)
             .with_group_id(text(&self.names.group))
@@ -139,6 +146,7 @@ impl Group<'_> {
         let send = || -> Result<Codes> {
             let mut codes = Codes::new();
             if version == TXN_COMMIT_VERSION {
+                self.names.require_topic_ids()?;
                 let ids: Vec<_> = requested.0.values().map(|(id, _)| *id).collect();
                 codes = requested.codes(&self.client.txn_offset_commit_v6(&self.coordinator, &request, &ids)?)?;
             } else {
@@ -170,7 +178,22 @@ impl Group<'_> {
         Ok(Answer { staged: Some(accepted), refused, ..Answer::default() })
     }
 
+    fn note_commit(&mut self, offsets: &BTreeMap<TopicPartition, Offset>) {
+        self.own_group();
+        self.has_leader_epochs |= offsets.values().any(|offset| offset.leader_epoch != -1);
+    }
+
     pub(super) fn fetch(&mut self, fetch: &Fetch) -> Result<Answer> {
+        let oldest = if fetch.member.is_some() || fetch.epoch != Epoch(-1) {
+            self.profile.clone()?;
+            9
+        } else if fetch.require_stable {
+            7
+        } else if self.has_leader_epochs {
+            5
+        } else {
+            1
+        };
         let requested = Requested::new(&self.names, &fetch.partitions);
         let topics = requested.0.iter().map(|(name, (_, partitions))| {
             OffsetFetchRequestTopics::default()
@@ -183,8 +206,7 @@ impl Group<'_> {
             .with_member_id(member.map(|name| self.names.member(name)))
             .with_member_epoch(member.map_or(fetch.epoch.0, |name| self.names.broker_epoch(name, fetch.epoch)))
             .with_topics(Some(topics.collect()));
-        let request = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(fetch.require_stable);
-        let response = single(self.client.send(&self.coordinator, &request, FETCH_VERSION..=FETCH_VERSION)?.groups)?;
+        let response = self.client.fetch_offsets(&self.coordinator, group, fetch.require_stable, oldest..=9)?;
         compared(response.error_code)?;
         let (mut offsets, mut refused) = (BTreeMap::new(), BTreeMap::new());
         for topic in response.topics {
@@ -205,6 +227,10 @@ impl Group<'_> {
         }
         Ok(Answer { offsets: Some(offsets), refused, ..Answer::default() })
     }
+}
+
+pub(super) fn default_txn_commit_version(protocol: Option<TransactionProtocol>) -> i16 {
+    if protocol == Some(TransactionProtocol::V1) { V1_TXN_COMMIT_VERSION } else { TXN_COMMIT_VERSION }
 }
 
 /// Metadata of the trace's size, up to the longest string that Kafka's protocol allows.

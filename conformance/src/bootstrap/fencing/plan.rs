@@ -32,6 +32,8 @@ pub(crate) struct Plan {
     pub(super) rebalances: BTreeMap<Place, Rebalance>,
     /// The first heartbeat for which no subscriptions make the broker compute the trace's target assignment.
     pub(super) ends_at: Option<Place>,
+    /// The first heartbeat whose scripted target leaves a member a partition of a topic that it has unsubscribed from.
+    pub(crate) keeps_unsubscribed_at: Option<Place>,
 }
 
 /// A heartbeat that computes a target assignment.
@@ -47,6 +49,7 @@ pub(super) struct Rebalance {
     pub(super) withheld: Partitions,
     /// The group epoch must rise although no subscription changes.
     pub(super) needs_bump: bool,
+    keeps_unsubscribed: bool,
     sender: Identity,
     members: BTreeMap<Identity, MemberName>,
 }
@@ -107,7 +110,14 @@ fn solve(mut rebalances: Vec<(Place, Rebalance)>) -> Option<Plan> {
         order.push(next);
     }
     let static_first = order.is_sorted_by_key(|identity| matches!(identity, Identity::Dynamic(_)));
-    static_first.then(|| Plan { order, rebalances: rebalances.into_iter().collect(), ends_at: None })
+    let keeps_unsubscribed_at =
+        rebalances.iter().find(|(_, rebalance)| rebalance.keeps_unsubscribed).map(|(at, _)| *at);
+    static_first.then(|| Plan {
+        order,
+        rebalances: rebalances.into_iter().collect(),
+        ends_at: None,
+        keeps_unsubscribed_at,
+    })
 }
 
 /// A minimal model of the group. It tracks only when a target assignment is computed, and which members are revoking
@@ -188,6 +198,10 @@ impl Group {
             member.target = self.script.get(&member.name).map(|script| member.subscribed(script)).unwrap_or_default();
             target.extend(member.target.iter().map(|partition| (partition.clone(), member.name.clone())));
         }
+        let keeps_unsubscribed = self.members.values().any(|member| {
+            let kept = self.script.get(&member.name).map(|script| script & &member.assigned).unwrap_or_default();
+            member.subscribed(&kept) != kept
+        });
         let subscription = self.reconcile(&sender, heartbeat.owned.as_ref());
         computes_target.then(|| Rebalance {
             epoch: self.epoch,
@@ -195,6 +209,7 @@ impl Group {
             subscription,
             withheld: Partitions::new(),
             needs_bump: script_changed && !resubscribed,
+            keeps_unsubscribed,
             sender,
             members: self.members.iter().map(|(identity, member)| (identity.clone(), member.name.clone())).collect(),
         })

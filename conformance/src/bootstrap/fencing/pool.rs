@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use kafka_protocol::messages::{ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest};
 
-use crate::bootstrap::client::error::{Error, Result, check, single};
+use crate::bootstrap::admin::Replicas;
+use crate::bootstrap::client::error::{Error, Result, check, optional, single};
 use crate::bootstrap::client::{Coordinator, address_of, text};
 use crate::bootstrap::partition::Partition;
 use crate::bootstrap::producer::Producer;
@@ -23,7 +24,7 @@ pub(crate) struct Pool {
     resources: Resources,
     topics: Vec<Partition>,
     groups: Vec<String>,
-    profile: Option<Profile>,
+    profile: Option<Result<Profile>>,
 }
 
 /// Properties of the broker's group coordinator.
@@ -33,6 +34,7 @@ pub(super) struct Profile {
     /// The broker ignores a new subscription unless the heartbeat has all fields. One trace reports that bug. Working
     /// around it lets the other traces run.
     pub(super) needs_full_heartbeats: bool,
+    pub(super) can_describe: bool,
 }
 
 impl Pool {
@@ -46,25 +48,52 @@ impl Pool {
         }
     }
 
+    /// True if members can use `ConsumerGroupHeartbeat` (KIP-848).
+    pub(crate) fn has_consumer_protocol(&mut self) -> bool {
+        self.profile().is_ok()
+    }
+
+    pub(super) fn profile(&mut self) -> Result<Profile> {
+        let profile = self.profile.take().unwrap_or_else(|| self.probe());
+        // The next trace probes again after a fault, which says nothing about the broker's features.
+        self.profile = Some(profile.clone()).filter(|profile| !matches!(profile, Err(Error::Fault(_))));
+        profile
+    }
+
     /// An unused group name and `count` topics, all known to every broker.
-    pub(super) fn take(&mut self, count: usize) -> Result<(String, Vec<Partition>, Profile)> {
-        let profile = self.profile.map_or_else(|| self.probe(), Ok)?;
-        self.profile = Some(profile);
+    pub(super) fn take(&mut self, count: usize) -> Result<(String, Vec<Partition>)> {
+        let has_consumer_protocol = self.has_consumer_protocol();
         if self.topics.len() < count {
-            let topics =
-                (self.topics.len()..count).map(|_| self.resources.topic(&[], &[])).collect::<Result<Vec<_>>>()?;
-            self.await_metadata()?;
+            let topics = (self.topics.len()..count).map(|_| self.new_topic()).collect::<Result<Vec<_>>>()?;
+            if has_consumer_protocol {
+                self.await_metadata()?;
+            }
             self.topics.extend(topics);
         }
         if self.groups.is_empty() {
             let groups: Vec<_> = (0..GROUPS_PER_BATCH).map(|_| self.namespace.new_name()).collect();
-            for (key, value) in GROUP_SETTINGS {
-                optional(self.resources.configure_groups(&groups, key, value))?;
+            let mut is_configured = false;
+            for (key, value) in GROUP_SETTINGS.into_iter().filter(|_| has_consumer_protocol) {
+                is_configured |= optional(self.resources.configure_groups(&groups, key, value))?.is_some();
             }
-            self.await_metadata()?;
+            if is_configured {
+                self.await_metadata()?;
+            }
             self.groups = groups;
         }
-        Ok((self.groups.pop().expect("a new batch"), self.topics[..count].to_vec(), profile))
+        Ok((self.groups.pop().expect("a new batch"), self.topics[..count].to_vec()))
+    }
+
+    /// Creates a topic, and waits until every broker shows it in `Metadata`.
+    fn new_topic(&mut self) -> Result<Partition> {
+        let partition = self.resources.topic(Replicas::Default, &[])?;
+        let client = &self.namespace.client;
+        let cluster = client.cluster()?;
+        for broker in &cluster.brokers {
+            let address = address_of(&cluster, broker.node_id)?;
+            client.retry(|| check(single(client.metadata(&address, Some(&partition.topic))?.topics)?.error_code))?;
+        }
+        Ok(partition)
     }
 
     /// Waits until every broker has passed the earlier changes on to its coordinator.
@@ -72,30 +101,16 @@ impl Pool {
     /// A Kafka broker applies changes in order, and shows each batch in `Metadata` before it tells the coordinator. The
     /// first new topic may share a batch with the earlier changes. The second cannot.
     fn await_metadata(&mut self) -> Result<()> {
-        let client = &self.namespace.client;
-        let cluster = client.cluster()?;
-        for _ in 0..2 {
-            let marker = self.resources.topic(&[], &[])?.topic;
-            for broker in &cluster.brokers {
-                let address = address_of(&cluster, broker.node_id)?;
-                client.retry(|| {
-                    check("Metadata", single(client.metadata(&address, Some(&marker))?.topics)?.error_code)
-                })?;
-            }
-        }
-        Ok(())
+        (0..2).try_for_each(|_| self.new_topic().map(drop))
     }
 
     fn probe(&self) -> Result<Profile> {
         let (client, group) = (&self.namespace.client, self.namespace.new_name());
-        client.require::<ConsumerGroupHeartbeatRequest>(1..=1)?;
-        client.require::<ConsumerGroupDescribeRequest>(0..=1)?;
-        let mut resources = Resources::new(&self.namespace);
-        resources.groups.push(group.clone());
+        client.require::<ConsumerGroupHeartbeatRequest>(0..=1)?;
         let send = |request: &ConsumerGroupHeartbeatRequest| {
             client.retry(|| {
-                let response = client.send(&client.coordinator(Coordinator::Group, &group)?, request, 1..=1)?;
-                check("ConsumerGroupHeartbeat", response.error_code).map(|()| response.member_epoch)
+                let response = client.heartbeat(&client.coordinator(Coordinator::Group, &group)?, request, 0..=1)?;
+                check(response.error_code).map(|()| response)
             })
         };
         let subscribe = || {
@@ -108,24 +123,27 @@ impl Pool {
             .with_rebalance_timeout_ms(REBALANCE_TIMEOUT_MS)
             .with_topic_partitions(Some(Vec::new()))
             .with_server_assignor(Some(text("range")));
-        let change = subscribe().with_member_epoch(send(&join)?);
+        let joined = send(&join)?;
+        let member = joined.member_id.filter(|id| !id.is_empty()).unwrap_or_else(|| join.member_id.clone());
+        let mut resources = Resources::new(&self.namespace);
+        resources.groups.push(group.clone());
+        resources.members.insert((group.clone(), member.to_string(), None));
+        if member != join.member_id {
+            return Err(Error::unsupported("the broker does not let a member choose its id (KIP-1082)"));
+        }
+        let change = subscribe().with_member_epoch(joined.member_epoch);
         send(&change)?;
-        let subscribed = single(client.describe_group(&group)?.members)?.subscribed_topic_names;
+        let can_describe = client.supports::<ConsumerGroupDescribeRequest>(0..=1)?;
+        let described = can_describe.then(|| single(client.describe_group(&group)?.members)).transpose()?;
 
         // A new cluster loads its transaction coordinator on first use. Sessions must not expire meanwhile.
-        optional(Producer::init(client, self.namespace.new_name()))?;
+        optional(Producer::init(client, Some(self.namespace.new_name())))?;
         let timeout = optional(client.broker_setting("group.consumer.session.timeout.ms"))?.flatten();
         Ok(Profile {
             session_timeout: timeout.and_then(|ms| ms.parse().ok()).map(Duration::from_millis),
-            needs_full_heartbeats: Some(subscribed) != change.subscribed_topic_names,
+            needs_full_heartbeats: described
+                .is_some_and(|member| Some(member.subscribed_topic_names) != change.subscribed_topic_names),
+            can_describe,
         })
-    }
-}
-
-/// Ignores a request that the broker lacks or refuses.
-fn optional<T>(result: Result<T>) -> Result<Option<T>> {
-    match result {
-        Err(fault @ Error::Fault(_)) => Err(fault),
-        other => Ok(other.ok()),
     }
 }

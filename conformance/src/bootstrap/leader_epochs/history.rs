@@ -11,8 +11,10 @@ use kafka_protocol::messages::alter_partition_reassignments_request::{Reassignab
 use kafka_protocol::messages::elect_leaders_request::TopicPartitions;
 use kafka_protocol::messages::{AlterPartitionReassignmentsRequest, BrokerId, ElectLeadersRequest};
 
+use crate::bootstrap::admin::Replicas;
 use crate::bootstrap::client::error::{Error, Result, check, check_except, single, until};
 use crate::bootstrap::client::text;
+use crate::bootstrap::hook::Hook;
 use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::resources::{Namespace, Resources};
 use crate::replay::runner::lock;
@@ -20,8 +22,8 @@ use crate::replay::runner::lock;
 /// The ids that traces give to transaction markers.
 pub(super) const COMMIT: &str = "commit";
 pub(super) const ABORT: &str = "abort";
-/// The highest leader epoch to which a partition is advanced. Each epoch needs one real leader election.
-const EPOCH_LIMIT: i32 = 32;
+/// The most leader changes of one partition.
+const LEADER_CHANGE_LIMIT: usize = 32;
 /// Bounds the topics that a long stream of traces keeps on the cluster.
 const CACHE_LIMIT: usize = 128;
 
@@ -30,6 +32,16 @@ pub(super) struct History {
     /// The index of an entry is its offset.
     pub(super) log: Vec<Entry>,
     pub(super) leader_epoch: i32,
+    /// True if the partition must have a follower even if its leader never changes.
+    pub(super) needs_follower: bool,
+}
+
+impl History {
+    /// The same history with all epochs lowered by `first`, which a new partition's epoch then stands for.
+    pub(super) fn relative_to(&self, first: i32) -> Self {
+        let log = self.log.iter().map(|entry| Entry { epoch: entry.epoch.saturating_sub(first), ..entry.clone() });
+        Self { log: log.collect(), leader_epoch: self.leader_epoch.saturating_sub(first), ..*self }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,45 +54,63 @@ pub(super) struct Entry {
 pub(super) struct Built {
     pub(super) partition: Partition,
     pub(super) resources: Resources,
+    /// The broker's value for each epoch of the history.
+    pub(super) epochs: Vec<i32>,
+    /// The time that stands for a timestamp of 0.
+    pub(super) time_origin_ms: i64,
 }
+
+impl Built {
+    /// False if the leader has changed since the partition was built.
+    fn is_current(&self) -> bool {
+        let Partition { client, topic, broker, leader_epoch, .. } = &self.partition;
+        let now = client.retry(|| Partition::locate(client, topic));
+        now.is_ok_and(|now| (&now.broker, now.leader_epoch) == (broker, *leader_epoch))
+    }
+}
+
+/// A trace gives each record the timestamp `EPOCH_MS * epoch + offset`.
+pub(super) const EPOCH_MS: i64 = 10;
 
 type Slot = Arc<OnceLock<Result<Arc<Built>>>>;
 
 /// A cache of real partitions, by log contents and leader epoch. Traces only read them, so they can share one.
 pub(crate) struct Histories {
-    namespace: Arc<Namespace>,
+    pub(super) namespace: Arc<Namespace>,
+    move_leader: Option<Hook>,
     built: Mutex<BTreeMap<History, Slot>>,
 }
 
 impl Histories {
-    pub(in crate::bootstrap) fn new(namespace: &Arc<Namespace>) -> Self {
-        Self { namespace: Arc::clone(namespace), built: Mutex::default() }
+    pub(in crate::bootstrap) fn new(namespace: &Arc<Namespace>, move_leader: Option<String>) -> Self {
+        let move_leader = move_leader.map(|line| Hook::new("--move-leader", line));
+        Self { namespace: Arc::clone(namespace), move_leader, built: Mutex::default() }
     }
 
-    pub(super) fn get(&self, history: &History) -> Result<Arc<Built>> {
+    /// With `verify`, a cached partition is replaced if its leader has changed.
+    pub(super) fn get(&self, history: &History, verify: bool) -> Result<Arc<Built>> {
         let mut built = lock(&self.built);
         let evicted = if built.len() > CACHE_LIMIT { built.pop_last() } else { None };
         let slot = Arc::clone(built.entry(history.clone()).or_default());
         drop((built, evicted));
-        slot.get_or_init(|| self.build(history).map(Arc::new)).clone()
+        let result = slot.get_or_init(|| self.build(history).map(Arc::new)).clone();
+        let is_outdated = verify && result.as_ref().is_ok_and(|built| !built.is_current());
+        if is_outdated || result.as_ref().is_err_and(Error::is_transient) {
+            lock(&self.built).retain(|_, other| !Arc::ptr_eq(other, &slot));
+        }
+        if is_outdated { self.get(history, false) } else { result }
     }
 
     fn build(&self, history: &History) -> Result<Built> {
         let client = &self.namespace.client;
-        let brokers: Vec<_> = client.cluster()?.brokers.iter().map(|broker| broker.node_id).take(2).collect();
-        if history.leader_epoch > 0 {
-            if brokers.len() < 2 {
-                return Err(Error::unsupported("a leader change needs two brokers"));
-            }
-            client.require::<AlterPartitionReassignmentsRequest>(0..=0)?;
-            client.require::<ElectLeadersRequest>(0..=2)?;
-        }
         let mut resources = Resources::new(&self.namespace);
-        let mut partition = resources.topic(&brokers, &[("min.insync.replicas", "1")])?;
+        let partition = resources.topic(self.replicas(history)?, &[])?;
+        let (epochs, time_origin_ms) = (vec![partition.leader_epoch], now_ms());
+        let mut built = Built { partition, resources, epochs, time_origin_ms };
         for (entry, offset) in history.log.iter().zip(0..) {
-            advance(&mut partition, entry.epoch, &brokers)?;
-            let id = entry.id.as_str();
-            match entry.producer.as_ref().map(|name| resources.producer(name)).transpose()? {
+            self.advance(&mut built, entry.epoch)?;
+            let (id, partition) = (entry.id.as_str(), &built.partition);
+            match entry.producer.as_ref().map(|name| built.resources.producer(name)).transpose()? {
                 Some(producer) if [COMMIT, ABORT].contains(&id) => {
                     producer.add_topic(&partition.topic)?;
                     producer.end(id == COMMIT)?;
@@ -88,33 +118,74 @@ impl Histories {
                     producer.await_markers()?;
                 }
                 producer => {
-                    let record = Record::new(Offset(0), Millis(now_ms()), None, Some(id.as_bytes()));
-                    check("Produce", partition.produce(vec![record], producer)?.error_code)?;
+                    let timestamp = Millis(time_origin_ms + EPOCH_MS * i64::from(entry.epoch) + offset);
+                    let record = Record::new(Offset(0), timestamp, None, Some(id.as_bytes()));
+                    check(partition.produce(vec![record], producer)?.error_code)?;
                 }
             }
-            client.retry(|| until(partition.high_watermark()? > offset, "a record is committed"))?;
+            let end = client.retry(|| {
+                let end = partition.high_watermark()?;
+                until(end > offset, "a record or marker is committed").map(|()| end)
+            })?;
+            if end != offset + 1 {
+                return Err(Error::unsupported("the broker leaves gaps between offsets"));
+            }
         }
-        advance(&mut partition, history.leader_epoch, &brokers)?;
-        Ok(Built { partition, resources })
+        self.advance(&mut built, history.leader_epoch)?;
+        Ok(built)
     }
-}
 
-/// Moves the leader back and forth between `brokers` until the partition has this leader epoch.
-fn advance(partition: &mut Partition, epoch: i32, brokers: &[BrokerId]) -> Result<()> {
-    let client = partition.client.clone();
-    while (0..epoch.min(EPOCH_LIMIT)).contains(&partition.leader_epoch) {
-        let mut replicas = brokers.to_vec();
-        replicas.sort_by_key(|id| partition.replicas.first() == Some(id));
-        elect(partition, replicas)?;
-        *partition = client.retry(|| {
-            let moved = Partition::locate(&client, &partition.topic)?;
-            until(moved.leader_epoch > partition.leader_epoch, "the leader changes").map(|()| moved)
-        })?;
+    /// Fails before a topic is created if the cluster cannot give it this history.
+    fn replicas(&self, history: &History) -> Result<Replicas<'static>> {
+        let client = &self.namespace.client;
+        let needs_election = history.leader_epoch > 0 && self.move_leader.is_none();
+        if history.leader_epoch == 0 && !history.needs_follower {
+            return Ok(Replicas::Default);
+        }
+        let count = client.replica_limit()?;
+        if count < 2 && (needs_election || history.needs_follower) {
+            return Err(Error::unsupported("a leader change or a follower needs two brokers"));
+        }
+        if needs_election {
+            let apis = client.require::<AlterPartitionReassignmentsRequest>(0..=0);
+            match apis.and_then(|_| client.require::<ElectLeadersRequest>(0..=2)) {
+                Err(Error::MissingApi(missing)) => {
+                    return Err(Error::Unsupported(format!("{missing}, so a leader change needs --move-leader")));
+                }
+                result => result?,
+            };
+        }
+        Ok(Replicas::Count(count))
     }
-    if partition.leader_epoch == epoch {
+
+    /// Moves the leader until the partition has reached this epoch of its history.
+    fn advance(&self, built: &mut Built, epoch: i32) -> Result<()> {
+        let changes = usize::try_from(epoch).ok();
+        let changes = changes.filter(|changes| (built.epochs.len() - 1..=LEADER_CHANGE_LIMIT).contains(changes));
+        let changes = changes.ok_or_else(|| Error::unsupported("leader changes cannot produce the trace's epochs"))?;
+        while built.epochs.len() <= changes {
+            built.partition = self.change_leader(&built.partition)?;
+            built.epochs.push(built.partition.leader_epoch);
+        }
         Ok(())
-    } else {
-        Err(Error::unsupported("elections did not lead to the trace's leader epoch"))
+    }
+
+    fn change_leader(&self, partition: &Partition) -> Result<Partition> {
+        let client = &partition.client;
+        partition.require_leader_epoch()?;
+        let mut replicas = partition.replicas.clone();
+        replicas.rotate_left(partition.replicas.len().min(1));
+        match &self.move_leader {
+            Some(command) => command.run(partition, replicas.first().copied(), client.retry_timeout())?,
+            None if replicas.len() < 2 => return Err(Error::unsupported("the broker gave a topic only one replica")),
+            None => elect(partition, replicas)?,
+        }
+        client.retry(|| {
+            let moved = Partition::locate(client, &partition.topic)?;
+            // A reassignment may raise the epoch before the election does.
+            let is_elected = self.move_leader.is_some() || moved.broker != partition.broker;
+            until(is_elected && moved.leader_epoch > partition.leader_epoch, "the leader epoch rises").map(|()| moved)
+        })
     }
 }
 
@@ -126,15 +197,15 @@ fn elect(partition: &Partition, replicas: Vec<BrokerId>) -> Result<()> {
     let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![topic]);
     client.retry(|| {
         let response = client.send(&client.controller()?, &request, 0..=0)?;
-        check("AlterPartitionReassignments", response.error_code)?;
-        check("AlterPartitionReassignments", single(single(response.responses)?.partitions)?.error_code)
+        check(response.error_code)?;
+        check(single(single(response.responses)?.partitions)?.error_code)
     })?;
     let topic = TopicPartitions::default().with_topic(text(&partition.topic)).with_partitions(vec![0]);
     let request = ElectLeadersRequest::default().with_topic_partitions(Some(vec![topic]));
     client.retry(|| {
         let response = client.send(&client.controller()?, &request, 0..=2)?;
-        check("ElectLeaders", response.error_code)?;
+        check(response.error_code)?;
         let code = single(single(response.replica_election_results)?.partition_result)?.error_code;
-        check_except("ElectLeaders", code, ResponseError::ElectionNotNeeded)
+        check_except(code, ResponseError::ElectionNotNeeded)
     })
 }

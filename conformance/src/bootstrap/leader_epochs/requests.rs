@@ -8,7 +8,8 @@ use fencepost_reference::storage::control::ControlType;
 use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
 use kafka_protocol::messages::{FetchRequest, ListOffsetsRequest, OffsetForLeaderEpochRequest};
 
-use super::history::{ABORT, COMMIT};
+use super::epochs::Epochs;
+use super::history::{ABORT, COMMIT, EPOCH_MS};
 use crate::bootstrap::client::error::{Error, Result, single, trace_error};
 use crate::bootstrap::client::text;
 use crate::bootstrap::partition::{CONSUMER_ID, EARLIEST, LATEST, Partition, Reader, record_name};
@@ -16,6 +17,7 @@ use crate::bootstrap::resources::Resources;
 
 pub(super) fn fetch(
     partition: &Partition,
+    epochs: &Epochs,
     resources: &Resources,
     request: &Fetch,
     read_committed: bool,
@@ -25,8 +27,10 @@ pub(super) fn fetch(
     }
     // Earlier versions have no leader epoch.
     partition.client.require::<FetchRequest>(9..=13)?;
-    let response = partition
-        .fetch(request.offset, Reader { current_leader_epoch: request.current_leader_epoch, read_committed })?;
+    let response = partition.fetch_to_end(
+        request.offset,
+        Reader { current_leader_epoch: epochs.to_broker(request.current_leader_epoch), read_committed },
+    )?;
     let producer =
         |id| resources.producers.iter().find(|(_, producer)| producer.id == id).map(|(name, _)| name.clone());
     let mut records = Vec::new();
@@ -42,7 +46,7 @@ pub(super) fn fetch(
             };
             records.push(LogRecord {
                 offset: record.offset.0,
-                epoch: batch.leader_epoch().0,
+                epoch: epochs.to_trace(batch.leader_epoch().0),
                 id: record_name(id)?,
                 producer: producer(batch.producer_id().0),
             });
@@ -62,28 +66,36 @@ pub(super) fn fetch(
     unless_error(response.error_code, records).map(Content::FetchReply)
 }
 
-pub(super) fn epoch_end(partition: &Partition, request: EpochRequest) -> Result<Content> {
+pub(super) fn epoch_end(partition: &Partition, epochs: &Epochs, request: EpochRequest) -> Result<Content> {
     let wanted = OffsetForLeaderPartition::default()
-        .with_leader_epoch(request.epoch)
-        .with_current_leader_epoch(request.current_leader_epoch);
+        .with_leader_epoch(epochs.to_broker(request.epoch))
+        .with_current_leader_epoch(epochs.to_broker(request.current_leader_epoch));
     let topic = OffsetForLeaderTopic::default().with_topic(text(&partition.topic)).with_partitions(vec![wanted]);
     let request = OffsetForLeaderEpochRequest::default().with_replica_id(CONSUMER_ID).with_topics(vec![topic]);
-    let response = single(single(partition.client.send(&partition.broker, &request, 3..=4)?.topics)?.partitions)?;
-    let end = EpochReply { epoch: response.leader_epoch, end_offset: response.end_offset };
+    let response = single(single(partition.client.send(&partition.broker, &request, 2..=4)?.topics)?.partitions)?;
+    let end = EpochReply { epoch: epochs.to_trace(response.leader_epoch), end_offset: response.end_offset };
     unless_error(response.error_code, end).map(Content::OffsetForLeaderEpochReply)
 }
 
-pub(super) fn list_offsets(partition: &Partition, request: &OffsetRequest, read_committed: bool) -> Result<Content> {
+pub(super) fn list_offsets(
+    partition: &Partition,
+    epochs: &Epochs,
+    time_origin_ms: i64,
+    request: &OffsetRequest,
+    read_committed: bool,
+) -> Result<Content> {
     let timestamp = match request.timestamp {
         OffsetSpec::Earliest => EARLIEST,
         OffsetSpec::Latest => LATEST,
-        OffsetSpec::Timestamp(_) => return Err(Error::unsupported("--bootstrap does not look up offsets by time")),
+        OffsetSpec::Timestamp(time) => time.saturating_add(time_origin_ms - EPOCH_MS * i64::from(epochs.first)),
     };
     // Earlier versions have no leader epoch.
     partition.client.require::<ListOffsetsRequest>(4..=7)?;
-    let response = partition
-        .list_offset(timestamp, Reader { current_leader_epoch: request.current_leader_epoch, read_committed })?;
-    let offset = OffsetReply { offset: response.offset, epoch: response.leader_epoch };
+    let response = partition.list_offset(
+        timestamp,
+        Reader { current_leader_epoch: epochs.to_broker(request.current_leader_epoch), read_committed },
+    )?;
+    let offset = OffsetReply { offset: response.offset, epoch: epochs.to_trace(response.leader_epoch) };
     unless_error(response.error_code, offset).map(Content::ListOffsetsReply)
 }
 

@@ -21,9 +21,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::replay::annotation::Annotations;
 use crate::replay::pattern;
-use crate::replay::replayer::Verdict;
+use crate::replay::replayer::{Breakdown, Verdict};
 use crate::replay::runner::TraceResult;
-use crate::targets::Place;
+use crate::targets::{FaultKind, Place};
 use file::{Block, Item};
 use index::{Entries, Results};
 use pins::Pins;
@@ -57,12 +57,12 @@ pub struct Entry {
 
 impl Entry {
     /// The entries that replace this one. A wildcard that no longer fits all its traces becomes one entry per trace.
-    fn updated(&self, results: &Results<'_>) -> Vec<Self> {
+    fn updated(&self, results: &Results<'_>, annotations: &Annotations) -> Vec<Self> {
         let (mut entries, mut changed) = (Vec::new(), false);
         for result in results.matching(self) {
             let mut entry = Self { trace: result.id.to_string(), ..self.clone() };
-            if let Some(Verdict::Failed(failure)) = &result.verdict {
-                (entry.step, entry.message) = (step_of(failure.at), failure.message());
+            if let Some(deviation) = deviation(result).filter(|_| is_listable(result, annotations)) {
+                (entry.step, entry.message) = deviation;
             }
             let passed = result.verdict == Some(Verdict::Passed);
             changed |= passed || entry.step != self.step || entry.message != self.message;
@@ -116,6 +116,25 @@ pub enum ExpectationsError {
 /// Formats a position for [`Entry::step`].
 fn step_of(at: Place) -> String {
     at.within.map_or_else(|| at.step.to_string(), |within| format!("{}.{within}", at.step))
+}
+
+/// The step and message of the entry for a failed or broken trace.
+fn deviation(result: &TraceResult) -> Option<(String, String)> {
+    match result.verdict.as_ref()? {
+        Verdict::Failed(failure) => Some((step_of(failure.at), failure.message())),
+        Verdict::Broken(breakdown) => Some((step_of(breakdown.at.unwrap_or(Place::START)), breakdown.message())),
+        Verdict::Passed | Verdict::Inconclusive(_) => None,
+    }
+}
+
+/// True if `--update-expect` may write an entry for this result. A broker that cannot be reached has no such result.
+pub(crate) fn is_listable(result: &TraceResult, annotations: &Annotations) -> bool {
+    match &result.verdict {
+        Some(Verdict::Broken(breakdown)) if breakdown.fault.kind != FaultKind::NotStarted => {
+            annotations.get(&result.id).is_some_and(|annotation| annotation.is_broker_fault)
+        }
+        verdict => matches!(verdict, Some(Verdict::Failed(_))),
+    }
 }
 
 impl Expectations {
@@ -219,8 +238,11 @@ impl Expectations {
             }
             for result in matching {
                 match &result.verdict {
-                    Some(Verdict::Failed(failure)) => {
-                        let (step, message) = (step_of(failure.at), failure.message());
+                    Some(Verdict::Broken(_)) if !entry.message.starts_with(Breakdown::PREFIX) => {
+                        stale(format!("{} broke the target, which this entry does not expect", result.id));
+                    }
+                    Some(Verdict::Failed(_) | Verdict::Broken(_)) => {
+                        let (step, message) = deviation(result).expect("a failed or broken trace");
                         if step != entry.step {
                             stale(format!("{} fails at step {step}, not at {}: {message}", result.id, entry.step));
                         } else if message == entry.message {
@@ -232,9 +254,6 @@ impl Expectations {
                     Some(Verdict::Passed) => stale(format!("{} passes", result.id)),
                     Some(Verdict::Inconclusive(reason)) => {
                         stale(format!("{} could not be compared: {reason}", result.id));
-                    }
-                    Some(Verdict::Broken(_)) => {
-                        stale(format!("{} broke the target, which cannot be listed", result.id));
                     }
                     None => {}
                 }
@@ -266,7 +285,7 @@ impl Expectations {
         for block in &self.blocks {
             blocks.extend(block.replaced_by(match &block.item {
                 Some(Item::Entry(entry)) if !(filtered && pattern::has_wildcard(&entry.trace)) => {
-                    entry.updated(&indexed).into_iter().map(Item::Entry).collect()
+                    entry.updated(&indexed, annotations).into_iter().map(Item::Entry).collect()
                 }
                 other => other.iter().cloned().collect(),
             }));
@@ -275,11 +294,11 @@ impl Expectations {
         list.inherit_reasons(self);
         let (mut reasons, mut added) = (list.new_reasons(results, annotations), Vec::new());
         for result in results {
-            if let Some(Verdict::Failed(failure)) = &result.verdict
+            if let Some((step, message)) = deviation(result)
                 && let Some(reason) = reasons.remove(&result.id)
             {
                 let trace = result.id.to_string();
-                let entry = Entry { trace, step: step_of(failure.at), message: failure.message(), reason, link: None };
+                let entry = Entry { trace, step, message, reason, link: None };
                 added.push(Block::new(Item::Entry(entry)));
             }
         }

@@ -6,7 +6,7 @@ use fencepost_fixtures::TraceId;
 
 use super::file::Item;
 use super::index::Entries;
-use super::{Entry, Expectations, UNEXPLAINED};
+use super::{Entry, Expectations, UNEXPLAINED, is_listable};
 use crate::replay::annotation::Annotations;
 use crate::replay::cause;
 use crate::replay::runner::TraceResult;
@@ -39,11 +39,13 @@ impl Expectations {
         annotations: &Annotations,
     ) -> BTreeMap<&'a TraceId, String> {
         let (mut reasons, entries) = (BTreeMap::new(), self.index());
-        for failures in
-            cause::group(results.iter().copied().filter(|result| entries.get(&result.id).is_none()), annotations)
-        {
-            let first = &failures[0].0.id;
-            reasons.extend(failures.iter().map(|(result, _)| (&result.id, format!("{PREFIX}{first}"))));
+        let unlisted = || results.iter().copied().filter(|result| entries.get(&result.id).is_none());
+        let failed = cause::group(unlisted(), annotations).into_iter();
+        let failed = failed.map(|failures| failures.into_iter().map(|(result, _)| result).collect::<Vec<_>>());
+        let broken = cause::group_broken(unlisted().filter(|result| is_listable(result, annotations)), annotations);
+        for group in failed.chain(broken) {
+            let first = &group[0].id;
+            reasons.extend(group.iter().map(|result| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());
         }
         reasons

@@ -108,6 +108,24 @@ pub struct Breakdown {
     pub fault: Fault,
 }
 
+impl Breakdown {
+    /// The start of every [`Self::message`].
+    pub(crate) const PREFIX: &str = "broken: ";
+
+    /// The fault's message with `N` for each number but a version, because ports and checksums differ between runs.
+    /// Expectation lists store this text.
+    pub(crate) fn message(&self) -> String {
+        let words = self.fault.message.split_inclusive(|character: char| !character.is_alphanumeric());
+        words.fold(Self::PREFIX.to_owned(), |text, word| {
+            if word.starts_with(|first: char| first.is_ascii_digit()) {
+                text + "N" + word.trim_start_matches(char::is_alphanumeric)
+            } else {
+                text + word
+            }
+        })
+    }
+}
+
 /// The result of replaying one trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]

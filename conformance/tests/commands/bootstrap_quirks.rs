@@ -1,0 +1,179 @@
+//! `replay --bootstrap` blames a broker only for what a trace is about.
+
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::ApiKey;
+
+use crate::mock_broker::{Injected, MockBroker, State};
+use crate::sandbox::{Sandbox, assert_contains};
+
+const COMPACTION: &str = "compaction/black-box/log-start-stays";
+/// Commits a position with a leader epoch, and fetches after a leader change.
+const COMMIT: &str = "consumer/regression/redpanda-17260-committed-epoch-lost";
+/// Asks for the end of an old epoch, and then fetches.
+const VALIDATION: &str = "consumer/regression/kafka-7747-position-is-validated";
+const MOVE_LEADER: &str = "--move-leader 'echo >> moved-$TOPIC'";
+
+struct Test {
+    sandbox: Sandbox,
+    broker: MockBroker,
+}
+
+impl Test {
+    fn new() -> Self {
+        let sandbox = Sandbox::new();
+        let broker =
+            MockBroker::start(State { directory: sandbox.path(""), always_compacts: true, ..State::default() });
+        Self { sandbox, broker }
+    }
+
+    fn injecting(api: ApiKey, injected: Injected, count: usize) -> Self {
+        let test = Self::new();
+        test.broker.state().injected = Some((api, 0, injected, count));
+        test
+    }
+
+    #[track_caller]
+    fn replay(&self, arguments: &str, exit: i32) -> String {
+        self.sandbox.run(&format!("fencepost-conformance replay --bootstrap {} {arguments}", self.broker.address), exit)
+    }
+}
+
+#[test]
+fn an_old_broker_with_raft_terms_passes_and_is_cleaned_up() {
+    let test = Test::new();
+    let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} my-trace.yaml {MOVE_LEADER}"), 0);
+    let start: Vec<_> = report.lines().skip(1).take(3).collect();
+    assert_eq!(
+        start,
+        [
+            "fencing: NOT TESTED, 0 of 1 traces decided. 1 inconclusive: the broker lacks ConsumerGroupHeartbeat.",
+            "compaction: 1 of 1 traces decided (1 passed, 0 failed).",
+            "consumer: 2 of 2 traces decided (2 passed, 0 failed).",
+        ]
+    );
+    assert_contains(&report, "-*: groups: 1 (the broker lacks DeleteGroups).");
+    assert!(test.broker.state().topics.is_empty());
+}
+
+#[test]
+fn a_lost_committed_epoch_fails_and_only_real_responses_are_counted() {
+    let test = Test::new();
+    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 answers compared.");
+    test.broker.state().loses_committed_epochs = true;
+    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 1), "FAIL   step 1 of");
+    let report = test.replay(&format!("{COMMIT} {MOVE_LEADER} --max-version OffsetCommit=5"), 2);
+    assert_contains(&report, "--max-version excludes OffsetCommit v6 to v9");
+}
+
+#[test]
+fn a_transient_error_restarts_the_trace() {
+    for (api, injected, count) in [
+        (ApiKey::OffsetCommit, Injected::Error(ResponseError::CoordinatorLoadInProgress), 1),
+        (ApiKey::Produce, Injected::Error(ResponseError::NotLeaderOrFollower), 1),
+        (ApiKey::Produce, Injected::Disconnect, 1),
+        (ApiKey::Fetch, Injected::Throttle, 5),
+    ] {
+        for trace in [COMMIT, COMPACTION].into_iter().filter(|trace| api != ApiKey::OffsetCommit || *trace == COMMIT) {
+            let test = Test::injecting(api, injected, count);
+            assert_contains(&test.replay(&format!("{trace} {MOVE_LEADER}"), 0), "1 passed");
+            assert!(test.broker.count(api) > count);
+        }
+    }
+}
+
+#[test]
+fn an_error_that_persists_fails_with_the_brokers_message() {
+    let test = Test::injecting(ApiKey::Produce, Injected::Error(ResponseError::KafkaStorageError), usize::MAX);
+    assert_contains(&test.replay(COMPACTION, 1), "the error is from Produce v8: the disk is full");
+    assert_eq!(test.broker.count(ApiKey::CreateTopics), 4);
+}
+
+#[test]
+fn a_missing_permission_is_not_a_failure() {
+    let test = Test::injecting(ApiKey::OffsetCommit, Injected::Error(ResponseError::GroupAuthorizationFailed), 1);
+    assert_contains(&test.replay(COMMIT, 2), "not authorized to send OffsetCommit v6");
+}
+
+#[test]
+fn topics_are_created_automatically_if_the_trace_needs_no_settings() {
+    let test = Test::new();
+    let flags = "--max-version CreateTopics=off,DeleteTopics=off";
+    let report = test.replay(&format!("{COMPACTION} {VALIDATION} {MOVE_LEADER} {flags}"), 0);
+    for part in ["consumer: 1 of 1", "the trace needs topic settings", "topics: 1 (--max-version excludes DeleteTopics"]
+    {
+        assert_contains(&report, part);
+    }
+    assert_eq!(test.broker.count(ApiKey::CreateTopics), 0);
+}
+
+#[test]
+fn a_refused_setup_request_shows_the_brokers_message_without_the_runs_names() {
+    let test = Test::injecting(ApiKey::CreateTopics, Injected::Error(ResponseError::UnknownServerError), usize::MAX);
+    let expected = "2 inconclusive: CreateTopics v3 failed with UNKNOWN_SERVER_ERROR: no room for fencepost-*.";
+    assert_contains(&test.replay("'compaction/black-box/log-*'", 2), expected);
+}
+
+#[test]
+fn broken_traces_are_grouped_and_can_be_listed_or_avoided() {
+    let test = Test::new();
+    test.broker.state().injected = Some((ApiKey::Produce, 8, Injected::Garbage, usize::MAX));
+    let traces = format!("{COMPACTION} {VALIDATION} consumer/commit/without-epochs {MOVE_LEADER}");
+    let report = test.replay(&traces, 2);
+    assert_eq!(report.matches("BROKER BROKEN").count(), 1, "{report}");
+    for part in ["Produce v8 to", "add --max-version Produce=7", "2 traces have this cause"] {
+        assert_contains(&report, part);
+    }
+    test.replay(&format!("{traces} --max-version Produce=7"), 0);
+
+    test.replay(&format!("{traces} --expect known.yaml --update-expect"), 3);
+    let list = test.sandbox.read("known.yaml");
+    assert_eq!(list.matches("not explained yet").count(), 1, "{list}");
+    // The list must hold on another port too.
+    let other = Test::new();
+    other.broker.state().injected = test.broker.state().injected;
+    other.sandbox.write("known.yaml", &list.replace("not explained yet", "a bug in the encoder"));
+    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 0), "the expectation list allows: 2.");
+    other.broker.state().injected = None;
+    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 3), "log-start-stays passes");
+}
+
+#[test]
+fn a_command_can_start_the_cleaner_and_a_missing_cleaner_is_awaited_once() {
+    let test = Test::new();
+    test.broker.state().always_compacts = false;
+    test.replay(&format!("{COMPACTION} --compact 'touch compact-$TOPIC'"), 0);
+    let report = test.replay(&format!("{COMPACTION} --compact 'echo no such tool >&2; exit 7'"), 2);
+    assert_contains(&report, "the --compact command failed (exit status: 7): no such tool");
+
+    // The first poll outlasts this timeout, so each trace that waits runs the command once.
+    let flags = "--jobs 1 --clean-timeout 0.1 --compact 'echo >> calls'";
+    assert_contains(
+        &test.replay(&format!("'compaction/black-box/log-*' {flags}"), 2),
+        "2 inconclusive: the broker did not",
+    );
+    assert_eq!(test.sandbox.read("calls"), "\n");
+}
+
+#[test]
+fn a_consumer_that_cannot_reach_the_end_fails_the_trace() {
+    let test = Test::new();
+    test.broker.state().stuck_at = Some(3);
+    assert_contains(&test.replay(COMPACTION, 1), "a consumer is stuck at offset 3");
+}
+
+#[test]
+fn no_request_is_sent_after_the_sasl_session_has_ended() {
+    let test = Test::new();
+    let jaas = "sasl.jaas.config=Module required username=u password=p;";
+    test.sandbox.write("p", &format!("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n{jaas}"));
+    test.replay(&format!("{COMPACTION} --command-config p"), 0);
+    assert_eq!(test.broker.state().expired_requests, 0);
+}
+
+#[test]
+fn an_invalid_version_cap_is_a_usage_error() {
+    let test = Test::new();
+    for (cap, expected) in [("Fetch", "API=VERSION"), ("Fech=1", "`Fech` is not"), ("Fetch=-2", "neither a version")] {
+        assert_contains(&test.replay(&format!("--max-version {cap}"), 2), expected);
+    }
+}

@@ -1,0 +1,312 @@
+//! A single broker in memory, with the quirks that `replay --bootstrap` must tolerate or report.
+
+use std::collections::BTreeMap;
+use std::io::{Read, Write};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::thread;
+
+use bytes::Bytes;
+use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::{self as m, ApiKey, RequestHeader, ResponseHeader};
+use kafka_protocol::protocol::{Decodable, Encodable};
+
+/// The APIs and their highest versions, which are old on purpose.
+const APIS: [(ApiKey, i16); 12] = [
+    (ApiKey::Metadata, 7),
+    (ApiKey::CreateTopics, 3),
+    (ApiKey::DeleteTopics, 1),
+    (ApiKey::Produce, 8),
+    (ApiKey::Fetch, 11),
+    (ApiKey::ListOffsets, 4),
+    (ApiKey::OffsetForLeaderEpoch, 2),
+    (ApiKey::FindCoordinator, 0),
+    (ApiKey::OffsetCommit, 6),
+    (ApiKey::OffsetFetch, 5),
+    (ApiKey::SaslHandshake, 1),
+    (ApiKey::SaslAuthenticate, 1),
+];
+
+/// What the broker does instead of handling a request.
+#[derive(Clone, Copy)]
+pub(crate) enum Injected {
+    Error(ResponseError),
+    Throttle,
+    Disconnect,
+    Garbage,
+}
+
+#[derive(Default)]
+pub(crate) struct State {
+    /// A file `moved-TOPIC` here has one byte per leader change. A file `compact-TOPIC` turns the cleaner on.
+    pub(crate) directory: PathBuf,
+    pub(crate) always_compacts: bool,
+    pub(crate) loses_committed_epochs: bool,
+    /// A fetch at this offset returns no records if it directly follows another fetch.
+    pub(crate) stuck_at: Option<i64>,
+    /// The API, its lowest affected version, the injected behaviour, and the number of requests that get it.
+    pub(crate) injected: Option<(ApiKey, i16, Injected, usize)>,
+    /// The requests so far.
+    pub(crate) requests: Vec<ApiKey>,
+    /// The number of requests that arrived after their SASL session had ended.
+    pub(crate) expired_requests: usize,
+    /// The batches of each topic. Each has one record, and its index is its offset.
+    pub(crate) topics: BTreeMap<String, Vec<Batch>>,
+    pub(crate) committed: BTreeMap<String, (i64, i32)>,
+}
+
+pub(crate) struct Batch {
+    key: Option<Vec<u8>>,
+    epoch: i32,
+    bytes: Vec<u8>,
+}
+
+pub(crate) struct MockBroker {
+    pub(crate) address: SocketAddr,
+    state: Arc<Mutex<State>>,
+}
+
+impl MockBroker {
+    pub(crate) fn start(state: State) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let broker = Self { address: listener.local_addr().unwrap(), state: Arc::new(Mutex::new(state)) };
+        let state = Arc::clone(&broker.state);
+        thread::spawn(move || {
+            for stream in listener.incoming().flatten() {
+                let state = Arc::clone(&state);
+                thread::spawn(move || serve(stream, &state));
+            }
+        });
+        broker
+    }
+
+    pub(crate) fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap()
+    }
+
+    pub(crate) fn count(&self, api: ApiKey) -> usize {
+        self.state().requests.iter().filter(|key| **key == api).count()
+    }
+}
+
+fn serve(mut stream: TcpStream, state: &Mutex<State>) -> std::io::Result<()> {
+    // A SASL session lasts for one request.
+    let mut requests_in_session = None;
+    loop {
+        let mut size = [0; 4];
+        stream.read_exact(&mut size)?;
+        let mut frame = vec![0; u32::from_be_bytes(size) as usize];
+        stream.read_exact(&mut frame)?;
+        let (api, version) = (ApiKey::try_from(i16::from(frame[1])).unwrap(), i16::from(frame[3]));
+        let mut body = Bytes::from(frame);
+        let header = RequestHeader::decode(&mut body, api.request_header_version(version)).unwrap();
+        let mut state = state.lock().unwrap();
+        state.requests.push(api);
+        state.expired_requests += usize::from(requests_in_session > Some(0));
+        requests_in_session =
+            if api == ApiKey::SaslAuthenticate { Some(0) } else { requests_in_session.map(|n| n + 1) };
+        let injected = match &mut state.injected {
+            Some((key, oldest, injected, count @ 1..)) if *key == api && version >= *oldest => {
+                *count -= 1;
+                Some(*injected)
+            }
+            _ => None,
+        };
+        let mut response = Vec::new();
+        ResponseHeader::default().with_correlation_id(header.correlation_id).encode(&mut response, 0).unwrap();
+        let exchange = Exchange { body, version, port: stream.local_addr()?.port().into(), injected };
+        match injected {
+            Some(Injected::Disconnect) => return Ok(()),
+            Some(Injected::Garbage) => response.push(0),
+            _ => response.extend(state.respond(api, &exchange)),
+        }
+        stream.write_all(&[&u32::try_from(response.len()).unwrap().to_be_bytes()[..], &response].concat())?;
+    }
+}
+
+struct Exchange {
+    body: Bytes,
+    version: i16,
+    port: i32,
+    injected: Option<Injected>,
+}
+
+impl Exchange {
+    fn request<R: Decodable>(&self) -> R {
+        R::decode(&mut self.body.clone(), self.version).unwrap()
+    }
+
+    fn respond(&self, response: &impl Encodable) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        response.encode(&mut bytes, self.version).unwrap();
+        bytes
+    }
+
+    fn error_code(&self) -> i16 {
+        if let Some(Injected::Error(error)) = self.injected { error.code() } else { 0 }
+    }
+}
+
+impl State {
+    /// Like a Raft term, the leader epoch starts above 0 and can rise by more than 1.
+    fn epoch(&self, topic: &str) -> i32 {
+        let changes = std::fs::read(self.directory.join(format!("moved-{topic}"))).unwrap_or_default().len();
+        4 + 3 * i32::try_from(changes).unwrap()
+    }
+
+    fn end(&self, topic: &str) -> i64 {
+        self.topics[topic].len().try_into().unwrap()
+    }
+
+    fn respond(&mut self, api: ApiKey, exchange: &Exchange) -> Vec<u8> {
+        match api {
+            ApiKey::ApiVersions => api_versions(exchange.version),
+            ApiKey::SaslHandshake => exchange.respond(&m::SaslHandshakeResponse::default()),
+            ApiKey::SaslAuthenticate => {
+                thread::sleep(std::time::Duration::from_millis(1));
+                exchange.respond(&m::SaslAuthenticateResponse::default().with_session_lifetime_ms(1))
+            }
+            ApiKey::Metadata => exchange.respond(&self.metadata(exchange)),
+            ApiKey::CreateTopics => {
+                let name = exchange.request::<m::CreateTopicsRequest>().topics.remove(0).name;
+                if exchange.error_code() == 0 {
+                    self.topics.entry(name.to_string()).or_default();
+                }
+                let result = m::create_topics_response::CreatableTopicResult::default()
+                    .with_error_code(exchange.error_code())
+                    .with_error_message(Some(format!("no room for {}", name.as_str()).into()));
+                exchange.respond(&m::CreateTopicsResponse::default().with_topics(vec![result]))
+            }
+            ApiKey::DeleteTopics => {
+                self.topics.remove(exchange.request::<m::DeleteTopicsRequest>().topic_names[0].as_str());
+                let result = m::delete_topics_response::DeletableTopicResult::default();
+                exchange.respond(&m::DeleteTopicsResponse::default().with_responses(vec![result]))
+            }
+            ApiKey::Produce => exchange.respond(&self.produce(exchange)),
+            ApiKey::Fetch => exchange.respond(&self.fetch(exchange)),
+            ApiKey::ListOffsets => {
+                use m::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
+                let end = self.end(&exchange.request::<m::ListOffsetsRequest>().topics[0].name);
+                let partitions = vec![ListOffsetsPartitionResponse::default().with_offset(end)];
+                let topic = ListOffsetsTopicResponse::default().with_partitions(partitions);
+                exchange.respond(&m::ListOffsetsResponse::default().with_topics(vec![topic]))
+            }
+            ApiKey::OffsetForLeaderEpoch => exchange.respond(&self.epoch_end(exchange)),
+            ApiKey::FindCoordinator => exchange
+                .respond(&m::FindCoordinatorResponse::default().with_host("127.0.0.1".into()).with_port(exchange.port)),
+            ApiKey::OffsetCommit => exchange.respond(&self.commit(exchange)),
+            ApiKey::OffsetFetch => {
+                use m::offset_fetch_response::{OffsetFetchResponsePartition, OffsetFetchResponseTopic};
+                let group = exchange.request::<m::OffsetFetchRequest>().group_id;
+                let (offset, epoch) = self.committed.get(group.as_str()).copied().unwrap_or((-1, -1));
+                let partition = OffsetFetchResponsePartition::default()
+                    .with_committed_offset(offset)
+                    .with_committed_leader_epoch(epoch);
+                let topic = OffsetFetchResponseTopic::default().with_partitions(vec![partition]);
+                exchange.respond(&m::OffsetFetchResponse::default().with_topics(vec![topic]))
+            }
+            other => panic!("{other:?} was not offered"),
+        }
+    }
+
+    /// Every topic has two partitions, whatever its creator asked for.
+    fn metadata(&mut self, exchange: &Exchange) -> m::MetadataResponse {
+        use m::metadata_response::{MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic};
+        let request: m::MetadataRequest = exchange.request();
+        let topics = request.topics.into_iter().flatten().filter_map(|topic| topic.name).map(|name| {
+            if request.allow_auto_topic_creation {
+                self.topics.entry(name.to_string()).or_default();
+            }
+            assert!(self.topics.contains_key(name.as_str()));
+            let partition = MetadataResponsePartition::default()
+                .with_leader_epoch(self.epoch(&name))
+                .with_replica_nodes(vec![0.into()]);
+            MetadataResponseTopic::default().with_partitions(vec![partition.clone().with_partition_index(1), partition])
+        });
+        let broker = MetadataResponseBroker::default().with_host("127.0.0.1".into()).with_port(exchange.port);
+        m::MetadataResponse::default().with_brokers(vec![broker]).with_topics(topics.collect())
+    }
+
+    fn produce(&mut self, exchange: &Exchange) -> m::ProduceResponse {
+        use m::produce_response::{PartitionProduceResponse, TopicProduceResponse};
+        let mut topic = exchange.request::<m::ProduceRequest>().topic_data.remove(0);
+        let (offset, epoch) = (self.end(&topic.name), self.epoch(&topic.name));
+        let mut bytes = topic.partition_data.remove(0).records.unwrap().to_vec();
+        bytes[..8].copy_from_slice(&offset.to_be_bytes());
+        bytes[12..16].copy_from_slice(&epoch.to_be_bytes());
+        let Some(Ok(LogBatch::V2(batch))) = BatchReader::new(&bytes).next() else { panic!("an invalid batch") };
+        let key = batch.records().unwrap().remove(0).key.map(|key| key.to_vec());
+        let mut result = PartitionProduceResponse::default().with_error_code(exchange.error_code());
+        if result.error_code == 0 {
+            result.base_offset = offset;
+            self.topics.get_mut(topic.name.as_str()).unwrap().push(Batch { key, epoch, bytes });
+        } else {
+            result.error_message = Some("the disk is full".into());
+        }
+        let topic = TopicProduceResponse::default().with_partition_responses(vec![result]);
+        m::ProduceResponse::default().with_responses(vec![topic])
+    }
+
+    /// Returns one batch at a time, and nothing unless the client is prepared to wait.
+    fn fetch(&self, exchange: &Exchange) -> m::FetchResponse {
+        use m::fetch_response::{FetchableTopicResponse, PartitionData};
+        let request: m::FetchRequest = exchange.request();
+        if matches!(exchange.injected, Some(Injected::Throttle)) {
+            return m::FetchResponse::default().with_throttle_time_ms(1);
+        } else if request.max_wait_ms == 0 || request.min_bytes == 0 {
+            return m::FetchResponse::default();
+        }
+        let (name, wanted) = (request.topics[0].topic.as_str(), &request.topics[0].partitions[0]);
+        let compacts = self.always_compacts || self.directory.join(format!("compact-{name}")).exists();
+        let log = &self.topics[name];
+        let is_kept = |index: &usize| {
+            !compacts || log[*index].key.is_none() || log[index + 1..].iter().all(|later| later.key != log[*index].key)
+        };
+        let mut data = PartitionData::default().with_high_watermark(self.end(name));
+        if ![-1, self.epoch(name)].contains(&wanted.current_leader_epoch) {
+            data.error_code = ResponseError::FencedLeaderEpoch.code();
+        } else if self.stuck_at != Some(wanted.fetch_offset) || !self.requests.ends_with(&[ApiKey::Fetch; 2]) {
+            let next = (usize::try_from(wanted.fetch_offset).unwrap()..log.len()).find(is_kept);
+            data.records = next.map(|index| log[index].bytes.clone().into());
+        }
+        m::FetchResponse::default().with_responses(vec![FetchableTopicResponse::default().with_partitions(vec![data])])
+    }
+
+    fn epoch_end(&self, exchange: &Exchange) -> m::OffsetForLeaderEpochResponse {
+        use m::offset_for_leader_epoch_response::{EpochEndOffset, OffsetForLeaderTopicResult};
+        let topic = exchange.request::<m::OffsetForLeaderEpochRequest>().topics.remove(0);
+        let (wanted, mut end) = (topic.partitions[0].leader_epoch, EpochEndOffset::default());
+        if wanted <= self.epoch(&topic.topic) {
+            let batches = self.topics[topic.topic.as_str()].iter().take_while(|batch| batch.epoch <= wanted);
+            end.leader_epoch = batches.clone().last().map_or(wanted, |batch| batch.epoch);
+            end.end_offset = batches.count().try_into().unwrap();
+        }
+        let topic = OffsetForLeaderTopicResult::default().with_partitions(vec![end]);
+        m::OffsetForLeaderEpochResponse::default().with_topics(vec![topic])
+    }
+
+    fn commit(&mut self, exchange: &Exchange) -> m::OffsetCommitResponse {
+        use m::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
+        let request: m::OffsetCommitRequest = exchange.request();
+        let offset = &request.topics[0].partitions[0];
+        let epoch = if self.loses_committed_epochs { -1 } else { offset.committed_leader_epoch };
+        self.committed.insert(request.group_id.to_string(), (offset.committed_offset, epoch));
+        let result = OffsetCommitResponsePartition::default().with_error_code(exchange.error_code());
+        m::OffsetCommitResponse::default()
+            .with_topics(vec![OffsetCommitResponseTopic::default().with_partitions(vec![result])])
+    }
+}
+
+/// Like Kafka, rejects a newer version in the layout of version 0.
+fn api_versions(version: i16) -> Vec<u8> {
+    let api = |(key, max): (ApiKey, i16)| {
+        m::api_versions_response::ApiVersion::default().with_api_key(key as i16).with_max_version(max)
+    };
+    let error_code = if version > 0 { ResponseError::UnsupportedVersion.code() } else { 0 };
+    let mut bytes = Vec::new();
+    let response = m::ApiVersionsResponse::default().with_error_code(error_code).with_api_keys(APIS.map(api).into());
+    response.encode(&mut bytes, 0).unwrap();
+    bytes
+}
