@@ -32,7 +32,7 @@ public final class ControllerEvent {
 
     /** Returns the state after the event, or the error of a rejected ISR change. */
     public static Reply apply(JsonNode given, JsonNode event) {
-        Map.Entry<String, JsonNode> only = event.fields().next();
+        Map.Entry<String, JsonNode> only = event.properties().iterator().next();
         return new ControllerEvent(given).apply(only.getKey(), only.getValue());
     }
 
