@@ -119,6 +119,7 @@
             <manifest>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
+              <useUniqueVersions>false</useUniqueVersions>
               <mainClass>dev.fencepost.broker.BrokerDriver</mainClass>
             </manifest>
           </archive>

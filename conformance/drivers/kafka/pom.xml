@@ -18,10 +18,6 @@
     <kafka.version>4.4.0</kafka.version>
     <build.folder>target-${kafka.version}</build.folder>
     <jackson.version>2.21.7</jackson.version>
-    <!-- The record classes moved from common.record to common.record.internal in 4.3; one class has two forms. -->
-    <other.records>**/until42/*.java</other.records>
-    <!-- The manager of fetchers has one argument less from 4.2 on; its subclass has two forms. -->
-    <fetchers.sources>src/since42/java</fetchers.sources>
     <junit.version>5.13.4</junit.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -38,31 +34,6 @@
       </activation>
       <properties>
         <build.folder>target</build.folder>
-      </properties>
-    </profile>
-    <profile>
-      <id>kafka-4.1</id>
-      <activation>
-        <property>
-          <name>kafka.version</name>
-          <value>4.1.2</value>
-        </property>
-      </activation>
-      <properties>
-        <fetchers.sources>src/until41/java</fetchers.sources>
-        <other.records>**/since43/*.java</other.records>
-      </properties>
-    </profile>
-    <profile>
-      <id>kafka-4.2</id>
-      <activation>
-        <property>
-          <name>kafka.version</name>
-          <value>4.2.1</value>
-        </property>
-      </activation>
-      <properties>
-        <other.records>**/since43/*.java</other.records>
       </properties>
     </profile>
   </profiles>
@@ -160,6 +131,42 @@
     <directory>${project.basedir}/${build.folder}</directory>
     <finalName>fencepost-kafka-driver</finalName>
     <plugins>
+      <!--
+        Selects sources by Kafka's minor version, which a profile cannot match. Each value lists the version, the choice for
+        the older releases, and the choice for the newer ones.
+      -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.0</version>
+        <executions>
+          <execution>
+            <id>select-sources</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>regex-properties</goal>
+            </goals>
+            <configuration>
+              <regexPropertySettings>
+                <!-- The fetcher manager's constructor lost an argument in 4.2. -->
+                <regexPropertySetting>
+                  <name>fetchers.sources</name>
+                  <value>${kafka.version} src/until41/java src/since42/java</value>
+                  <regex>^4\.1\.\S+ (\S+) \S+$|^\S+ \S+ (\S+)$</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+                <!-- The record classes moved to common.record.internal in 4.3. This names the form to exclude. -->
+                <regexPropertySetting>
+                  <name>other.records</name>
+                  <value>${kafka.version} **/since43/*.java **/until42/*.java</value>
+                  <regex>^4\.[12]\.\S+ (\S+) \S+$|^\S+ \S+ (\S+)$</regex>
+                  <replacement>$1$2</replacement>
+                </regexPropertySetting>
+              </regexPropertySettings>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
@@ -217,6 +224,7 @@
               <mainClass>fencepost.kafka.Main</mainClass>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
+              <useUniqueVersions>false</useUniqueVersions>
             </manifest>
           </archive>
         </configuration>

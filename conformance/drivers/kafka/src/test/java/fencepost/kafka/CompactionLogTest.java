@@ -98,7 +98,7 @@ class CompactionLogTest {
         log.after("{'clean':{}}");
         assertEquals(json("[[1,'k','2'],[2,'y','1']]"), records(log));
         assertEquals(json("[0,1,2]"), log.state().get("segments"));
-        assertTrue(log.answer("{'look_up_ms':5000}").isMissingNode());
+        assertTrue(log.answer("{'look_up_ms':5000}").isMissingNode(), "bug absent: the lookup found a record");
     }
 
     @Test

@@ -1,12 +1,11 @@
 package dev.fencepost.broker;
 
-import java.io.ByteArrayOutputStream;
+import dev.fencepost.broker.cluster.BrokerView;
+import dev.fencepost.broker.cluster.Node;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import java.util.stream.Collectors;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.server.SharedServer;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.internals.Exit;
@@ -34,6 +32,8 @@ import org.apache.kafka.common.utils.Time;
  * <p>It lives in this JVM so that it can't outlive it. {@link #close} stops it and removes the directory, and so does a
  * shutdown hook (SIGTERM, SIGINT); only a SIGKILL leaves the directory behind. Whoever talks to it goes through its
  * ports; of what is in the process only one number is read, see {@link #awaitMetadata}.
+ *
+ * <p>If {@link BrokerJars} selects another build, the broker runs in a process that ends with this JVM. Only demos do that.
  */
 public final class SingleNodeBroker implements AutoCloseable {
     /** Loopback; the broker listens nowhere else. */
@@ -41,6 +41,7 @@ public final class SingleNodeBroker implements AutoCloseable {
     private static final int ATTEMPTS = 3;
     private static final long STOP_MS = 5_000;
     private static final long METADATA_MS = 30_000;
+    private static final long START_MS = 90_000;
 
     private final OptionalInt proxy;
     private String clusterId = Uuid.randomUuid().toString();
@@ -52,6 +53,7 @@ public final class SingleNodeBroker implements AutoCloseable {
     private int controllerPort;
     private KafkaRaftServer server;
     private SharedServer shared;
+    private volatile Node process;
     private boolean removed;
 
     private SingleNodeBroker(Map<String, String> settings, OptionalInt proxy) {
@@ -143,9 +145,13 @@ public final class SingleNodeBroker implements AutoCloseable {
      * <p>The order that makes this enough: the metadata loader counts an offset as applied after all its publishers
      * returned ({@code MetadataLoader#maybePublishMetadata}); one of them puts the new image at the end of the queue of
      * each group coordinator's partition; a heartbeat that is sent later stands behind it in that queue.
+     *
+     * <p>A broker in another process is not waited for. The demos' clients retry until it knows their topics.
      */
     public void awaitMetadata() throws TimeoutException {
-        awaitMetadataOf(this);
+        if (!BrokerJars.areSeparate()) {
+            awaitMetadataOf(this);
+        }
     }
 
     /** As {@link #awaitMetadata}, for a broker whose controller is another node. */
@@ -190,7 +196,7 @@ public final class SingleNodeBroker implements AutoCloseable {
         for (int attempt = 1;; attempt++) {
             writeProperties();
             if (attempt == 1) {
-                format();
+                BrokerJars.format(clusterId, propertiesFile());
             }
             try {
                 launch();
@@ -253,16 +259,34 @@ public final class SingleNodeBroker implements AutoCloseable {
         return directory.resolve("server.properties");
     }
 
-    private void format() {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        String[] arguments = {"format", "-t", clusterId, "-c", propertiesFile().toString()};
-        int status = StorageTool.execute(arguments, new PrintStream(said, true, StandardCharsets.UTF_8));
-        if (status != 0) {
-            throw new IllegalStateException("formatting failed: " + said.toString(StandardCharsets.UTF_8));
+    private void launchProcess() throws Exception {
+        synchronized (this) {
+            failIfRemoved();
+            process = new Node("server", 1, port, directory);
+            process.start();
+        }
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_MS);
+        while (!isListening()) {
+            if (!process.isRunning() || System.nanoTime() - deadline > 0) {
+                throw new IOException("the broker did not start:\n" + Files.readString(directory.resolve("server.log")));
+            }
+            Thread.sleep(200);
+        }
+    }
+
+    private boolean isListening() {
+        try {
+            return !BrokerView.of(process).members().alive().isEmpty();
+        } catch (IOException notYet) {
+            return false;
         }
     }
 
     private void launch() throws Exception {
+        if (BrokerJars.areSeparate()) {
+            launchProcess();
+            return;
+        }
         Properties properties = new Properties();
         try (var reader = Files.newBufferedReader(propertiesFile())) {
             properties.load(reader);
@@ -291,6 +315,9 @@ public final class SingleNodeBroker implements AutoCloseable {
 
     /** Stops the broker in its own way, but waits only so long: nothing of it is worth keeping. */
     private void stop() throws InterruptedException {
+        if (process != null) {
+            process.close();
+        }
         KafkaRaftServer stopping;
         synchronized (this) {
             stopping = server;

@@ -116,7 +116,7 @@ class ChoiceAmongLogsTest {
         for (int round = 0; round < ROUNDS; round++) {
             clock.advance(MAX_LAG_MS + 1);
             write(BUSY, "k", "k", "k");
-            assertEquals(Optional.of("busy"), round());
+            assertEquals(Optional.of("busy"), round(), "bug absent: the cleaner did not choose the dirtier log");
         }
         // The control: it was worth a round all the time.
         assertEquals(Optional.of("aged"), round());

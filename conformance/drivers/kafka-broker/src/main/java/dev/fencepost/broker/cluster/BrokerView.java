@@ -3,6 +3,7 @@ package dev.fencepost.broker.cluster;
 import dev.fencepost.broker.Connection;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +31,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
  */
 public final class BrokerView {
     private static final int TIMEOUT_MS = 2_000;
+    /** Request versions that every release from 3.9 on supports. */
+    private static final Map<ApiKeys, Short> VERSIONS =
+            Map.of(ApiKeys.METADATA, (short) 12, ApiKeys.LIST_OFFSETS, (short) 8, ApiKeys.ELECT_LEADERS, (short) 2);
 
     private final int port;
 
@@ -93,7 +97,7 @@ public final class BrokerView {
 
     private <T extends AbstractResponse> T ask(AbstractRequest.Builder<?> request, Class<T> response) throws IOException {
         try (Connection connection = new Connection(port, "demonstration", TIMEOUT_MS)) {
-            return connection.exchange(request, response);
+            return connection.exchange(request, VERSIONS.get(request.apiKey()), response);
         }
     }
 }

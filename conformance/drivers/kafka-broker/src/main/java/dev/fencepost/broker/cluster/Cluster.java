@@ -1,13 +1,11 @@
 package dev.fencepost.broker.cluster;
 
+import dev.fencepost.broker.BrokerJars;
 import dev.fencepost.broker.Removal;
 import dev.fencepost.broker.SingleNodeBroker;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import kafka.tools.StorageTool;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -175,12 +172,7 @@ public final class Cluster implements AutoCloseable {
                 "log.dirs", directory.resolve(node.name()).toString()));
         Files.writeString(node.properties(), all.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n").collect(Collectors.joining()));
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        String[] arguments = {"format", "-t", clusterId, "-c", node.properties().toString()};
-        int status = StorageTool.execute(arguments, new PrintStream(said, true, StandardCharsets.UTF_8));
-        if (status != 0) {
-            throw new IllegalStateException("formatting failed: " + said.toString(StandardCharsets.UTF_8));
-        }
+        BrokerJars.format(clusterId, node.properties());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fencepost.broker.cluster;
 
+import dev.fencepost.broker.BrokerJars;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -43,7 +44,8 @@ public final class Node {
     private boolean ending;
     private boolean closed;
 
-    Node(String name, int id, int port, Path directory) {
+    /** The node reads {@code NAME.properties} in the directory, and writes {@code NAME.log} there. */
+    public Node(String name, int id, int port, Path directory) {
         this.name = name;
         this.id = id;
         this.port = port;
@@ -76,10 +78,7 @@ public final class Node {
             throw new IllegalStateException("interrupted before " + name + " was up");
         }
         List<String> command = new ArrayList<>(List.of("sh", "-c", GUARD, "guard", log.toString()));
-        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
-                "-cp", System.getProperty("java.class.path"), "kafka.Kafka", properties.toString()));
+        command.addAll(BrokerJars.command("kafka.Kafka", properties.toString()));
         guard = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         String said = new BufferedReader(new InputStreamReader(guard.getInputStream(), StandardCharsets.UTF_8)).readLine();
         if (said == null) {
@@ -118,7 +117,7 @@ public final class Node {
     }
 
     /** Kills it for good, without waiting. */
-    synchronized void close() {
+    public synchronized void close() {
         closed = true;
         if (guard == null) {
             return;

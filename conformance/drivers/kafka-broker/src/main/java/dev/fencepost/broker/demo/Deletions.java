@@ -21,8 +21,8 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /** The ways in which the demonstrations delete k. */
 final class Deletions {
-    /** The last version that names the topic. */
-    private static final short PRODUCE_VERSION = 12;
+    /** The newest version that Kafka 3.9 supports. It names the topic. */
+    private static final short PRODUCE_VERSION = 11;
     private static final int TIMEOUT_MS = 10_000;
     private static final int BATCH_BYTES = 512;
     /** Any time that has long passed. */

@@ -1,10 +1,10 @@
 package dev.fencepost.broker.demo;
 
+import dev.fencepost.broker.BrokerJars;
 import dev.fencepost.broker.SingleNodeBroker;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * The deleted key that comes back (N2, docs/compaction.md 5.3), seen by users: released producers and consumers of Kafka
@@ -24,13 +24,13 @@ public final class DemoDeletedKey {
         boolean asDescribed;
         try (SingleNodeBroker broker = SingleNodeBroker.start(Map.of(
                 "log.cleaner.dedupe.buffer.size", "1048600", "log.cleaner.backoff.ms", "500"))) {
-            System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ": one broker at " + broker.bootstrapServers()
+            System.out.println("Apache Kafka " + BrokerJars.version() + ": one broker at " + broker.bootstrapServers()
                     + ", stock producers and consumers; a compacted topic\nwith delete.retention.ms=2000. The cleaner's map"
                     + " holds 39321 keys.");
             try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
                 DeletedKeyRun.Result fault = run(broker, admin, true);
                 DeletedKeyRun.Result control = run(broker, admin, false);
-                asDescribed = explain(fault, control);
+                asDescribed = explain(fault, control, ExpectFixed.isIn(arguments));
             }
         }
         System.exit(asDescribed ? 0 : 1);
@@ -45,10 +45,17 @@ public final class DemoDeletedKey {
         return result;
     }
 
-    private static boolean explain(DeletedKeyRun.Result fault, DeletedKeyRun.Result control) {
+    private static boolean staysDeleted(DeletedKeyRun.Result run) {
+        return run.before().size() == 2 && run.after().isEmpty();
+    }
+
+    private static boolean explain(DeletedKeyRun.Result fault, DeletedKeyRun.Result control, boolean expectsFixed) {
         boolean isBack = fault.before().size() == 2 && fault.after().equals(List.of("offset 0: v"));
-        boolean isGone = control.before().size() == 2 && control.after().isEmpty();
+        boolean isGone = staysDeleted(control);
         System.out.println();
+        if (expectsFixed) {
+            return ExpectFixed.report(staysDeleted(fault) && isGone, "the key stays deleted in both runs");
+        }
         if (isBack && isGone) {
             System.out.println("""
                     Both as described. The map was full inside the segment. The next round began to read there, behind the

@@ -1,10 +1,10 @@
 package dev.fencepost.broker.demo;
 
+import dev.fencepost.broker.BrokerJars;
 import dev.fencepost.broker.cluster.Cluster;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * The acknowledged records that are lost (docs/findings/lost-ack.md), seen by users: a released producer and consumer of
@@ -23,14 +23,14 @@ public final class DemoLostAck {
         TimeLimit.set(LIMIT_MS);
         int status;
         try (Cluster cluster = Cluster.start(Map.of())) {
-            System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ": a controller and the brokers A, B, C at "
+            System.out.println("Apache Kafka " + BrokerJars.version() + ": a controller and the brokers A, B, C at "
                     + cluster.bootstrapServers() + ",\na stock producer (acks=all) and a stock consumer; topics with"
                     + " min.insync.replicas=2 and\nunclean.leader.election.enable=false. Brokers are paused (SIGSTOP), shut down"
                     + " (SIGTERM) and killed (SIGKILL).");
             try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()))) {
                 LostAckRun.Result fault = run(cluster, admin, true);
                 LostAckRun.Result control = run(cluster, admin, false);
-                status = explain(fault, control) ? 0 : 1;
+                status = explain(fault, control, ExpectFixed.isIn(arguments)) ? 0 : 1;
             } catch (LostAckRun.Missed again) {
                 System.out.println("\nNothing shown: in " + ATTEMPTS + " attempts the situation did not come about.");
                 status = 3;
@@ -58,14 +58,17 @@ public final class DemoLostAck {
         }
     }
 
-    private static boolean explain(LostAckRun.Result fault, LostAckRun.Result control) {
+    private static boolean explain(LostAckRun.Result fault, LostAckRun.Result control, boolean expectsFixed) {
         System.out.printf("%n  %-32s %-32s %s%n", "", "A does not hear of B", "control");
         row("acknowledged with acks=all", fault.acknowledged(), control.acknowledged());
         row("found afterwards", fault.found(), control.found());
         row("lost", fault.lost(), control.lost());
         boolean isLost = fault.lost().equals(List.of("m10", "m11"));
-        boolean isKept = control.acknowledged().size() == fault.acknowledged().size() && control.lost().isEmpty();
+        boolean isKept = control.acknowledged().size() == LostAckRun.RECORDS && control.lost().isEmpty();
         System.out.println();
+        if (expectsFixed) {
+            return ExpectFixed.report(fault.lost().isEmpty() && isKept, "neither run loses an acknowledged record");
+        }
         if (isLost && isKept) {
             System.out.println("""
                     Both as described. A was leader before and is leader after, so it took itself for one that never ceased to

@@ -1,5 +1,6 @@
 package dev.fencepost.broker.demo;
 
+import dev.fencepost.broker.BrokerJars;
 import dev.fencepost.broker.SingleNodeBroker;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * Three ways in which a reader is given a value and never told that it was deleted, though it comes to the end of the log
@@ -30,24 +30,36 @@ public final class DemoMissedDeletion {
 
     public static void main(String[] arguments) throws Exception {
         TimeLimit.set(LIMIT_MS);
+        boolean expectsFixed = ExpectFixed.isIn(arguments);
         boolean asDescribed;
         try (SingleNodeBroker broker = SingleNodeBroker.start(Map.of(
                 "log.cleaner.dedupe.buffer.size", "1048600", "log.cleaner.backoff.ms", "500"))) {
-            System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ": one broker at " + broker.bootstrapServers()
+            System.out.println("Apache Kafka " + BrokerJars.version() + ": one broker at " + broker.bootstrapServers()
                     + ", stock producers and consumers, compacted topics.\nThe cleaner's map holds 39321 keys.");
             try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
                 DemoMissedDeletion demo = new DemoMissedDeletion(broker, admin);
                 // Each is run whatever came out of the one before.
-                asDescribed = demo.fullMap() & demo.longRound() & demo.horizonOfAClient();
+                asDescribed = expectsFixed ? demo.fullMapIsFixed() : demo.fullMap() & demo.longRound() & demo.horizonOfAClient();
             }
         }
-        System.out.println(asDescribed ? "\nAll as described." : "\nNOT all as described.");
+        if (expectsFixed) {
+            System.out.println();
+            ExpectFixed.report(asDescribed, "a reader sees the deletion although the map is full (N3 and N6 were not run)");
+        } else {
+            System.out.println(asDescribed ? "\nAll as described." : "\nNOT all as described.");
+        }
         System.exit(asDescribed ? 0 : 1);
     }
 
     /** N1: a map that is full below the deletion stamps it all the same. Default dirty ratio. */
     private boolean fullMap() throws Exception {
         return isMissed("N1: more keys than the map holds between the value and its deletion", fullMap("full-map", 39_400))
+                & isTold("its control: fewer", fullMap("ample-map", 39_000));
+    }
+
+    /** N3 and N6 are separate bugs, so {@code --expect-fixed} runs only N1 and its control. */
+    private boolean fullMapIsFixed() throws Exception {
+        return isTold("N1: more keys than the map holds between the value and its deletion", fullMap("full-map", 39_400))
                 & isTold("its control: fewer", fullMap("ample-map", 39_000));
     }
 

@@ -1,9 +1,9 @@
 package dev.fencepost.broker.demo;
 
+import dev.fencepost.broker.BrokerJars;
 import dev.fencepost.broker.SingleNodeBroker;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * The zombie commit (H1, docs/fencing.md section 7) seen by users: released consumers and transactional producers of
@@ -24,13 +24,13 @@ public final class DemoZombieCommit {
         try (DelayingProxy proxy = new DelayingProxy();
                 SingleNodeBroker broker = SingleNodeBroker.startBehind(proxy.port(), Map.of())) {
             proxy.start(broker::proxiedPort);
-            System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ": one broker at " + broker.bootstrapServers()
+            System.out.println("Apache Kafka " + BrokerJars.version() + ": one broker at " + broker.bootstrapServers()
                     + ", stock consumers (group.protocol=consumer)\nand stock transactional producers. m0 reaches the broker"
                     + " through a proxy that holds requests back and changes none.");
             try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
                 Run.Result race = run(broker, proxy, admin, true);
                 Run.Result control = run(broker, proxy, admin, false);
-                asDescribed = explain(race, control);
+                asDescribed = explain(race, control, ExpectFixed.isIn(arguments));
             }
         }
         System.exit(asDescribed ? 0 : 1);
@@ -47,11 +47,17 @@ public final class DemoZombieCommit {
         return result;
     }
 
-    private static boolean explain(Run.Result race, Run.Result control) {
+    private static boolean isFenced(Run.Result run) {
+        return !run.m0Committed() && run.outputs() == run.inputs() && run.after().equals(run.before());
+    }
+
+    private static boolean explain(Run.Result race, Run.Result control, boolean expectsFixed) {
         boolean zombie = race.m0Committed() && race.outputs() > race.inputs() && !race.after().equals(race.before());
-        boolean fenced = !control.m0Committed() && control.outputs() == control.inputs()
-                && control.after().equals(control.before());
+        boolean fenced = isFenced(control);
         System.out.println();
+        if (expectsFixed) {
+            return ExpectFixed.report(isFenced(race) && fenced, "both runs reject the late commit and count each input once");
+        }
         if (zombie && fenced) {
             System.out.println("""
                     Both as described. In the control, m0's member epoch has risen when its late commit arrives, so the broker

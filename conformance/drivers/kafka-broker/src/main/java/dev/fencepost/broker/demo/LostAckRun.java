@@ -34,6 +34,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class LostAckRun {
     private static final int BEFORE = 10;
     private static final int LATE = 2;
+    static final int RECORDS = BEFORE + LATE;
     /** A fetch of a follower, and of metadata, waits half a second at most: who is paused for this long has none under way. */
     private static final long FETCH_OVER_MS = 1_000;
     private static final long PATIENCE_MS = 5_000;

@@ -1,0 +1,141 @@
+"""Test the fixes on Kafka: each one alone, and then all together.
+
+The release must have each bug, and the fix must remove it. No other trace may break, `fuzz` must agree with the
+variant that has the same fix, and the demo must be clean.
+"""
+
+import argparse
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+
+from apply import BUILD, HERE, KAFKA_VERSION, FixError, compile_fixes, findings_by_fix, select
+
+DRIVER = HERE.parent
+ROOT = DRIVER.parents[2]
+
+
+@dataclass(frozen=True)
+class Scope:
+    """How to test a fix, besides its findings' traces."""
+
+    protocol: str
+    # The variant that differs from Kafka by exactly this fix. `fuzz` has no replication operations.
+    variant: str | None = None
+    demo: str | None = None
+
+
+SCOPES = {
+    "checkpoint-above-a-truncation": Scope("compaction", "repaired-n8"),
+    "early-stamp": Scope("compaction", "repaired-n1", "missed-deletion"),
+    # No variant: `assignment-epoch-owned` has the error codes of 4.4, and the skip in `fuzz_agrees` misses that.
+    "late-commit": Scope("fencing", demo="zombie-commit"),
+    "lost-ack": Scope("replication", demo="lost-ack"),
+    "proposal-dropped": Scope("replication"),
+    "reopened-transaction": Scope("compaction"),
+    "stale-abort-entry": Scope("compaction", "repaired-n2", "deleted-key"),
+    "stale-future-replica": Scope("replication"),
+}
+
+
+def run(command: list[str | Path], **variables: str) -> subprocess.CompletedProcess[str]:
+    environment = os.environ | {"KAFKA_CLASSPATH": ""} | variables
+    return subprocess.run(
+        command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
+    )
+
+
+def report(title: str, passed: bool, details: str) -> bool:
+    print(f"  {'ok' if passed else 'FAILED':6}  {title}", flush=True)
+    if not passed:
+        print(details, flush=True)
+    return passed
+
+
+def succeeds(title: str, command: list[str | Path], **variables: str) -> bool:
+    result = run(command, **variables)
+    return report(title, result.returncode == 0, result.stdout)
+
+
+def no_trace_breaks(protocol: str, classes: str) -> bool:
+    """Replay against the release's expectation list. A listed failure may pass now, or fail at another step."""
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder, "report.json")
+        command: list[str | Path] = [DRIVER / "replay", KAFKA_VERSION, "--protocol", protocol, "--json", path]
+        result = run([*command, "--step-timeout", "60"], KAFKA_CLASSPATH=classes)
+        if result.returncode not in (0, 1, 3) or not path.exists():
+            return report(f"replay of {protocol}", False, result.stdout)
+        results = json.loads(path.read_text(encoding="utf-8"))
+    traces = results["traces"]
+    expectations = (DRIVER / f"expect/kafka-{KAFKA_VERSION}.yaml").read_text(encoding="utf-8")
+    listed = set(re.findall(r"^- trace: (\S+)", expectations, re.MULTILINE))
+    broken = [trace["id"] for trace in traces if trace["verdict"] == "failed" and trace["id"] not in listed]
+    repaired = sum(trace["verdict"] == "passed" and trace["id"] in listed for trace in traces)
+    title = f"replay of {len(traces)} {protocol} traces: {repaired} listed failures pass, {len(broken)} traces break"
+    return report(title, not broken, "\n".join(broken))
+
+
+def fuzz(protocol: str, variant: str, classes: list[str], seeds: range) -> subprocess.CompletedProcess[str]:
+    target = "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 fencepost.kafka.Main"
+    command: list[str | Path] = [DRIVER.parent / "fencepost-conformance", "fuzz", "--target", target, "--out", BUILD]
+    command += ["--protocol", protocol, "--variant", variant, "--step-timeout", "60"]
+    command += ["--seed", str(seeds.start), "--count", str(len(seeds))]
+    return run(command, CLASSPATH=os.pathsep.join([*classes, str(BUILD / "fencepost-kafka-driver.jar")]))
+
+
+def fuzz_agrees(protocol: str, variant: str, classes: str, count: int) -> bool:
+    """The variant builds on Kafka 4.4, so skip the sequences on which the plain release differs from 4.4."""
+    seeds, skipped = range(count), 0
+    while seeds and (result := fuzz(protocol, variant, [classes], seeds)).returncode:
+        difference = re.search(r"^Seed (\d+) differs", result.stdout, re.MULTILINE)
+        seed = int(difference[1]) if difference else None
+        if seed is None or fuzz(protocol, "kafka-4.4", [], range(seed, seed + 1)).returncode != 1:
+            return report(f"fuzz against {variant}", False, result.stdout)
+        seeds, skipped = range(seed + 1, count), skipped + 1
+    title = f"fuzz agrees with {variant} on {count - skipped} sequences; {skipped} differ without the fix too"
+    return report(title, skipped < count, "no sequence could be compared")
+
+
+def check(fixes: list[str], fuzz_count: int, demos: bool) -> bool:
+    """Apply these fixes together and test them."""
+    print(f"{', '.join(fixes)} on Kafka {KAFKA_VERSION}", flush=True)
+    classes, alone = compile_fixes(fixes), len(fixes) == 1
+    scopes = [SCOPES[fix] for fix in fixes]
+    results = []
+    for finding in (finding for fix in fixes for finding in findings_by_fix()[fix]):
+        command: list[str | Path] = [DRIVER / "finding", finding, KAFKA_VERSION]
+        if alone:
+            results.append(succeeds(f"the release has {finding}", command))
+        results.append(succeeds(f"{finding} is fixed", [*command, "--expect-fixed"], KAFKA_CLASSPATH=classes))
+    results += [no_trace_breaks(protocol, classes) for protocol in sorted({scope.protocol for scope in scopes})]
+    for scope in scopes:
+        if alone and scope.variant:
+            results.append(fuzz_agrees(scope.protocol, scope.variant, classes, fuzz_count))
+        if demos and scope.demo:
+            command = [DRIVER.parent / "kafka-broker/demo", scope.demo, KAFKA_VERSION, "--expect-fixed"]
+            results.append(succeeds(f"the demo {scope.demo} is clean", command, KAFKA_CLASSPATH=classes))
+    return all(results)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="check-fixes", description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="NAME", help="a fix to test alone, or `all` for all together")
+    parser.add_argument("--fuzz", type=int, default=200, metavar="N", help="sequences per fix (default: 200)")
+    parser.add_argument("--no-demos", action="store_true", help="skip the demos, which start brokers")
+    options = parser.parse_args()
+    try:
+        groups = [select([name]) for name in options.names or [*findings_by_fix(), "all"]]
+        results = [check(fixes, options.fuzz, not options.no_demos) for fixes in groups]
+    except (FixError, OSError) as error:
+        print(f"check-fixes: {error}", file=sys.stderr)
+        return 2
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
