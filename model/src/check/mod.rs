@@ -152,11 +152,8 @@ pub(crate) fn against(
         None => (execute_with(engine, &items, options, whole, watcher), Vec::new()),
     };
     for ((item, results), decider) in items.iter_mut().zip(&results).zip(&deciders) {
-        // The matrix's state counts include states after a violating step that the symbolic search does not record.
-        if let (Some(row), Some(counted), Decider::Symbolic { other_count: true }) =
-            (&mut item.row, &results.counted, decider)
-        {
-            (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
+        if let (Some(row), Some(counted)) = (&mut item.row, &results.counted) {
+            decider.adapt(row, item.subject.as_ref(), counted);
         }
     }
     let mut report = judge(&items, &results);

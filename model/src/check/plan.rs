@@ -11,7 +11,8 @@ use crate::engine::limits::{Cut, Observer, Progress};
 use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::search::Labels;
-use crate::engine::survey::{Request, Strategy};
+use crate::engine::survey::{Request, Strategy, ones};
+use crate::engine::symbolic::Findings;
 use crate::matrix::Row;
 use crate::registry::Subject;
 
@@ -67,6 +68,8 @@ pub(crate) enum Engine {
     Fencepost,
     /// Sets of states in a decision diagram, for protocols with several actors
     Symbolic,
+    /// Like `symbolic`, but without the metadata that followers never read; counts fewer states
+    Lean,
     /// Stateright's checkers: slower, but the depth-first search needs less memory
     Stateright,
 }
@@ -81,9 +84,28 @@ pub(crate) enum Decider {
         /// True if the explicit search would count more states; see [`crate::engine::symbolic`].
         other_count: bool,
     },
+    Lean {
+        /// The properties that it could not check, one bit each.
+        unchecked: u64,
+    },
     Stateright,
     Walks,
     Workers,
+}
+
+impl Decider {
+    /// Removes from a row of the matrix what only the explicit search can confirm.
+    pub(super) fn adapt(self, row: &mut Row, subject: &dyn Subject, counted: &Counted) {
+        if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. }) {
+            (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
+        }
+        if let Self::Lean { unchecked } = self {
+            let ids: Vec<_> = subject.properties().iter().map(|property| property.id.to_owned()).collect();
+            let skipped: Vec<_> = ones(unchecked).map(|index| &ids[index]).collect();
+            row.fails.retain(|id, _| !skipped.contains(&id));
+            row.vacuous = ids.iter().filter(|id| row.vacuous.contains(id) || skipped.contains(id)).cloned().collect();
+        }
+    }
 }
 
 /// A search of unknown size moves to the symbolic engine beyond this many states, which take about 0.1 seconds.
@@ -145,11 +167,12 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
     let strategy = match engine {
         Engine::Auto if !(1..=EXPLICIT_STATES).contains(&told.item.weight) => Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
-        Engine::Symbolic => Strategy::Symbolic,
+        Engine::Symbolic | Engine::Lean => Strategy::Symbolic,
         _ => Strategy::Explicit,
     };
     let request = Request {
         strategy,
+        lean: engine == Engine::Lean,
         label_states: full.or(smoke).unwrap_or(0),
         spare_threads: Some(spare),
         ..Request::new(limits, told)
@@ -168,6 +191,7 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     results.smoke_labels = smoke.map(labels);
     results.full_labels = full.map(labels);
     let decider = match survey.map(|survey| survey.symbolic) {
+        Some(Some(Findings { lean: Some(unchecked), .. })) => Decider::Lean { unchecked },
         Some(Some(findings)) => Decider::Symbolic { other_count: findings.unmarked },
         Some(None) => Decider::Fencepost,
         None if subject.walks().is_some() => Decider::Walks,

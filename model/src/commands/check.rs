@@ -22,6 +22,7 @@ use crate::engine::distributed::hosts;
 use crate::engine::distributed::team::Team;
 use crate::engine::distributed::watch::ENGINE_QUEUE;
 use crate::engine::protocol::{Tier, Walks};
+use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
 use crate::registry::Registry;
 use crate::registry::custom::MAX_WALK_STEPS;
@@ -212,14 +213,20 @@ fn check(
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
-    for subject in own.iter().map(|check| &check.custom.subject).filter(|_| flags.engine == Engine::Symbolic) {
-        let obstacle = subject.state_space().map_or(Some("it takes random walks"), |space| space.symbolic_obstacle());
-        if let Some(reason) = obstacle {
+    let symbolic = matches!(flags.engine, Engine::Symbolic | Engine::Lean);
+    for subject in own.iter().map(|check| &check.custom.subject).filter(|_| symbolic) {
+        let space = subject.state_space();
+        if let Some(reason) = space.as_ref().map_or(Some("it takes random walks"), StateSpace::symbolic_obstacle) {
             warn(&format!("the symbolic search does not apply to {}, because {reason}", subject.name()));
+        } else if flags.engine == Engine::Lean && !space.is_some_and(|space| space.can_be_lean()) {
+            warn(&format!(
+                "--engine lean needs replication with batch=255 and no moves, so {} keeps all its states",
+                subject.name()
+            ));
         }
     }
-    if args.bless && flags.engine == Engine::Symbolic {
-        return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine symbolic"));
+    if args.bless && symbolic {
+        return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));
     }
     if args.bless && directory.is_none() {
         return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));

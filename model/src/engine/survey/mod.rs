@@ -37,6 +37,7 @@ pub(crate) use strategy::Strategy;
 pub(crate) use tree::ones;
 
 pub use super::symbolic::Hints;
+pub(crate) use super::symbolic::Lean;
 
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
@@ -113,6 +114,10 @@ impl StateSpace {
         self.symbolic.as_ref().err().copied()
     }
 
+    pub(crate) fn can_be_lean(&self) -> bool {
+        self.symbolic.as_ref().is_ok_and(|symbolic| symbolic.lean.is_some())
+    }
+
     pub(crate) fn survey(self, request: &Request<'_>) -> Survey {
         let start = Instant::now();
         let mut survey = Survey::default();
@@ -136,6 +141,8 @@ pub(crate) struct Request<'a> {
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub(crate) spare_threads: Option<&'a AtomicUsize>,
     pub(crate) strategy: Strategy,
+    /// True if the symbolic search may merge states that differ only in data that no later step reads.
+    pub(crate) lean: bool,
     pub(crate) limits: &'a Limits,
     pub(crate) observer: &'a dyn Observer,
 }
@@ -149,6 +156,7 @@ impl<'a> Request<'a> {
             enough: &|_| false,
             spare_threads: None,
             strategy: Strategy::Explicit,
+            lean: false,
             limits,
             observer,
         }

@@ -48,9 +48,10 @@ impl StateSpace {
         let halfway = request.limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
         let limits =
             Limits { deadline: if forced { request.limits.deadline } else { halfway }, ..request.limits.clone() };
-        let (known, mut findings) = (survey.counted().failed, Findings::default());
+        let known = survey.counted().failed;
+        let mut findings = Findings { lean: symbolic.lean.filter(|_| request.lean), ..Findings::default() };
         let cut = symbolic.run((request.properties, known), &limits, request.observer, &mut findings).err();
-        let recount = cut.is_none() && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
+        let recount = cut.is_none() && findings.unmarked && !request.lean && findings.progress.unique <= RECOUNT_STATES;
         if !forced && (recount || matches!(cut, Some(Cut::Time | Cut::Memory))) {
             // The allocator may keep what the symbolic search has freed, and the explicit search reuses it.
             let kept = crate::engine::limits::resident_bytes().unwrap_or(0);
@@ -62,7 +63,7 @@ impl StateSpace {
         }
         survey.cut = cut;
         survey.progress = findings.progress;
-        survey.applied |= findings.facts.applied;
+        survey.applied = (survey.applied | findings.facts.applied) & !findings.lean.unwrap_or(0);
         survey.ignored = survey.ignored.take().or(findings.ignored.take());
         survey.symbolic = Some(findings);
     }

@@ -57,7 +57,11 @@ pub(super) trait Actors {
     fn levels(&self) -> usize;
     /// Returns the level of the actor whose state the actor at `level` keeps a copy of, if any.
     fn source(&self, level: usize) -> Option<usize>;
-    fn event(&self, event: u32) -> Event;
+    /// The events so far, by their numbers.
+    fn events(&self) -> &[Event];
+    fn event(&self, event: u32) -> Event {
+        self.events()[event as usize]
+    }
     /// The timers that are set, and true if one of them rules out quiescence.
     fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool);
     fn step(&mut self, local: Local, event: u32) -> Step;
@@ -124,12 +128,14 @@ pub(super) struct Typed<P: Reads> {
 }
 
 impl<P: Reads> Typed<P> {
-    pub(super) fn new(world: World<P>, order: Vec<u8>) -> Self {
+    pub(super) fn new(world: World<P>, order: Vec<u8>, lean: bool) -> Self {
+        let mut hints = world.protocol.hints();
+        hints.lean = hints.lean.filter(|_| lean);
         let initial = world.initial();
         let mut blank = world.protocol.actor_state(&initial.actors, order[0]);
         P::prune(&mut blank, u32::MAX);
         let (states, actions, views) = (Numbered::default(), Numbered::default(), Numbered::default());
-        Self { hints: world.protocol.hints(), world, initial, order, states, actions, events: Vec::new(), views, blank }
+        Self { hints, world, initial, order, states, actions, events: Vec::new(), views, blank }
     }
 
     fn level(&self, id: u8) -> usize {
@@ -181,6 +187,14 @@ impl<P: Reads> Typed<P> {
         number(&mut self.states, source)
     }
 
+    /// In a lean search, clears the data that no later step reads.
+    fn cleared(&mut self, level: usize, local: Local) -> Local {
+        let Some(lean) = self.hints.lean.as_ref().filter(|_| local.copy != UNKNOWN) else { return local };
+        let (mut state, mut copy) = (self.state(local.state).clone(), self.state(local.copy).clone());
+        (lean.clear)(&self.world.protocol, self.order[level], &mut state, &mut copy);
+        Local { state: number(&mut self.states, state), copy: number(&mut self.states, copy) }
+    }
+
     /// The initial state with one actor replaced. It serves for functions that read only that actor.
     fn alone(&self, level: usize, state: &P::ActorState) -> WorldState<P> {
         let mut whole = WorldState { actors: self.initial.actors.clone(), network: Network::new(), violated: 0 };
@@ -219,8 +233,8 @@ impl<P: Reads> Actors for Typed<P> {
         read_by(&self.world.protocol, *self.order.get(level)?).map(|id| self.level(id))
     }
 
-    fn event(&self, event: u32) -> Event {
-        self.events[event as usize]
+    fn events(&self) -> &[Event] {
+        &self.events
     }
 
     fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool) {
@@ -259,7 +273,7 @@ impl<P: Reads> Actors for Typed<P> {
         let outdated = P::PRUNES && level > 0 && state != local.state;
         let copy = if outdated { self.copy(level, state, self.state(local.copy).clone()) } else { local.copy };
         let sent = sent.into_iter().map(|envelope| self.number_event(Action::Deliver(envelope))).collect();
-        Step { local: Local { state, copy }, sent, published, violated }
+        Step { local: self.cleared(level, Local { state, copy }), sent, published, violated }
     }
 
     fn learn(&mut self, level: usize, local: Local, published: u32) -> Local {
@@ -267,7 +281,8 @@ impl<P: Reads> Actors for Typed<P> {
             return Local { copy: published, ..local };
         }
         let entries = self.merged(self.state(local.copy).clone(), self.state(published));
-        Local { copy: self.copy(level, local.state, entries), ..local }
+        let copy = self.copy(level, local.state, entries);
+        self.cleared(level, Local { copy, ..local })
     }
 
     fn progress(&self, local: Local) -> u32 {
@@ -313,7 +328,7 @@ impl<P: Reads> Actors for Typed<P> {
                 let source = if P::PRUNES { self.merged(self.blank.clone(), &source) } else { source };
                 self.copy(level, state, source)
             });
-            parts.locals.push(Local { state, copy });
+            parts.locals.push(self.cleared(level, Local { state, copy }));
         }
         parts.messages = whole.network.iter().map(|envelope| self.number_event(Action::Deliver(*envelope))).collect();
         parts

@@ -19,10 +19,19 @@ pub struct Hints<P: Protocol> {
     /// Adds the entries of the second state to the first, in their order and without duplicates. A protocol that
     /// [prunes](crate::engine::survey::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
     pub merge_entries: Option<Merge<P::ActorState>>,
+    pub(crate) lean: Option<Lean<P>>,
+}
+
+/// A reduction that merges states which differ only in data that no later step reads.
+pub(crate) struct Lean<P: Protocol> {
+    /// Clears such data in the state of an actor, and in its copy of the last actor's entries.
+    pub(crate) clear: fn(&P, u8, &mut P::ActorState, &mut P::ActorState),
+    /// The ids of the properties that read the data, and so cannot be checked.
+    pub(crate) unchecked: &'static [&'static str],
 }
 
 impl<P: Protocol> Default for Hints<P> {
     fn default() -> Self {
-        Self { network_views_combine: false, is_busy: |_| false, progress: |_| 0, merge_entries: None }
+        Self { network_views_combine: false, is_busy: |_| false, progress: |_| 0, merge_entries: None, lean: None }
     }
 }

@@ -9,9 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use foldhash::HashMap;
 use smallvec::SmallVec;
 
+use super::actors::Event;
 use super::diagram::{EMPTY, Node, UNKNOWN};
 use super::values::Values;
-use super::{Search, narrow, tick};
+use super::{Search, tick};
 use crate::engine::limits::Cut;
 use crate::engine::survey::{Facts, ones};
 
@@ -60,14 +61,14 @@ impl Views {
 /// timer or message, and of the actors that are read (one bit each).
 type Group = (usize, usize, u8);
 
-/// Returns the timers and messages in `value` (one actor's state and messages) whose steps belong to `group`.
-fn events(values: &Values, value: u32, group: Group) -> SmallVec<[u32; 2]> {
+/// Returns the timers and messages in `value` (one actor's state and messages) whose steps belong to `wanted`.
+fn events(values: &Values, value: u32, wanted: Group) -> SmallVec<[u32; 2]> {
     let all = values.timers(value).iter().chain(values.list(values.mail(value))).copied();
-    all.filter(|event| group_of(values, *event) == group).collect()
+    let events = values.actors.events();
+    all.filter(|event| group(events[*event as usize]) == wanted).collect()
 }
 
-fn group_of(values: &Values, event: u32) -> Group {
-    let event = values.actors.event(event);
+fn group(event: Event) -> Group {
     (event.level, event.home.unwrap_or(event.level), event.reads)
 }
 
@@ -117,10 +118,8 @@ impl Search<'_> {
     /// Finds violations by steps that read a second actor. Maps each violated one of `properties` to the states in
     /// which such a step starts.
     pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Cut> {
-        let values = &self.values;
-        let events_of = |value| values.timers(value).iter().chain(values.list(values.mail(value)));
-        let groups = (0..narrow(values.len())).flat_map(events_of).map(|event| group_of(values, *event));
-        let groups: BTreeSet<_> = groups.filter(|(_, _, reads)| *reads != 0).collect();
+        let groups = self.values.actors.events().iter().filter(|event| event.reads != 0).map(|event| group(*event));
+        let groups: BTreeSet<_> = groups.collect();
         let mut violations = BTreeMap::new();
         for group in groups {
             // First find candidates from only the actors that the step reads. The other actors can only switch a
@@ -150,14 +149,17 @@ impl Search<'_> {
         with_views: bool,
         wanted: &mut dyn FnMut(u32, u64) -> bool,
     ) -> Result<Node, Cut> {
-        let (mut views, mut by_key, mut images) = (Views::default(), HashMap::default(), HashMap::default());
+        let (mut views, mut by_key) = (Views::default(), HashMap::default());
+        let mut images = vec![None; self.values.len()];
         let mut image = |values: &mut Values, value: u32| {
-            *images.entry(value).or_insert_with(|| {
-                let (level, events) = (values.level(value), events(values, value, group));
-                let state = (level == actor || reads >> level & 1 == 1).then(|| values.local(value).state);
-                let view = with_views.then(|| views.representative(values, value));
-                (level != home || !events.is_empty())
-                    .then(|| *by_key.entry((level, state, view, events)).or_insert(value))
+            *images[value as usize].get_or_insert_with(|| {
+                let level = values.level(value);
+                let events = if level == home { events(values, value, group) } else { SmallVec::new() };
+                (level != home || !events.is_empty()).then(|| {
+                    let state = (level == actor || reads >> level & 1 == 1).then(|| values.local(value).state);
+                    let view = with_views.then(|| views.representative(values, value));
+                    *by_key.entry((level, state, view, events)).or_insert(value)
+                })
             })
         };
         let projected = self.diagram.project(states, &mut |value| image(&mut self.values, value));

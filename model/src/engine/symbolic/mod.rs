@@ -25,6 +25,7 @@ mod values;
 use std::collections::BTreeMap;
 
 pub use hints::Hints;
+pub(crate) use hints::Lean;
 
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
@@ -39,7 +40,10 @@ const WATCH_TICKS: u32 = 2048;
 
 /// A configuration that the symbolic search can explore.
 pub(crate) struct Symbolic {
-    start: Box<dyn Fn() -> Box<dyn Actors>>,
+    /// Its argument is true for a lean search.
+    start: Box<dyn Fn(bool) -> Box<dyn Actors>>,
+    /// If a lean search applies, the properties that it cannot check, one bit each.
+    pub(crate) lean: Option<u64>,
     /// True if this search is expected to be faster than the state-by-state search, because the actors are mostly
     /// independent.
     pub(crate) pays: bool,
@@ -54,6 +58,8 @@ pub(crate) struct Findings {
     pub(crate) paths: BTreeMap<usize, (Indices, u64)>,
     /// True if a step that reads a second actor violates a property. The explicit search then counts more states.
     pub(crate) unmarked: bool,
+    /// If the search was lean, the properties that it did not check, one bit each.
+    pub(crate) lean: Option<u64>,
     pub(crate) ignored: Option<String>,
 }
 
@@ -63,12 +69,18 @@ impl Symbolic {
         let (order, protocol) = (actors::order(protocol)?, protocol.clone());
         // An actor whose timers read another has a whole copy of it, unless only a list of entries is shared.
         let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| actors::read_by(&protocol, *id).is_none()));
-        Ok(Self { start: Box::new(move || Box::new(Typed::new(World::new(protocol.clone()), order.clone()))), pays })
+        let bits = |ids: &[&str]| {
+            let claims = protocol.properties().iter().enumerate();
+            claims.filter(|(_, claim)| ids.contains(&claim.id)).map(|(index, _)| 1 << index).sum()
+        };
+        let lean = protocol.hints().lean.map(|lean| bits(lean.unchecked));
+        let start = move |lean| Box::new(Typed::new(World::new(protocol.clone()), order.clone(), lean)) as _;
+        Ok(Self { start: Box::new(start), lean, pays })
     }
 
     /// Checks `properties`, and finds a counterexample for each violated one that is not among `known`. If a limit
     /// stops the search, `findings` has only a lower bound of the state count, and the counterexamples that were
-    /// complete.
+    /// complete. The search is lean if `findings.lean` is set.
     pub(crate) fn run(
         &self,
         (properties, known): (u64, u64),
@@ -76,10 +88,17 @@ impl Symbolic {
         observer: &dyn Observer,
         findings: &mut Findings,
     ) -> Result<(), Cut> {
-        let values = Values::new((self.start)());
+        let values = Values::new((self.start)(findings.lean.is_some()));
         let mut search =
             Search { diagram: Diagram::new(), values, limits, observer, progress: Progress::default(), ticks: 0 };
-        let result = search.decide(properties, known, findings);
+        let result = search.decide(properties & !findings.lean.unwrap_or(0), findings).and_then(|by_wide_steps| {
+            search.diagram = Diagram::new();
+            // A counterexample must be a path of the whole model.
+            if findings.lean.is_some() && findings.facts.failed & !known != 0 {
+                search.values = Values::new((self.start)(false));
+            }
+            search.shortest(findings.facts.failed & !known, by_wide_steps, &mut findings.paths)
+        });
         findings.progress = search.progress;
         findings.ignored = search.values.actors.ignored();
         result
@@ -96,7 +115,8 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    fn decide(&mut self, properties: u64, known: u64, findings: &mut Findings) -> Result<(), Cut> {
+    /// Fills in `findings`, except for the paths. Returns the properties violated by a step that reads a second actor.
+    fn decide(&mut self, properties: u64, findings: &mut Findings) -> Result<u64, Cut> {
         self.limits.reached(0).map_or(Ok(()), Err)?;
         let initial = self.initial();
         let reachable = self.saturate(0, initial)?;
@@ -111,9 +131,7 @@ impl Search<'_> {
         let by_wide_steps = wide.keys().map(|property| 1 << property).sum::<u64>();
         findings.facts.failed |= by_wide_steps;
         findings.facts.applied |= by_wide_steps;
-
-        self.diagram = Diagram::new();
-        self.shortest(findings.facts.failed & !known, by_wide_steps, &mut findings.paths)
+        Ok(by_wide_steps)
     }
 
     fn initial(&mut self) -> Node {

@@ -147,18 +147,13 @@ impl Search<'_> {
         let needed = self.values.needs(change);
         for position in self.diagram.span(node) {
             let (value, child) = self.diagram.edge(position);
-            let child = if self.has(value, needed) { self.apply(rest, child) } else { EMPTY };
+            let child = if self.values.has(value, needed) { self.apply(rest, child) } else { EMPTY };
             if child != EMPTY {
                 self.diagram.stack.push((self.values.change(change, value), child));
             }
         }
         let result = if change == NOTHING { self.diagram.finish(base) } else { self.diagram.finish_unsorted(base) };
         self.diagram.applied.put(operation, node, result)
-    }
-
-    #[inline]
-    pub(super) fn has(&self, value: u32, needed: u32) -> bool {
-        needed == UNKNOWN || self.values.list(self.values.mail(value)).contains(&needed)
     }
 
     /// The number of steps that start in a set of states.

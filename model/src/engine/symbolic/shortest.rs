@@ -103,7 +103,7 @@ impl Search<'_> {
                 moves = self.moves(level, value, child);
                 moves.push((value, ANY_STEP));
             } else if let (change, rest) = self.values.split(operation)
-                && self.has(value, self.values.needs(change))
+                && self.values.has(value, self.values.needs(change))
             {
                 moves.push((self.values.change(change, value), rest));
             }

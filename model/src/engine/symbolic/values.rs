@@ -57,6 +57,9 @@ pub(super) struct Values {
     places: Vec<Place>,
     value_numbers: HashMap<(u32, u32), u32>,
     all: Vec<Value>,
+    /// A Bloom filter of each value's messages. Most values lack the message that a step needs, and this table answers
+    /// that from the processor's cache.
+    filters: Vec<u32>,
     /// Sorted lists of messages.
     lists: Numbered<SmallVec<[u32; 4]>>,
     changes: Numbered<Change>,
@@ -80,6 +83,7 @@ impl Values {
             places: Vec::new(),
             value_numbers: HashMap::default(),
             all: Vec::new(),
+            filters: Vec::new(),
             lists: Numbered::from_iter([SmallVec::new()]),
             changes: Numbered::from_iter([NO_CHANGE]),
             operations: Numbered::from_iter([(NOTHING, NOTHING)]),
@@ -126,6 +130,13 @@ impl Values {
         self.all[value as usize].mail
     }
 
+    /// True if the message `needed` is in flight in `value`, or if it is [`UNKNOWN`].
+    #[inline]
+    pub(super) fn has(&self, value: u32, needed: u32) -> bool {
+        needed == UNKNOWN
+            || self.filters[value as usize] >> (needed % 32) & 1 == 1 && self.list(self.mail(value)).contains(&needed)
+    }
+
     pub(super) fn list(&self, list: u32) -> &[u32] {
         &self.lists[list as usize]
     }
@@ -148,6 +159,7 @@ impl Values {
     fn value(&mut self, place: u32, mail: u32) -> u32 {
         *self.value_numbers.entry((place, mail)).or_insert_with(|| {
             self.all.push(Value { place, mail, moves: (UNKNOWN, UNKNOWN) });
+            self.filters.push(self.lists[mail as usize].iter().fold(0, |bits, event| bits | 1 << (event % 32)));
             narrow(self.all.len() - 1)
         })
     }

@@ -97,6 +97,9 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
         (_, None) if matches!(run.decider, Decider::Symbolic { .. }) => {
             format!("all {states} states (symbolic search)")
         }
+        (_, None) if matches!(run.decider, Decider::Lean { .. }) => {
+            format!("all {states} reduced states (lean symbolic search)")
+        }
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());

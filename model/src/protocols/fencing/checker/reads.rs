@@ -43,7 +43,7 @@ impl Reads for Fencing {
                 (u32::from(broker.now.script_version) + u32::try_from(broker.now.group_epoch).unwrap_or(0)) << 8
                     | epochs.sum::<u32>()
             },
-            merge_entries: None,
+            ..Hints::default()
         }
     }
 

@@ -54,7 +54,7 @@ const QUIET: &str = "no message is in flight, no fault or target change remains,
 const NO_TIMEOUT: Condition<Fencing> = Condition::new(
     "while a departed or stuck member is in the group and the bounds allow no timeout for it",
     &["L1", "L2", "L3", "L6"],
-    |world, state| Fencing::is_quiescent(world, state) && hopeless(world, state),
+    |world, state| hopeless(world, state) && Fencing::is_quiescent(world, state),
 );
 
 pub(super) static CONDITIONS: &[Condition<Fencing>] = &[NO_TIMEOUT];
@@ -84,7 +84,8 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("L6", "crashed-client-removed"),
 ];
 
-/// All fencing properties: safety (S1 to S13), then liveness (L1 to L6).
+/// All fencing properties: safety (S1 to S13), then liveness (L1 to L6). The test for quiescence is expensive, so it
+/// comes last where it can.
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {
         id: "S1",
@@ -227,7 +228,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         statement: "the target assignment is current, and every member is STABLE and owns its part of it",
         assumption: QUIET,
         holds: |world, state| {
-            !Fencing::is_quiescent(world, state) || converged(world, state) || NO_TIMEOUT.excuses(world, state)
+            converged(world, state) || !Fencing::is_quiescent(world, state) || NO_TIMEOUT.excuses(world, state)
         },
         applies: |world, state| is_judged(world, state) && (has_rebalanced(world, state) || !converged(world, state)),
     },
@@ -235,7 +236,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "L2",
         statement: "no member stays UNREVOKED: it revokes its partitions, or its rebalance timeout removes it",
         assumption: QUIET,
-        holds: |world, state| !Fencing::is_quiescent(world, state) || revocations_end(world, state),
+        holds: |world, state| revocations_end(world, state) || !Fencing::is_quiescent(world, state),
         applies: |world, state| {
             is_judged(world, state) && has_revoked(world, state)
                 || Fencing::is_quiescent(world, state) && !revocations_end(world, state)
@@ -245,7 +246,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "L3",
         statement: "no member stays UNRELEASED",
         assumption: QUIET,
-        holds: |world, state| !is_judged(world, state) || !is_waiting(state),
+        holds: |world, state| !is_waiting(state) || !is_judged(world, state),
         applies: |world, state| is_judged(world, state) && (has_handed_over(world, state) || is_waiting(state)),
     },
     Claim {
@@ -263,9 +264,9 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         id: "L5",
         statement: "a fenced or removed client rejoins the group",
         assumption: QUIET,
-        holds: |world, state| !Fencing::is_quiescent(world, state) || clients_are_members(state),
+        holds: |world, state| clients_are_members(state) || !Fencing::is_quiescent(world, state),
         applies: |world, state| {
-            Fencing::is_quiescent(world, state) && (has_rejoined(state) || !clients_are_members(state))
+            (has_rejoined(state) || !clients_are_members(state)) && Fencing::is_quiescent(world, state)
         },
     },
     Claim {
@@ -273,14 +274,14 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         statement: "a crashed client is removed, and every removal triggers a new target assignment",
         assumption: QUIET,
         holds: |world, state| {
-            state.violated & bit::L6 == 0 && (!Fencing::is_quiescent(world, state) || !keeps_crashed(world, state))
+            state.violated & bit::L6 == 0 && (!keeps_crashed(world, state) || !Fencing::is_quiescent(world, state))
         },
         applies: |world, state| {
             let removed = now(state).sessions > 0
                 && clients(state)
                     .any(|(_, client)| client.life == Life::Crashed && !member_of(state, client.slot).exists());
             state.violated & bit::L6 != 0
-                || Fencing::is_quiescent(world, state) && (removed || keeps_crashed(world, state))
+                || (removed || keeps_crashed(world, state)) && Fencing::is_quiescent(world, state)
         },
     },
 ];

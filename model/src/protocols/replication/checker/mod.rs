@@ -2,6 +2,7 @@
 
 mod hashing;
 pub mod labels;
+mod lean;
 mod reads;
 
 use std::borrow::Cow;

@@ -1,6 +1,7 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use crate::engine::survey::{Hints, Reads, Scope};
+use super::lean;
+use crate::engine::survey::{Hints, Lean, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
@@ -42,7 +43,9 @@ fn progress(state: &ActorState) -> u32 {
         ActorState::Broker(one) => {
             let offsets = one.remotes.iter().map(|remote| remote.end + 1).chain([one.log.end, one.high]);
             let offsets = offsets.map(Offset::unsigned_abs).sum();
-            u32::from_be_bytes([one.crashes + one.broker_epoch, one.index, one.round + one.lags + one.written, offsets])
+            // A lean search clears the index.
+            let metadata = one.index.max((one.leader_epoch + 1).cast_unsigned());
+            u32::from_be_bytes([one.crashes + one.broker_epoch, metadata, one.round + one.lags + one.written, offsets])
         }
     }
 }
@@ -108,6 +111,7 @@ impl Reads for Replication {
                 to.log.sort_unstable();
                 to.log.dedup();
             }),
+            lean: lean::applies(&self.setting.bounds).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),
         }
     }
 
