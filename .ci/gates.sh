@@ -177,9 +177,20 @@ gate_check-all() {
   build_release
   "$FENCEPOST_MODEL" check --all
   "$FENCEPOST_MODEL" check --all --engine symbolic --memory-limit 16000
+  "$FENCEPOST_MODEL" check --all replication --engine lean --memory-limit 16000
   "$FENCEPOST_MODEL" audit
   "$FENCEPOST_MODEL" export --check --prove-all
   cargo test --release --workspace --test protocols tla_parity -- --include-ignored
+}
+
+gate_hunts() {
+  build_release
+  python3 .ci/checks/hunts.py --model "$FENCEPOST_MODEL"
+}
+
+gate_fault-pairs() {
+  build_release
+  python3 .ci/checks/fault_pairs.py --model "$FENCEPOST_MODEL"
 }
 
 gate_agreement-fresh() {

@@ -2,11 +2,11 @@
 
 A question is a registered configuration with another variant, changed rules, and a few or many changed bounds. The keys
 come from `check --print-schema`, so a new key is covered without a change here. The gate fails on a panic, a hang, an
-invalid trace, a trace that fails on the reference, or a violation of a fixed variant that causes/ does not explain.
+invalid trace, a trace that fails on the reference, engines that differ, or a violation of a fixed variant that is
+neither a finding nor explained in model/causes.
 """
 
 import argparse
-import fnmatch
 import json
 import os
 import random
@@ -22,7 +22,9 @@ from pathlib import Path
 from typing import Any
 
 PROTOCOLS = ["fencing", "compaction", "replication", "consumer"]
-CAUSES = Path(__file__).with_name("causes")
+COMPARED_STATES = 20_000
+# The questions on which the engines agreed.
+COMPARED: list[str] = []
 HANG_SECONDS = 120
 Json = dict[str, Any]
 
@@ -102,38 +104,42 @@ class Protocol:
             del changes[rng.choice(named or list(changes))]
 
 
-def meets(term: str, bounds: Json) -> bool:
-    """Evaluates one term of a cause; causes/README.md gives the syntax."""
-    if "|" in term:
-        return any(meets(option, bounds) for option in term.split("|"))
-    if term.startswith("!"):
-        return not meets(term[1:], bounds)
-    key, operator, wanted = [*re.split(r"([=>])", term, maxsplit=1), "", ""][:3]
-    found = bounds[key]
-    if operator == ">":
-        least = int(wanted) if wanted.isdigit() else bounds[wanted]
-        return isinstance(found, int) and isinstance(least, int) and found > least
-    words = [str(item).lower() for item in (found if isinstance(found, list) else [found])]
-    if operator == "=":
-        return any(fnmatch.fnmatchcase(word, wanted.lower()) for word in words)
-    return any(word not in ("0", "false", "none") for word in words)
+def check(model: str, *arguments: str) -> list[Json]:
+    """Returns the verdicts of one configuration, the summary first."""
+    with tempfile.TemporaryDirectory() as folder:
+        run(model, "check", *arguments, "--threads=1", f"--report={folder}/report.json", codes=(0, 1, 4))
+        verdicts: list[Json] = json.loads(Path(folder, "report.json").read_text())["verdicts"]
+    if not verdicts or verdicts[0]["found"] not in ("holds", {"cut": "states"}):
+        raise WrongAnswerError("CRASH", f"check {' '.join(arguments)}")
+    return verdicts
 
 
-def has_cause(protocol: str, violated: str, bounds: Json) -> bool:
-    for line in (CAUSES / f"{protocol}.txt").read_text().splitlines():
-        if line and not line.startswith("#"):
-            properties, *terms = line.split()
-            if violated in properties.split(",") and all(meets(term, bounds) for term in terms):
-                return True
-    return False
+def compare_engines(model: str, question: str) -> bool:
+    """Returns False if the question is too large, or the symbolic search does not apply."""
+    question += ":walks=0,0,0"
+    explicit = check(model, question, "--engine=fencepost", f"--state-limit={COMPARED_STATES}")
+    if explicit[0]["found"] != "holds":
+        return False
+
+    def results(verdicts: list[Json], skipped: str) -> object:
+        exercised = [name for name in verdicts[0]["exercised"] if name != skipped]
+        return exercised, [(one["property"], one["path"]) for one in verdicts[1:] if one["property"] != skipped]
+
+    # The lean search does not check P6c.
+    engines = {"symbolic": "", "lean": "P6c"} if question.startswith("replication/") else {"symbolic": ""}
+    for engine, skipped in engines.items():
+        other = check(model, question, f"--engine={engine}")
+        # After a violation by a step that reads two actors, the symbolic search counts fewer states.
+        counted = engine == "lean" or len(explicit) > 1 or other[0]["unique"] == explicit[0]["unique"]
+        if not counted or results(other, skipped) != results(explicit, skipped):
+            raise WrongAnswerError("ENGINES DIFFER", f"check {question} --engine {engine}")
+    return bool(other[0]["engine"] != "fencepost")
 
 
 def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple[str, str]:
     """Returns the kind of a right answer with a remark, or raises `WrongAnswerError`."""
     walks = f"{question}:walks={args.walks},{args.seed},80"
-    with tempfile.TemporaryDirectory() as folder:
-        run(args.model, "check", walks, "--threads=1", f"--report={folder}/report.json", codes=(0, 1))
-        summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
+    summary, *violations = check(args.model, walks)
     if summary["differences"]:
         raise WrongAnswerError("BROKEN MODEL", "\n".join(summary["differences"]))
 
@@ -154,10 +160,11 @@ def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple
 
     _, variant, rest = summary["configuration"].split("/", 2)
     if variant == protocol.fixed and ":rule." not in rest:
-        bounds = summary["bounds"] | {"bounds": rest.split(":")[0]}
-        unexplained = [found["name"] for found in violations if not has_cause(protocol.name, found["name"], bounds)]
+        unexplained = [found["name"] for found in violations if not {"finding", "known_limit"} & found.keys()]
         if unexplained:
             raise WrongAnswerError("NO CAUSE", "\n".join(f"show {walks} --violates {name}" for name in unexplained))
+    if protocol.name != "compaction" and compare_engines(args.model, question):
+        COMPARED.append(question)
     return result
 
 
@@ -192,6 +199,7 @@ def main() -> int:
     with ThreadPoolExecutor(args.jobs) as pool:
         totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(args.count)))
     print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
+    print(f"the engines agree on {len(COMPARED)} questions of at most {COMPARED_STATES} states")
     return 1 if any(kind.isupper() for kind in totals) or not totals["agrees"] else 0
 
 

@@ -31,6 +31,13 @@ GROWING = [
     f"fencing/fixed/two-members-two-targets:targets={targets}:commits={commits}"
     for targets, commits in [(1, 2), (2, 1), (2, 2), (3, 1), (2, 3)]
 ]
+# Only the symbolic search gets these in the plot.
+HUGE = [f"fencing/fixed/two-members-two-targets:members=3:commits={commits}" for commits in (1, 2, 3)]
+THREE_ACTORS = [
+    HUGE[0],
+    "replication/fixed/two-failures:min_isr=2:writes=1:fences=1:unfences=1:chosen=1",
+    "replication/fixed/last-replica-standing:brokers=3",
+]
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
 # The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
 SPIN_SIZES = [(2, 2, 2, 21), (3, 3, 2, 23)]
@@ -102,6 +109,10 @@ class Bench:
         for name in MID_SIZE:
             self.compare(name, self.contenders(name))
 
+    def large(self) -> None:
+        for name in THREE_ACTORS:
+            self.compare(name, self.contenders(name, "--memory-limit=16000"))
+
     def threads(self) -> None:
         program = self.options.program
         self.compare(LARGE, {"one thread": check(program, LARGE), "two threads": check(program, LARGE, threads=2)})
@@ -120,18 +131,24 @@ class Bench:
             self.compare(name, contenders)
 
     def plot(self) -> None:
-        rows = [self.compare(name, self.contenders(name)) for name in GROWING]
-        data = "\n".join(f"{a.states} {a.cpu} {b.cpu} {a.megabytes} {b.megabytes}" for a, b in rows)
-        script = f"""$costs << END\n{data}\nEND
+        def costs(name: str, *engines: str) -> str:
+            contenders = {engine: check(self.options.program, name, f"--engine={engine}") for engine in engines}
+            found = self.compare(name, contenders)
+            return " ".join([str(found[0].states), *(f"{cost.cpu} {cost.megabytes}" for cost in found)])
+
+        data = "\n".join(costs(name, "symbolic", "fencepost", "stateright") for name in GROWING)
+        huge = "\n".join(costs(name, "symbolic") for name in HUGE)
+        script = f"""$costs << END\n{data}\n{huge}\nEND
             set terminal svg size 900,340 font 'sans-serif,14' background 'white'
             set multiplot layout 1,2
-            set logscale xy; set grid; set key top left Left reverse; set style data linespoints
-            set xlabel 'States'; set format x '%.0s%c'; set xrange [1e4:3e7]
+            set logscale xy; set grid; set key bottom right; set style data linespoints
+            set xlabel 'States'; set format x '%.0s%c'; set xrange [1e4:1e10]
         """
-        for label, column in [("CPU seconds", 2), ("Peak memory, MB", 4)]:
+        for label, column in [("CPU seconds", 2), ("Peak memory, MB", 3)]:
             script += f"""set ylabel '{label}'
-                plot $costs using 1:{column} title 'fencepost' lw 2 pt 7 lc '#0072b2', \
-                    '' using 1:{column + 1} title 'Stateright, depth first' lw 2 dt 2 pt 4 lc '#d55e00'
+                plot $costs using 1:{column} title 'symbolic' lw 2 pt 9 lc '#009e73', \
+                    '' using 1:{column + 2} title 'explicit' lw 2 pt 7 lc '#0072b2', \
+                    '' using 1:{column + 4} title 'Stateright' lw 2 dt 2 pt 4 lc '#d55e00'
             """
         picture = subprocess.check_output(["gnuplot"], input=script + "unset multiplot\n", text=True)
         (ROOT / "docs/images/scaling.svg").write_text(picture)
@@ -139,7 +156,7 @@ class Bench:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("benchmarks", nargs="+", choices=["default", "all", "mid", "threads", "spin", "plot"])
+    parser.add_argument("benchmarks", nargs="+", choices=["default", "all", "mid", "large", "threads", "spin", "plot"])
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
     parser.add_argument("--rounds", type=int, default=3)

@@ -13,7 +13,9 @@ use std::fmt;
 use std::process::ExitCode;
 
 use fencepost_model::cli;
-use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier};
+use fencepost_model::engine::keys::Key;
+use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
+use fencepost_model::engine::scene::{Harm, Scene};
 use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_model::registry::Registry;
 use serde::{Deserialize, Serialize};
@@ -96,7 +98,16 @@ impl Actor for Node {
 
 #[derive(Clone, Debug)]
 struct Lease {
+    fenced: bool,
+    writers: u8,
     nodes: Vec<Node>,
+}
+
+impl Lease {
+    fn new(fenced: bool, writers: u8) -> Self {
+        let nodes = [Node::Service, Node::Store { fenced }].into_iter().chain((0..writers).map(|_| Node::Writer));
+        Self { fenced, writers, nodes: nodes.collect() }
+    }
 }
 
 const PROPERTIES: &[Claim<Lease>] = &[Claim {
@@ -180,6 +191,28 @@ impl Protocol for Lease {
         format!("{message:?}")
     }
 
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        let mut scene = Scene::new(["value"]);
+        for (id, state) in (0..).zip(&walk[walk.len() - 1].0.actors) {
+            let row = scene.add_row(self.actor_name(id));
+            match *state {
+                State::Service { epoch } => row.fact("epoch", epoch),
+                State::Store { value_epoch, highest_epoch } => {
+                    row.add_cell(0, value_epoch, format!("from epoch {value_epoch}"), Vec::new());
+                    row.fact("highest epoch", highest_epoch)
+                }
+                writer => row.fact("state", format!("{writer:?}")),
+            };
+        }
+        scene
+    }
+
+    fn harm(&self, walk: &Walk<Self>, _: &str) -> Option<Harm> {
+        let State::Store { value_epoch, highest_epoch } = walk.last()?.0.actors[STORE] else { return None };
+        let text = format!("A write from epoch {value_epoch} replaced the value from epoch {highest_epoch}.");
+        Some(Harm::new(text).mark("store", 0, "stale"))
+    }
+
     fn actor_name(&self, id: u8) -> String {
         match usize::from(id) {
             SERVICE => "service".to_owned(),
@@ -196,13 +229,21 @@ impl Catalogue for Lease {
             tier: Tier::Smoke,
             reason: "two writers are enough for one write to overtake another",
             walks: None,
-            protocol: Self { nodes: vec![Node::Service, Node::Store { fenced }, Node::Writer, Node::Writer] },
+            protocol: Self::new(fenced, 2),
         };
         vec![configuration("unfenced", false), configuration("fenced", true)]
     }
 
     fn goals() -> Vec<Goal> {
         Vec::new()
+    }
+
+    fn adjustable(&mut self) -> Vec<Key<'_>> {
+        vec![Key::number("writers", &mut self.writers, 1..=4, "Writers that request the lease")]
+    }
+
+    fn adjusted(self) -> Result<Self, String> {
+        Ok(Self::new(self.fenced, self.writers))
     }
 }
 

@@ -3938,6 +3938,38 @@ rows:
   - L4
   - L6
   - L7
+- configuration: compaction/delete-horizon-repaired/general
+  unique: 3
+  generated: 3
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S13
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+  - L7
 - configuration: compaction/delete-horizon-repaired/lagging
   unique: 16215
   generated: 33976

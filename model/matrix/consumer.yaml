@@ -1381,6 +1381,23 @@ rows:
   - P5-state
   - P5-once
   - P5-blocked
+- configuration: consumer/strict/general
+  unique: 5
+  generated: 6
+  fails: {}
+  vacuous:
+  - P5-java
+  - P5-told
+  - P5-CL
+  - P5-zombie
+  - P5-calm
+  - P5-range
+  - P5-ALO
+  - P5-exception
+  - P5-errors
+  - P5-once
+  - P5-blocked
+  - P7d
 labels_beyond_smoke:
 - 7 the offset of a time
 - 7c the walk goes on

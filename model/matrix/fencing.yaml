@@ -1784,6 +1784,32 @@ rows:
   - L2
   - L3
   - L4
+- configuration: fencing/assignment-epoch-owned/general
+  unique: 9
+  generated: 19
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S13
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
 - configuration: fencing/client-listener/no-answer-lost-without-retry-without-listener
   unique: 930
   generated: 2560

@@ -907,6 +907,28 @@ rows:
   - P6a
   - P6c
   - P7b
+- configuration: replication/proposal-kept/general
+  unique: 3
+  generated: 3
+  fails: {}
+  vacuous:
+  - P1a
+  - P1b
+  - P1c
+  - P1d
+  - P2a
+  - P2b
+  - P3'
+  - P4a
+  - P4b
+  - P4c
+  - P4d
+  - P4e
+  - P6a
+  - P6b
+  - P6c
+  - P7b
+  - P7c
 - configuration: replication/proposal-kept+watermark-at-log-end/one-election
   unique: 210
   generated: 455

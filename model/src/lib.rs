@@ -11,6 +11,7 @@
 //! | [`measure`] | the time and memory that a configuration takes |
 //! | [`cli`] | the command line |
 
+mod cause;
 pub mod check;
 pub mod cli;
 mod commands;
@@ -18,6 +19,7 @@ pub mod engine;
 mod explorer;
 pub mod export;
 pub mod findings;
+mod hunt;
 pub mod matrix;
 pub mod measure;
 pub mod protocols;

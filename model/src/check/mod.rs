@@ -20,6 +20,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
+use crate::cause::Lab;
 use crate::engine::distributed::team::TeamError;
 use crate::engine::limits::{Limits, peak_bytes};
 use crate::engine::protocol::Tier;
@@ -67,7 +68,7 @@ pub enum CheckError {
     #[error(transparent)]
     Matrix(#[from] MatrixError),
     /// A glob matches no configuration.
-    #[error("{0}. `fencepost-model check --list` lists the configurations")]
+    #[error("{0}. `{program} check --list` lists the configurations", program = crate::engine::program())]
     Unknown(#[from] UnknownName),
     /// A glob matches only large configurations, and `--all` was not given.
     #[error("`{0}` matches only large configurations; add --all, or give a full name")]
@@ -103,7 +104,7 @@ pub(crate) fn against(
 ) -> Result<Outcome, CheckError> {
     let start = Instant::now();
     let unfiltered = options.globs.is_empty() && own.is_empty();
-    let none = Registry::default();
+    let (none, lab) = (Registry::default(), Lab::quick(registry));
     let registry = if options.globs.is_empty() && !own.is_empty() { &none } else { registry };
     if options.bless && !unfiltered {
         return Err(CheckError::BlessFiltered);
@@ -195,6 +196,7 @@ pub(crate) fn against(
             own: own.is_some(),
             bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
             warnings: warnings.unwrap_or_default(),
+            causes: own.map(|own| own.causes(&lab, results)).unwrap_or_default(),
         });
     }
     Ok(Outcome { report, runs, not_run })

@@ -1,5 +1,6 @@
 //! A check's report, together with what the check did not establish.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -8,8 +9,9 @@ use serde_json::json;
 
 use super::plan::Decider;
 use super::verdict::{Report, Verdict};
+use crate::cause::Cause;
+use crate::engine::keys::About;
 use crate::engine::runs::Counted;
-use crate::protocols::keys::About;
 use crate::registry::Subject;
 
 /// The properties of one configuration that no state violated.
@@ -97,6 +99,8 @@ pub(crate) struct Run {
     pub(crate) bounds: Vec<About>,
     /// Expectations that were met, but that claim more than the run showed.
     pub(crate) warnings: Vec<String>,
+    /// For a user's own configuration, the cause of each violation, by the property's id.
+    pub(crate) causes: BTreeMap<&'static str, Cause>,
 }
 
 impl Run {
@@ -148,7 +152,13 @@ impl Outcome {
                 summary["bounds"][&key.name] = key.value.clone();
             }
             for index in run.verdicts.clone().skip(1) {
-                json["verdicts"][index]["name"] = json!(run.property_name(&self.report.verdicts[index].property));
+                let (line, id) = (&mut json["verdicts"][index], self.report.verdicts[index].property.as_str());
+                line["name"] = json!(run.property_name(id));
+                match run.causes.get(id) {
+                    Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
+                    Some(Cause::Limit(reason)) => line["known_limit"] = json!(reason),
+                    _ => {}
+                }
             }
         }
         format!("{json:#}\n")

@@ -7,6 +7,7 @@ use std::fmt;
 use super::outcome::Unviolated;
 use super::plan::Results;
 use super::verdict::{Answer, Verdict};
+use crate::cause::{Cause, Lab};
 use crate::registry::custom::Custom;
 
 pub(crate) struct OwnCheck {
@@ -57,6 +58,13 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
+    /// The cause of each violation, by the property's id.
+    pub(super) fn causes(&self, lab: &Lab<'_>, results: &Results) -> BTreeMap<&'static str, Cause> {
+        let properties = self.custom.subject.properties();
+        let paths = results.shortest.iter().filter_map(|(index, found)| Some((*index, found.path.as_ref()?)));
+        paths.map(|(index, path)| (properties[index].id, lab.known_cause(&self.custom, index, path))).collect()
+    }
+
     /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them. Returns the
     /// warnings.
     pub(super) fn judge(&self, results: &Results, verdicts: &mut [Verdict]) -> Vec<String> {

@@ -10,7 +10,7 @@ use fencepost_fixtures::program::Outputs;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::Overrides;
 use super::reports::Reports;
-use super::{CliError, PROGRAM, checkout, config_file, print, warn};
+use super::{CliError, checkout, config_file, print, warn};
 use crate::check::outcome::Outcome;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Engine;
@@ -21,6 +21,7 @@ use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::hosts;
 use crate::engine::distributed::team::Team;
 use crate::engine::distributed::watch::ENGINE_QUEUE;
+use crate::engine::program;
 use crate::engine::protocol::{Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
@@ -41,7 +42,7 @@ Examples:
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CheckArgs {
-    /// Configurations: a full name, a prefix that ends at a `/`, or a glob with `*` and `?`
+    /// Configurations: a full name, a finding, a prefix that ends at a `/`, or a glob with `*` and `?`
     #[arg(value_name = "GLOB")]
     pub globs: Vec<String>,
     /// Also run the large configurations
@@ -143,8 +144,13 @@ impl Flags {
     fn select(&self, arguments: &[String], registry: &Registry) -> Result<(Vec<String>, Vec<OwnCheck>), CliError> {
         let changed = self.overrides.change_keys() || self.walks.is_some() || self.print_config;
         let (mut globs, mut names) = (Vec::new(), Vec::new());
-        for argument in arguments {
-            let is_name = argument.matches('/').count() >= 2 && !argument.contains(['*', '?']);
+        let arguments = arguments.iter().map(|argument| registry.unaliased(argument));
+        let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
+        let expand =
+            |argument: &str| if is_name(argument) { vec![argument.to_owned()] } else { registry.expand(argument) };
+        let arguments: Vec<_> = arguments.flat_map(expand).collect();
+        for argument in &arguments {
+            let is_name = is_name(argument);
             match registry.select(std::slice::from_ref(argument)) {
                 Ok(_) if !changed => globs.push(argument.clone()),
                 Ok(_) if registry.find(argument).is_err() => return Err(CliError::Usage(NEEDS_NAME)),
@@ -181,8 +187,8 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
         return Ok(0);
     };
     let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
-        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, PROGRAM),
-        (_, terminal) => table::of_outcome(&outcome, terminal, PROGRAM),
+        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, program()),
+        (_, terminal) => table::of_outcome(&outcome, terminal, program()),
     });
     let saved = reports.write(&outcome);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {

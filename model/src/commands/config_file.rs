@@ -11,8 +11,8 @@ use serde_json::{Map, Value, json};
 
 use super::CliError;
 use crate::check::own::{Expected, ExpectedVerdict};
+use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
-use crate::protocols::keys::{About, text};
 use crate::registry::custom::{Custom, MAX_WALK_STEPS, Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::{Registry, Subject};

@@ -9,9 +9,10 @@ use clap::builder::Resettable;
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
-use super::selection::{Search, Selection};
+use super::selection::{Search, Selection, without_stored_results};
 use super::{CliError, print, warn};
 use crate::engine::path::Indices;
+use crate::explorer::catalogue::Counterexample;
 use crate::explorer::proxy::View;
 use crate::explorer::{address, backend, http, server};
 use crate::registry::{Registry, RenderError};
@@ -82,14 +83,18 @@ impl Arguments {
                 return Ok(1);
             }
         }
+        let own = match &mut view {
+            Some(view) => Vec::from_iter(page_of(view, registry)),
+            None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
+        };
         let (listener, address) = address::listen(&args.address)?;
-        let url = announce(address, view.as_ref())?;
+        let url = announce(address, view.as_ref(), own.first().filter(|_| view.is_some()))?;
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
         let server = http::Server::start(listener, &args.address)
             .map_err(|source| address::ServeError::Bind { address, source })?;
-        server::serve(&server, registry, view, self.limits.memory_limit);
+        server::serve(&server, registry, view, own, self.limits.memory_limit);
         Ok(0)
     }
 }
@@ -99,7 +104,7 @@ impl Arguments {
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
     let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
     let address = address::free_address(&args.address)?;
-    announce(address, Some(&view))?;
+    announce(address, Some(&view), None)?;
     view.subject.serve(address);
     Ok(0)
 }
@@ -123,11 +128,19 @@ fn select(
         None => Selection::named(name, args.violates.as_deref(), overrides, &Search::start(limits), registry)?,
     };
     let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-    Ok(path.map(|path| View { subject, path, property }))
+    Ok(path.map(|path| View { subject, path, property, title: None }))
+}
+
+/// Creates the page of the view's violation, and gives the view its title.
+fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
+    let property = view.subject.find_property(view.property.as_ref()?).ok()?;
+    let page = Counterexample::own(registry, &view.subject, property, view.path.clone());
+    view.title = Some(page.title.clone());
+    Some(page)
 }
 
 /// Prints and returns the URL to open.
-fn announce(address: SocketAddr, view: Option<&View>) -> Result<String, CliError> {
+fn announce(address: SocketAddr, view: Option<&View>, page: Option<&Counterexample>) -> Result<String, CliError> {
     if let Some(View { subject, path, .. }) = view {
         for claim in subject.violated(path).map_err(RenderError::Path)? {
             let title = subject.property_title(claim.id);
@@ -135,7 +148,9 @@ fn announce(address: SocketAddr, view: Option<&View>) -> Result<String, CliError
         }
     }
     let url = address::page(address, view.map_or(&Indices::default(), |view| &view.path));
-    print(format!("{url}\nPress Ctrl-C to stop.\n"))?;
+    let root = url.split('#').next().unwrap_or_default();
+    let page = page.map(|page| format!("Step by step, on one page: {root}{}.html\n", page.slug)).unwrap_or_default();
+    print(format!("{url}\n{page}Press Ctrl-C to stop.\n"))?;
     Ok(url)
 }
 

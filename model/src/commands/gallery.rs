@@ -6,6 +6,9 @@ use std::{fs, io};
 use clap::Args;
 use fencepost_fixtures::program::OutputFolder;
 
+use super::limits::LimitArgs;
+use super::overrides::Overrides;
+use super::selection::{Search, without_stored_results};
 use super::{CliError, print, warn};
 use crate::explorer::catalogue::{Counterexample, counterexamples};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
@@ -14,29 +17,27 @@ use crate::registry::{Registry, UnknownName, matches};
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
-  fencepost-model gallery --out gallery lost-ack 'consumer/kip-320/*'")]
+  fencepost-model gallery --out gallery lost-ack 'consumer/kip-320/*'
+  fencepost-model gallery --out gallery late-answer --set elapses=3")]
 pub(super) struct Arguments {
     /// The directory to write; it must be new, empty or an earlier gallery
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
-    /// Only the findings, trace ids or configurations that match [default: all]
+    /// Only the findings, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
+    #[command(flatten)]
+    overrides: Overrides,
+    #[command(flatten)]
+    limits: LimitArgs,
 }
 
 impl Arguments {
     pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
-        let mut entries = counterexamples(registry);
-        let named =
-            |entry: &Counterexample, glob: &str| matches(glob, &entry.name) || matches(glob, &entry.configuration);
-        if let Some(glob) = self.globs.iter().find(|glob| !entries.iter().any(|entry| named(entry, glob))) {
-            return Err(UnknownName::new("counterexample", glob, entries.into_iter().map(|entry| entry.name)).into());
-        }
-        entries.retain(|entry| self.globs.is_empty() || self.globs.iter().any(|glob| named(entry, glob)));
-
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
+        let entries = self.select(registry)?;
         let mut folder = OutputFolder::open(&self.out)?;
-        let written = self.write(&mut folder, &entries);
+        let written = self.write(&mut folder, &entries, registry);
         folder.save_manifest()?;
         written?;
         let pages = if entries.is_empty() { "1 page".to_owned() } else { format!("{} pages", entries.len() + 1) };
@@ -44,9 +45,47 @@ impl Arguments {
         Ok(0)
     }
 
-    fn write(&self, folder: &mut OutputFolder<'_>, entries: &[Counterexample]) -> Result<(), CliError> {
+    fn select(&self, registry: &Registry) -> Result<Vec<Counterexample>, CliError> {
+        let mut stored = counterexamples(registry);
+        let selects = |entry: &Counterexample, globs: &[String]| {
+            globs.iter().any(|glob| matches(glob, &entry.name) || matches(glob, &entry.configuration))
+        };
+        let (mut globs, mut names) = (Vec::new(), Vec::new());
+        for glob in &self.globs {
+            let expanded = registry.expand(glob);
+            if !self.overrides.change_keys() && stored.iter().any(|entry| selects(entry, &expanded)) {
+                globs.extend(expanded);
+            } else if glob.contains(':') || registry.resolve(glob).is_ok() {
+                names.push(glob.as_str());
+            } else {
+                return Err(UnknownName::new("counterexample", glob, stored.into_iter().map(|entry| entry.name)).into());
+            }
+        }
+        let checks = self.overrides.checks(&names, None, registry)?;
+        let mut own: Vec<_> = checks.into_iter().map(|check| check.custom.subject).collect();
+        if self.globs.is_empty() && self.overrides.is_empty() {
+            own = without_stored_results(registry);
+        } else if own.is_empty() && globs.is_empty() {
+            return Err(CliError::Usage("--set, --rule and --unconditional need a configuration or a finding"));
+        } else {
+            stored.retain(|entry| selects(entry, &globs));
+        }
+        let mut entries = Search::start(&self.limits).counterexamples(&own, registry)?;
+        for subject in own.iter().filter(|subject| entries.iter().all(|entry| entry.configuration != subject.name())) {
+            warn(&format!("{} has no counterexample", subject.name()));
+        }
+        entries.extend(stored);
+        Ok(entries)
+    }
+
+    fn write(
+        &self,
+        folder: &mut OutputFolder<'_>,
+        entries: &[Counterexample],
+        registry: &Registry,
+    ) -> Result<(), CliError> {
         let page = |entry: &Counterexample| self.out.join(format!("{}.html", entry.slug));
-        let pages = Pages::new(Mode::Static);
+        let pages = Pages::new(Mode::Static, registry);
         let index = pages.index(entries);
         // The index comes first, because it marks the directory as a gallery if the run is interrupted.
         let shared = [("index.html", index.as_str())].into_iter().chain(ASSETS);

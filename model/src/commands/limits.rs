@@ -82,3 +82,22 @@ pub(super) fn threads(asked: Option<u16>) -> usize {
     let processors = || std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     asked.map_or_else(processors, usize::from)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_watchdog_reports_a_search_that_ignores_its_limit() {
+        let (send, message) = mpsc::channel();
+        let limits = Limits { deadline: Some(Instant::now()), ..Limits::default() };
+        let _watchdog = Watchdog::start(&limits, move |message| {
+            send.send(message.to_owned()).expect("the test waits");
+            // Returning would end the process.
+            loop {
+                std::thread::park();
+            }
+        });
+        assert!(message.recv().expect("a message").contains("a step may be stuck"));
+    }
+}

@@ -6,7 +6,9 @@ mod config_file;
 pub(crate) mod error;
 pub(crate) mod explore;
 pub(crate) mod export;
+mod findings;
 mod gallery;
+mod hunt;
 pub(crate) mod limits;
 mod listings;
 pub(crate) mod measure;
@@ -23,6 +25,7 @@ use std::path::PathBuf;
 use clap::{CommandFactory, Parser, Subcommand};
 use fencepost_fixtures::program::{ignore_closed_pipe, printable};
 
+use crate::engine::program;
 use crate::registry::Registry;
 use check::CheckArgs;
 use error::CliError;
@@ -87,7 +90,7 @@ pub fn run(cli: &Cli, registry: &Registry) -> Result<u8, CliError> {
 
 fn completions(shell: clap_complete::Shell, mut command: clap::Command) -> Result<u8, CliError> {
     let mut script = Vec::new();
-    clap_complete::generate(shell, &mut command, PROGRAM, &mut script);
+    clap_complete::generate(shell, &mut command, program(), &mut script);
     print(script)?;
     Ok(0)
 }
@@ -102,7 +105,7 @@ fn print(text: impl AsRef<[u8]>) -> io::Result<()> {
 fn warn(message: &str) {
     // The message may quote a file, whose control characters must not reach the terminal.
     let message = message.lines().map(printable).collect::<Vec<_>>().join("\n");
-    let _ = writeln!(io::stderr(), "{PROGRAM}: {message}");
+    let _ = writeln!(io::stderr(), "{}: {message}", program());
 }
 
 /// The root of the fencepost checkout that contains the working directory.

@@ -2,12 +2,15 @@
 
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use super::{
-    CliError, PROGRAM, audit, check, completions, explore, export, gallery, listings, measure, show, simulate, warn,
+    CliError, PROGRAM, audit, check, completions, explore, export, findings, gallery, hunt, listings, measure, show,
+    simulate, warn,
 };
+use crate::engine::{OTHER_PROGRAM, program};
 use crate::registry::Registry;
+use crate::registry::shipped::Shipped;
 
 /// Model-checks Kafka's replication, consumer, compaction and fencing protocols, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
@@ -29,6 +32,13 @@ enum Command {
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated.
     Check(Box<check::Arguments>),
+    /// Look for violations of a design, without naming any bounds
+    ///
+    /// Exhausts general bounds with ever more faults, and takes weighted random walks beside that. Reports one shrunk
+    /// counterexample per cause, and what was not covered. Exits with 0 if the time runs out without a violation.
+    Hunt(hunt::Arguments),
+    /// List the bugs found in Kafka that apply to a release and to your settings
+    Findings(findings::Arguments),
     /// Browse counterexamples in Stateright's explorer
     ///
     /// Without arguments, serves an index of the known counterexamples. Otherwise prints the URL of the last state of a
@@ -70,10 +80,27 @@ pub fn command() -> clap::Command {
     Program::command()
 }
 
+/// A program without Kafka's protocols gets its own name, and no examples about them.
+fn command_for(registry: &Registry) -> clap::Command {
+    if registry.protocols.iter().any(|entry| Shipped::named(entry.name).is_some()) {
+        return command();
+    }
+    let started_as = std::env::args_os().next().map(std::path::PathBuf::from).unwrap_or_default();
+    OTHER_PROGRAM
+        .get_or_init(|| started_as.file_stem().map_or(PROGRAM.into(), |name| name.to_string_lossy()).into_owned());
+    let protocols: Vec<_> = registry.protocols.iter().map(|entry| entry.name).collect();
+    command()
+        .name(program())
+        .about(format!("Model-checks {} and shows counterexamples.", protocols.join(", ")))
+        .mut_subcommands(|subcommand| subcommand.after_help(None::<&str>))
+        .mut_subcommand("findings", |findings| findings.hide(true))
+}
+
 /// Runs the process's command line on these protocols, and prints any error.
 #[must_use]
 pub fn main(registry: &Registry) -> ExitCode {
-    ExitCode::from(run(Program::parse().command, registry).unwrap_or_else(|error| {
+    let parsed = Program::from_arg_matches(&command_for(registry).get_matches()).unwrap_or_else(|error| error.exit());
+    ExitCode::from(run(parsed.command, registry).unwrap_or_else(|error| {
         warn(&error.to_string());
         error.exit_code()
     }))
@@ -82,6 +109,8 @@ pub fn main(registry: &Registry) -> ExitCode {
 fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
     match subcommand {
         Command::Check(arguments) => arguments.run(registry),
+        Command::Hunt(arguments) => arguments.run(registry),
+        Command::Findings(arguments) => arguments.run(registry),
         Command::Explore(arguments) => arguments.run(registry),
         Command::Show(arguments) => arguments.run(registry),
         Command::Gallery(arguments) => arguments.run(registry),
@@ -91,6 +120,6 @@ fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
         Command::Variants(arguments) => listings::variants(&arguments, registry),
         Command::Audit(arguments) => arguments.run(registry),
         Command::Measure(args) => measure::run(&args, registry),
-        Command::Completions { shell } => completions(shell, command()),
+        Command::Completions { shell } => completions(shell, command_for(registry)),
     }
 }

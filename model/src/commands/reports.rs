@@ -4,8 +4,9 @@ use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::program::{Outputs, write_file};
 
-use super::{CliError, PROGRAM, warn};
+use super::{CliError, warn};
 use crate::check::outcome::Outcome;
+use crate::engine::program;
 use crate::render::check::ci;
 
 /// The paths of the JSON, `JUnit` and Markdown reports.
@@ -31,13 +32,16 @@ impl Reports {
 
     pub(super) fn write(&self, outcome: &Outcome) -> Result<(), CliError> {
         let renderers: [fn(&Outcome, &str) -> String; 3] = [|outcome, _| outcome.json(), ci::junit, ci::markdown];
-        self.write_each(|index| renderers[index](outcome, PROGRAM))
+        self.write_each(|index| renderers[index](outcome, program()))
+    }
+
+    pub(super) fn write_texts(&self, texts: &[String; 3]) -> Result<(), CliError> {
+        self.write_each(|index| texts[index].clone())
     }
 
     /// Replaces the reports of an earlier run with this error.
     pub(super) fn fail(&self, message: &str, exit_code: u8) {
-        let texts = ci::failure(PROGRAM, message, exit_code);
-        if let Err(error) = self.write_each(|index| texts[index].clone()) {
+        if let Err(error) = self.write_texts(&ci::failure(program(), message, exit_code)) {
             warn(&error.to_string());
         }
     }

@@ -9,14 +9,17 @@ use fencepost_fixtures::{Document, corpus};
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
+use crate::cause::harm_rank;
 use crate::check::outcome::Unviolated;
 use crate::check::progress::Periodic;
 use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
-use crate::engine::protocol::Walks;
+use crate::engine::protocol::{Tier, Walks};
 use crate::engine::runs::{Counted, Order, Shortest};
-use crate::engine::survey::{Request, Strategy, Survey};
-use crate::findings::{FINDINGS, Finding};
+use crate::engine::survey::{Request, Strategy, Survey, ones};
+use crate::explorer::catalogue::Counterexample;
+use crate::findings::FINDINGS;
+use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::show;
 
@@ -45,8 +48,8 @@ impl Selection {
         if let Some(document) = stored(name, violates, overrides, registry)? {
             return Self::of_trace(Path::new(name), &document, None, registry);
         }
-        let finding = Finding::named(name).filter(|_| registry.find(name).is_err());
-        let configuration = overrides.name(finding.map_or(name, |finding| finding.configuration), registry)?;
+        let finding = registry.finding(name.split(':').next().unwrap_or(name));
+        let configuration = overrides.name(registry.unaliased(name), registry)?;
         let subject = registry
             .resolve(&configuration)
             .map_err(|error| misspelled(name, registry).unwrap_or_else(|| error.into()))?;
@@ -89,7 +92,7 @@ pub(super) fn stored(
     let file = Path::new(name);
     let is_file = file.exists() && !file.is_dir() || file.extension().is_some_and(|end| end == "yaml" || end == "yml");
     let document = match name.parse() {
-        _ if registry.resolve(name).is_ok() => None,
+        _ if registry.resolve(name).is_ok() && (!is_file || registry.finding(name).is_none()) => None,
         _ if is_file => Some(show::read(file)?),
         id => id.ok().and_then(|id| corpus::find(&id)).map(|fixture| fixture.document),
     };
@@ -106,12 +109,20 @@ pub(super) fn stored(
 
 /// An error with suggestions, if `name` is closer to a finding or a trace id than to any configuration.
 fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
-    let others = FINDINGS.iter().map(|finding| finding.name).chain(corpus::ids()).map(str::to_owned);
+    let registered = |id: &&str| registry.protocols.iter().any(|entry| id.split('/').next() == Some(entry.name));
+    let findings = FINDINGS.iter().filter(|finding| registered(&finding.configuration)).map(|finding| finding.name);
+    let others = findings.chain(corpus::ids().filter(registered)).map(str::to_owned);
     let known = others.chain(registry.subjects().map(|subject| subject.name().to_owned()));
     let unknown = UnknownName::new("configuration, finding or trace", name, known);
     let is_configuration =
         name.contains(':') || unknown.nearest.first().is_some_and(|nearest| registry.find(nearest).is_ok());
     (!is_configuration).then(|| unknown.into())
+}
+
+/// The default configurations of the protocols that list no counterexamples of their own.
+pub(super) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn Subject>> {
+    let own = registry.protocols.iter().filter(|entry| entry.goals.is_empty() && Shipped::named(entry.name).is_none());
+    own.flat_map(|entry| &entry.subjects).filter(|subject| subject.tier() == Tier::Smoke).cloned().collect()
 }
 
 /// The limits and the progress display of a search for `show` or `explore`.
@@ -144,6 +155,30 @@ impl Search {
     pub(super) fn shortest(&self, subject: &dyn Subject, survey: Option<&Survey>, property: usize) -> Shortest {
         let again = || subject.shortest(property, &self.limits, &self.progress);
         survey.map_or_else(again, |survey| survey.shortest(property))
+    }
+
+    /// Searches each configuration, and returns its violations with the most harmful first.
+    pub(super) fn counterexamples(
+        &self,
+        subjects: &[Arc<dyn Subject>],
+        registry: &Registry,
+    ) -> Result<Vec<Counterexample>, CliError> {
+        let mut all = Vec::new();
+        for subject in subjects {
+            let (counted, survey) = self.count(subject.as_ref(), &|_| false);
+            if let Some(cut) = counted.cut {
+                let configuration = subject.name().to_owned();
+                return Err(CliError::Undecided { property: "the list of violations".to_owned(), configuration, cut });
+            }
+            let (properties, protocol) = (subject.properties(), subject.name().split('/').next().unwrap_or_default());
+            let mut violated: Vec<_> = ones(counted.failed).collect();
+            violated.sort_by_key(|index| harm_rank(protocol, properties[*index].id));
+            for index in violated {
+                let path = self.shortest(subject.as_ref(), survey.as_ref(), index).path;
+                all.extend(path.map(|path| Counterexample::own(registry, subject, index, path)));
+            }
+        }
+        Ok(all)
     }
 
     /// Finds the shortest counterexample of the property with this index.

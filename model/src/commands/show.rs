@@ -9,8 +9,9 @@ use fencepost_fixtures::reader;
 use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
 use super::selection::{self, Search, Selection};
-use super::{CliError, PROGRAM, print};
+use super::{CliError, print};
 use crate::check::outcome::Unviolated;
+use crate::engine::program;
 use crate::findings::FINDINGS;
 use crate::matrix::Matrix;
 use crate::registry::{Registry, RenderError, Subject};
@@ -161,7 +162,8 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
         let _ = writeln!(text, "  {}: {} steps{finding}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
     }
-    let _ = writeln!(text, "{notes}\nTo see one: {PROGRAM} show {name} --violates {}", subject.property_name(first.id));
+    let _ =
+        writeln!(text, "{notes}\nTo see one: {} show {name} --violates {}", program(), subject.property_name(first.id));
     Ok(text)
 }
 

@@ -5,6 +5,7 @@
 pub mod condition;
 pub mod distributed;
 pub mod goals;
+pub mod keys;
 pub mod limits;
 pub mod parity;
 pub mod path;
@@ -12,10 +13,20 @@ pub mod protocol;
 pub(crate) mod repeat;
 pub mod runs;
 pub mod scene;
+pub(crate) mod script;
 pub mod search;
 pub mod simulate;
 pub mod story;
 pub mod survey;
+pub(crate) mod swarm;
 pub(crate) mod symbolic;
 pub mod walks;
 pub mod world;
+
+/// The name of a program that runs other protocols than ours.
+pub(crate) static OTHER_PROGRAM: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+
+/// The program's name, for messages and suggested commands.
+pub(crate) fn program() -> &'static str {
+    OTHER_PROGRAM.get().map_or(env!("CARGO_PKG_NAME"), String::as_str)
+}

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
 use crate::engine::condition::Condition;
+use crate::engine::keys::Key;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
 
@@ -212,6 +213,16 @@ pub trait Catalogue: Protocol {
     fn configurations() -> Vec<Configuration<Self>>;
     /// Returns the violations and labelled steps for which `export` writes traces.
     fn goals() -> Vec<Goal>;
+    /// Returns the fields that `--set` can change and `hunt` varies. A hunt raises each number from its value in the
+    /// variant's first configuration.
+    fn adjustable(&mut self) -> Vec<Key<'_>> {
+        Vec::new()
+    }
+    /// Rebuilds whatever depends on those fields, such as the actors. The error says why their values do not fit
+    /// together.
+    fn adjusted(self) -> Result<Self, String> {
+        Ok(self)
+    }
 }
 
 /// A named instance of a protocol that `check` can run.

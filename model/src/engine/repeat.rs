@@ -29,6 +29,17 @@ impl<'a, P: Exported> Repetition<'a, P> {
         repetition
     }
 
+    /// Repeats actions so that the steps keep their numbers. A choice that does not exist leaves a state without an action.
+    pub(crate) fn aligned(world: &'a World<P>, actions: &[ActionOf<P>]) -> States<P> {
+        let mut repetition = Self::new(world);
+        for action in actions {
+            if !repetition.repeat(action) {
+                repetition.walk.push((repetition.state().clone(), None));
+            }
+        }
+        repetition.walk
+    }
+
     pub(crate) fn state(&self) -> &WorldState<P> {
         &self.walk[self.walk.len() - 1].0
     }

@@ -22,7 +22,14 @@ impl Scene {
         Self { columns: (0..end.max(1)).map(|offset| format!("offset {offset}")).collect(), ..Self::default() }
     }
 
-    pub(crate) fn add_row(&mut self, name: impl Display) -> &mut Row {
+    /// Creates a scene whose rows can have a cell in each of these columns. Rows with only facts need none.
+    pub fn new(columns: impl IntoIterator<Item = impl Display>) -> Self {
+        Self { columns: columns.into_iter().map(|name| name.to_string()).collect(), ..Self::default() }
+    }
+
+    /// Adds a row for an actor. Rows are compared by their names from one step to the next.
+    #[expect(clippy::missing_panics_doc, reason = "it cannot panic")]
+    pub fn add_row(&mut self, name: impl Display) -> &mut Row {
         self.rows.push(Row { name: name.to_string(), ..Row::default() });
         self.rows.last_mut().expect("a row was just added")
     }
@@ -32,7 +39,7 @@ impl Scene {
     }
 
     /// Notes a decision or an effect that the state alone does not explain.
-    pub(crate) fn note(&mut self, text: String) {
+    pub fn note(&mut self, text: String) {
         self.events.push(Event { text, to: None });
     }
 
@@ -48,8 +55,10 @@ pub(crate) struct Event {
     pub(crate) to: Option<&'static str>,
 }
 
+/// One actor in a [`Scene`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Row {
+#[non_exhaustive]
+pub struct Row {
     pub(crate) name: String,
     /// Named values, such as the leader epoch.
     pub(crate) facts: Vec<(&'static str, String)>,
@@ -63,7 +72,8 @@ pub(crate) struct Row {
 }
 
 impl Row {
-    pub(crate) fn fact(&mut self, name: &'static str, value: impl Display) -> &mut Self {
+    /// Adds a named value, such as an epoch.
+    pub fn fact(&mut self, name: &'static str, value: impl Display) -> &mut Self {
         self.facts.push((name, value.to_string()));
         self
     }
@@ -72,7 +82,8 @@ impl Row {
         if shown { self.fact(name, value) } else { self }
     }
 
-    pub(crate) fn add_cell(&mut self, column: u8, colour: u8, text: impl Display, notes: Vec<String>) {
+    /// Adds a box in the column with this index, which the scene must have. Equal numbers in `colour` get equal colours.
+    pub fn add_cell(&mut self, column: u8, colour: u8, text: impl Display, notes: Vec<String>) {
         self.cells.push(Cell { column, colour, text: text.to_string(), notes, removed: false });
     }
 
@@ -108,7 +119,9 @@ impl Harm {
         Self { text, marks: Vec::new(), delivery: None }
     }
 
-    pub(crate) fn mark(mut self, row: impl Display, column: u8, label: &'static str) -> Self {
+    /// Highlights a cell with a short label.
+    #[must_use]
+    pub fn mark(mut self, row: impl Display, column: u8, label: &'static str) -> Self {
         self.marks.push((row.to_string(), column, label));
         self
     }

@@ -35,6 +35,11 @@ impl Random {
         (among > 0).then(|| self.below(among))
     }
 
+    /// Panics if `items` is empty.
+    pub(crate) fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
+        &items[self.below(items.len())]
+    }
+
     /// Returns a number below `bound`. A state has few actions, and for such bounds the bias is below 2⁻⁴⁸.
     fn below(&mut self, bound: usize) -> usize {
         let wide = u128::from(self.next()) * bound as u128;

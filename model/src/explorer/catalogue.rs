@@ -7,18 +7,21 @@ use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::{Document, corpus, reader, variants};
 use serde::Serialize;
 
+use crate::cause::Lab;
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Aim;
 use crate::findings::{FINDINGS, Finding};
 use crate::matrix::Matrix;
-use crate::registry::names::Name;
+use crate::registry::custom::Question;
+use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::show;
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 enum Group {
+    Own,
     Finding,
     LatestRelease,
     Design,
@@ -27,7 +30,7 @@ enum Group {
 
 #[derive(Serialize)]
 pub(crate) struct Counterexample {
-    /// A finding's name or a trace id, as `show` accepts it.
+    /// The arguments with which `show` opens it: a finding's name, a trace id, or a configuration and a property.
     pub(crate) name: String,
     /// The name in URLs and file names.
     pub(crate) slug: String,
@@ -35,49 +38,57 @@ pub(crate) struct Counterexample {
     pub(crate) property_id: &'static str,
     #[serde(skip)]
     pub(crate) subject: Arc<dyn Subject>,
+    /// The finding that causes the violation.
+    #[serde(skip)]
+    pub(crate) finding: Option<&'static Finding>,
+    /// The path, unless it is stored or must be searched for.
+    #[serde(skip)]
+    path: Option<Indices>,
+    /// Counterexamples with the same value share a row of the index.
+    pub(crate) bug: String,
     group: Group,
-    title: String,
+    pub(crate) title: String,
     impact: Option<&'static str>,
+    /// The Jira issues and KIPs that it cites.
+    cites: Vec<String>,
     protocol: String,
     variant: String,
     property: &'static str,
     steps: Option<u64>,
 }
 
-/// All counterexamples, with the findings first and in order of harm. No trace is parsed and no search runs.
+/// All stored counterexamples, with the findings first and in order of harm. No trace is parsed and no search runs.
 pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
     let mut all = Vec::new();
     for entry in &registry.protocols {
         let matrix = Matrix::embedded(entry.name);
-        let findings =
-            FINDINGS.iter().map(|finding| (finding.name, finding.title, finding.configuration, finding.properties[0]));
+        let findings = FINDINGS.iter().map(|one| (one.name, one.title, one.configuration, one.properties[0], &[][..]));
         let goals = entry.goals.iter().filter_map(|goal| {
             let Aim::Violation(id) = goal.aim else { return None };
             let is_finding = FINDINGS
                 .iter()
                 .any(|finding| finding.configuration == goal.configuration && finding.properties[0] == id);
-            (!is_finding).then_some((goal.id.as_str(), goal.title.as_str(), goal.configuration.as_str(), id))
+            (!is_finding).then_some((
+                goal.id.as_str(),
+                goal.title.as_str(),
+                goal.configuration.as_str(),
+                id,
+                &goal.rests_on[..],
+            ))
         });
-        for (name, title, configuration, property_id) in findings.chain(goals) {
+        for (name, title, configuration, id, sources) in findings.chain(goals) {
             let Some(subject) = entry.subject(configuration) else { continue };
-            let (parts, finding) = (Name::of(configuration), Finding::named(name));
-            all.push(Counterexample {
-                name: name.to_owned(),
-                slug: name.replace('/', "--"),
-                configuration: configuration.to_owned(),
-                property_id,
-                subject: Arc::clone(subject),
-                group: if finding.is_some() { Group::Finding } else { group(parts) },
-                title: title.to_owned(),
-                impact: finding.map(|finding| finding.impact),
-                protocol: parts.protocol.to_owned(),
-                variant: parts.variant.to_owned(),
-                property: subject.property_name(property_id),
-                steps: matrix.row(configuration).and_then(|row| row.fails.get(property_id).copied()),
-            });
+            let finding = FINDINGS.iter().find(|one| one.shows_in(configuration) && one.properties.contains(&id));
+            let mut one = Counterexample::new(name.to_owned(), Arc::clone(subject), id, finding);
+            (one.slug, one.title) = (name.replace('/', "--"), title.to_owned());
+            one.steps = matrix.row(configuration).and_then(|row| row.fails.get(id).copied());
+            one.cites.extend(
+                sources.iter().filter(|source| source.starts_with("KAFKA-") || source.starts_with("KIP-")).cloned(),
+            );
+            all.push(one);
         }
     }
-    all.sort_by_key(|one| (one.group, FINDINGS.iter().position(|finding| finding.name == one.name)));
+    all.sort_by_key(|one| (one.group, one.finding.map(Finding::rank)));
     all
 }
 
@@ -94,6 +105,49 @@ fn group(name: Name<'_>) -> Group {
 }
 
 impl Counterexample {
+    fn new(
+        name: String,
+        subject: Arc<dyn Subject>,
+        property_id: &'static str,
+        finding: Option<&'static Finding>,
+    ) -> Self {
+        let configuration = subject.name().to_owned();
+        let parts = Name::of(configuration.split(':').next().unwrap_or_default());
+        let property = subject.property_name(property_id);
+        let mutant = parts.mutant.map(|mutant| format!("{}/{mutant}", parts.protocol));
+        Self {
+            name,
+            slug: format!("{}/{property}", trace_id_prefix(&configuration))
+                .replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-"),
+            bug: finding.map(|finding| finding.name.to_owned()).or(mutant).unwrap_or_else(|| configuration.clone()),
+            group: if finding.is_some() { Group::Finding } else { group(parts) },
+            title: finding.map_or_else(|| format!("{property} is violated"), |finding| finding.title.to_owned()),
+            impact: finding.map(|finding| finding.impact),
+            cites: finding.iter().flat_map(|finding| finding.notes.related).map(ToString::to_string).collect(),
+            protocol: parts.protocol.to_owned(),
+            variant: parts.variant.to_owned(),
+            steps: None,
+            path: None,
+            configuration,
+            property_id,
+            property,
+            subject,
+            finding,
+        }
+    }
+
+    /// A violation of the property with this index in a user's own configuration.
+    pub(crate) fn own(registry: &Registry, subject: &Arc<dyn Subject>, property: usize, path: Indices) -> Self {
+        let custom = Question::parse(subject.name()).and_then(|question| registry.customize(&question));
+        let finding =
+            custom.ok().and_then(|custom| Lab::quick(registry).known_cause(&custom, property, &path).finding());
+        let id = subject.properties()[property].id;
+        let name = format!("{} --violates {}", subject.name(), subject.property_name(id));
+        let one = Self::new(name, Arc::clone(subject), id, finding);
+        let bug = format!("{} {}", subject.name(), one.bug);
+        Self { group: Group::Own, steps: Some(path.steps() as u64), path: Some(path), bug, ..one }
+    }
+
     fn stored(&self) -> Option<Document> {
         Some(corpus::find(&self.name.parse().ok()?)?.document)
     }
@@ -101,6 +155,9 @@ impl Counterexample {
     /// Returns the counterexample's stored path. A protocol from another crate has no stored paths, so this searches
     /// for one.
     pub(crate) fn path(&self) -> Result<Indices, RenderError> {
+        if let Some(path) = &self.path {
+            return Ok(path.clone());
+        }
         if let Some(finding) = Finding::named(&self.name) {
             return Ok(finding.path.parse()?);
         }

@@ -17,6 +17,8 @@ pub(crate) struct View {
     pub(crate) path: Indices,
     /// The id of the property that the pictures explain.
     pub(crate) property: Option<String>,
+    /// The title of the bug that the path shows.
+    pub(crate) title: Option<String>,
 }
 
 /// Changes to Stateright's files: a route, a text and its replacement.
@@ -70,7 +72,8 @@ impl View {
             }
         }
         status["properties"] = properties.into();
-        status["model"] = self.subject.name().into();
+        let title = self.title.iter().map(String::as_str).chain([self.subject.name()]);
+        status["model"] = title.collect::<Vec<_>>().join(": ").into();
         if status["recent_path"].is_null() {
             status["recent_path"] = "no search is running".into();
         }
@@ -80,7 +83,13 @@ impl View {
     /// Corrects the property results of one state. Stateright's page shows a violation in a state only if the
     /// property's counterexample path equals that state's path.
     fn state(&self, path: &Indices, state: &mut Value) {
-        let violated = self.subject.violated(path).unwrap_or_default();
+        // The harm of some violations, such as a late commit that arrives, makes the property true again.
+        let story = self.subject.story(path).map(Story::with_lasting_violations);
+        let violations = story.iter().flat_map(|story| &story.frames[story.steps()].violations);
+        let mut violated = self.subject.violated(path).unwrap_or_default();
+        violated.extend(
+            violations.filter_map(|one| self.subject.properties().into_iter().find(|known| known.id == one.id)),
+        );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
         state["properties"] = properties
@@ -90,10 +99,8 @@ impl View {
                 json!(["Always", self.subject.property_title(property.id), found])
             })
             .collect();
-        // The child process that drew this state does not know which of several violated properties the user selected.
-        if violated.len() > 1
-            && let Some(story) = self.subject.story(path).filter(Story::has_pictures)
-        {
+        // The child process that drew this state knows neither the selected property nor earlier violations.
+        if let Some(story) = story.filter(|story| story.has_pictures() && !violated.is_empty()) {
             state["svg"] = story.svg(self.property.as_deref()).into();
         }
     }

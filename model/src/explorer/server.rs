@@ -24,11 +24,18 @@ enum Response {
     NotFound,
 }
 
-/// Serves until the process ends. `root` is the explorer at `/`. Each child process may use `memory_mb`.
-pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, memory_mb: u64) {
+/// Serves until the process ends. `root` is the explorer at `/`, and `own` precedes the stored counterexamples. Each child
+/// process may use `memory_mb`.
+pub(crate) fn serve(
+    server: &Server,
+    registry: &Registry,
+    root: Option<View>,
+    own: Vec<Counterexample>,
+    memory_mb: u64,
+) {
     let mut site = Site {
-        entries: counterexamples(registry),
-        pages: Pages::new(Mode::Served),
+        entries: own.into_iter().chain(counterexamples(registry)).collect(),
+        pages: Pages::new(Mode::Served, registry),
         backends: Backends::new(memory_mb),
         root,
     };
@@ -56,14 +63,14 @@ fn content_type(route: &str) -> &'static str {
     }
 }
 
-struct Site {
+struct Site<'a> {
     entries: Vec<Counterexample>,
-    pages: Pages,
+    pages: Pages<'a>,
     backends: Backends,
     root: Option<View>,
 }
 
-impl Site {
+impl Site<'_> {
     fn respond(&mut self, method: &str, route: &str) -> io::Result<Response> {
         let entry = |slug: &str| self.entries.iter().find(|entry| entry.slug == slug);
         let mut forward = |view: &View, route: &str| match self.backends.request(view.subject.name(), method, route)? {
@@ -83,8 +90,8 @@ impl Site {
         if let (Some("explore"), Some(entry)) = (parts.next(), parts.next().and_then(entry)) {
             let path = entry.path().map_err(io::Error::other)?;
             let Some(inner) = parts.next() else { return Ok(Response::Redirect(format!("/{route}/#/steps/{path}"))) };
-            let property = Some(entry.property_id.to_owned());
-            return forward(&View { subject: Arc::clone(&entry.subject), path, property }, inner);
+            let (property, title) = (Some(entry.property_id.to_owned()), Some(entry.title.clone()));
+            return forward(&View { subject: Arc::clone(&entry.subject), path, property, title }, inner);
         }
         self.root.as_ref().map_or(Ok(Response::NotFound), |root| forward(root, route))
     }

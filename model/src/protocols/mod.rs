@@ -18,9 +18,13 @@ mod exporter;
 mod faults;
 pub mod fencing;
 mod goal_list;
-pub(crate) mod keys;
 mod rendering;
 pub mod replication;
 mod scenario;
 pub mod tla;
 pub(crate) mod tunable;
+
+use crate::engine::keys;
+
+/// The name of each protocol's least bounds, to which a hunt adds work and faults.
+pub(crate) const GENERAL: &str = "general";

@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 
+use super::GENERAL;
 use super::tunable::Tunable;
 use crate::engine::protocol::{Configuration, Tier, Walks};
 
@@ -46,6 +47,13 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         let (runs, violations) = (Vec::new(), Vec::new());
         self.all.push(Scenario { name, tier, reason: None, walks: None, runs, violations, bounds, mixed: None });
         self.all.last_mut().expect("a scenario was just added")
+    }
+
+    /// Adds the least bounds, to which `hunt` adds work and faults.
+    pub(super) fn with_general(mut self, bounds: B) -> Self {
+        let fixed = self.fixed;
+        self.add(Tier::Full, GENERAL, bounds).about("no work and no fault; `hunt` starts here").under(&[fixed]);
+        self
     }
 
     /// The usual scenario for a mutant: planted in the fixed variant, and part of the default check.

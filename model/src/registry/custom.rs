@@ -6,16 +6,16 @@
 use std::fmt::Write;
 use std::sync::Arc;
 
-use fencepost_fixtures::variants::release;
 use serde_json::{Value, json};
 
 use super::names::Name;
 use super::shipped::Shipped;
+use super::shorthand::variant_of_release;
 use super::typed::Typed;
 use super::{Entry, Registry, Subject, UnknownName};
+use crate::engine::keys::{About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
-use crate::protocols::keys::{About, Key, text};
 use crate::protocols::tunable::{Tunable, Variant};
 
 /// A configuration's name with changes. A later value replaces an earlier one.
@@ -34,11 +34,19 @@ pub(crate) struct Question {
 pub(crate) const MAX_WALK_STEPS: u64 = 100_000;
 
 /// A user-defined configuration, built from a name and the user's changes to its bounds and rules.
+#[derive(Clone)]
 pub(crate) struct Custom<S = Arc<dyn Subject>> {
     pub(crate) subject: S,
     pub(crate) protocol: &'static str,
     pub(crate) bounds: Vec<About>,
     pub(crate) rules: Vec<About>,
+}
+
+impl Custom {
+    /// The value of the bound with this name.
+    pub(crate) fn bound(&self, name: &str) -> Option<Value> {
+        self.bounds.iter().find(|key| key.name == name).map(|key| key.value.clone())
+    }
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -55,6 +63,9 @@ pub(crate) fn key_and_value(text: &str) -> Result<(String, String), String> {
 }
 
 impl Question {
+    /// The walks that force a search.
+    pub(crate) const EXHAUSTIVE: Walks = Walks { seed: 0, number: 0, steps: 0 };
+
     pub(crate) fn parse(name: &str) -> Result<Self, QuestionError> {
         let mut parts = name.split(':');
         let mut question = Self { base: parts.next().unwrap_or("").to_owned(), ..Self::default() };
@@ -81,7 +92,7 @@ impl Question {
 impl Registry {
     /// The configuration of this name, registered or not.
     pub(crate) fn resolve(&self, name: &str) -> Result<Arc<dyn Subject>, QuestionError> {
-        match self.subjects().find(|subject| subject.name() == name) {
+        match self.subjects().find(|subject| subject.name() == self.unaliased(name)) {
             Some(subject) => Ok(Arc::clone(subject)),
             None => Ok(self.customize(&Question::parse(name)?)?.subject),
         }
@@ -112,6 +123,7 @@ impl Registry {
     }
 
     fn with_changes(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let question = &Question { base: self.unaliased(&question.base).to_owned(), ..question.clone() };
         let name = Name::of(&question.base);
         let having = |test: &dyn Fn(Name<'_>) -> bool| -> Option<&Entry> {
             let fits = |other: Name<'_>| other.protocol == name.protocol && test(other);
@@ -123,6 +135,12 @@ impl Registry {
             return (shipped.customize)(question);
         }
         let subject = Arc::clone(self.find(&question.base)?);
+        let unchanged = Question { base: question.base.clone(), ..Question::default() };
+        if let Some(internal) = subject.internal()
+            && !internal.adjusted(&unchanged)?.bounds.is_empty()
+        {
+            return internal.adjusted(question);
+        }
         if !question.bounds.is_empty() || !question.rules.is_empty() {
             return Err(QuestionError::Invalid(format!("{} has no keys for --set or --rule", question.base)));
         }
@@ -140,7 +158,7 @@ pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Config
     let mut name = Name::of(&question.base);
     let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::configurations());
     let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
-    let variant = find_variant(&variants, name.variant, P::FIXED)?;
+    let variant = find_variant::<P>(&variants, name.variant)?;
     name.variant = variant.name;
     let mutant = name.mutant.map_or(Ok(&mutants[0]), |wanted| {
         let unknown = || UnknownName::new("mutant", wanted, mutants[1..].iter().map(|mutant| mutant.1.clone()));
@@ -168,10 +186,9 @@ pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Config
 }
 
 /// Also accepts `fixed`, and any release that a variant lists, such as `4.4`, `4.4.0` or `kafka-3.9.1`.
-fn find_variant<'a>(variants: &'a [Variant], name: &str, fixed: &str) -> Result<&'a Variant, UnknownName> {
-    let name = if name == "fixed" { fixed } else { name };
-    let released = |release| variants.iter().find(|variant| variant.kafka.contains(&release));
-    let found = variants.iter().find(|variant| variant.name == name).or_else(|| released(release(name)?));
+fn find_variant<'a, P: Tunable>(variants: &'a [Variant], name: &str) -> Result<&'a Variant, UnknownName> {
+    let wanted = if name == "fixed" { P::FIXED } else { variant_of_release(P::NAME, name).unwrap_or(name) };
+    let found = variants.iter().find(|variant| variant.name == wanted);
     found.ok_or_else(|| UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())))
 }
 
@@ -205,7 +222,11 @@ fn rule_keys<'a>(schema: &Value, rules: &'a mut Value) -> Vec<Key<'a>> {
     rules.as_object_mut().expect("rules are a struct").iter_mut().map(key).collect()
 }
 
-fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>]) -> Result<(), QuestionError> {
+pub(super) fn apply<'a>(
+    question: &Question,
+    bounds: &mut [Key<'a>],
+    rules: &mut [Key<'a>],
+) -> Result<(), QuestionError> {
     let changes = question.bounds.iter().map(|change| (change, false));
     for ((name, value), is_rule) in changes.chain(question.rules.iter().map(|change| (change, true))) {
         let is_kafka = |key: &Key<'_>| key.about.has_kafka_name(name);
@@ -224,9 +245,7 @@ fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>])
                 question.base
             )));
         };
-        let translated =
-            key.about.kafka_name.filter(|_| is_kafka(key)).map(|(_, translate)| translate(value, &key.about.value));
-        if (key.store)(translated.as_ref().unwrap_or(value)).is_none() {
+        if (key.store)(&key.about.translated(name, value)).is_none() {
             let About { name: own, help, allowed, .. } = &key.about;
             return Err(QuestionError::Invalid(format!(
                 "{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}"
@@ -236,11 +255,11 @@ fn apply<'a>(question: &Question, bounds: &mut [Key<'a>], rules: &mut [Key<'a>])
     Ok(())
 }
 
-fn about(keys: Vec<Key<'_>>) -> Vec<About> {
+pub(super) fn about(keys: Vec<Key<'_>>) -> Vec<About> {
     keys.into_iter().map(|key| key.about).collect()
 }
 
-fn append_changes(name: &mut String, prefix: &str, before: &[Key<'_>], after: &[About]) {
+pub(super) fn append_changes(name: &mut String, prefix: &str, before: &[Key<'_>], after: &[About]) {
     for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.about.value != after.value) {
         let _ = write!(name, ":{prefix}{}={}", changed.name, text(&changed.value));
     }

@@ -12,11 +12,11 @@ use serde_json::Value;
 
 use super::custom::{Custom, Question, QuestionError, configure};
 use super::shipped::SHIPPED;
+use crate::engine::keys::{About, text};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::protocol::{Configuration, Walks};
 use crate::engine::survey::StateSpace;
 use crate::engine::walks;
-use crate::protocols::keys::{About, text};
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
 use crate::protocols::{compaction::Compaction, consumer::Consumer, fencing::Fencing, replication::Replication};

@@ -3,8 +3,10 @@
 pub(crate) mod custom;
 #[cfg(test)]
 mod custom_tests;
+mod internal;
 pub(crate) mod names;
 pub(crate) mod shipped;
+mod shorthand;
 mod subject;
 mod typed;
 
@@ -13,10 +15,12 @@ use std::sync::Arc;
 use fencepost_fixtures::KafkaError;
 
 pub use self::names::{UnknownName, matches};
+pub(crate) use self::shorthand::variant_of_release;
 pub use self::subject::{Property, RenderError, Subject};
 use self::typed::Typed;
 use crate::engine::protocol::{Exported, Goal};
 use crate::engine::survey::{Reads, StateSpace};
+pub(crate) use crate::protocols::GENERAL;
 
 /// A registered protocol.
 #[expect(clippy::exhaustive_structs, reason = "released")]

@@ -7,6 +7,7 @@ use fencepost_fixtures::Document;
 use timely::worker::Worker;
 
 use super::UnknownName;
+use super::internal::Handle;
 use crate::engine::condition::ConditionScope;
 use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::live::{Live, Stopped};
@@ -123,6 +124,11 @@ pub trait Subject: Send + Sync {
     /// The same configuration under another name, with every property claimed in every state.
     fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
         let _ = name;
+        None
+    }
+    /// Gives fencepost's own commands access to the model.
+    #[doc(hidden)]
+    fn handle(&self) -> Option<Handle<'_>> {
         None
     }
     /// The faults that its bounds rule out, in words.

@@ -8,6 +8,7 @@ use fencepost_fixtures::trace::Origin;
 use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
+use super::internal::Handle;
 use super::names::trace_id_prefix;
 use super::subject::{Property, RenderError, Subject};
 use crate::engine::condition::ConditionScope;
@@ -94,6 +95,10 @@ impl<P: Exported> Subject for Typed<P> {
         let protocol = self.0.protocol.without_conditions();
         let dropped = protocol.conditions().is_empty();
         dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1)) as _)
+    }
+
+    fn handle(&self) -> Option<Handle<'_>> {
+        Some(Handle(self))
     }
 
     fn impossible_faults(&self) -> Vec<&'static str> {

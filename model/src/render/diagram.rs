@@ -22,16 +22,16 @@ pub fn mermaid<P: Protocol>(protocol: &P, walk: &Walk<P>) -> String {
 impl Story {
     pub(crate) fn svg(&self, focus: Option<&str>) -> String {
         let mut canvas = Canvas::default();
-        picture::draw(&mut canvas, self, self.steps(), focus);
+        picture::draw(&mut canvas, self, self.steps(), focus, None);
         if self.steps() > 0 {
             sequence::draw(&mut canvas, self, focus);
         }
         canvas.finish("The last state and the steps that lead to it")
     }
 
-    pub(crate) fn state_svg(&self, step: usize, focus: Option<&str>) -> String {
+    pub(crate) fn state_svg(&self, step: usize, focus: Option<&str>, other: Option<&Self>) -> String {
         let mut canvas = Canvas::default();
-        picture::draw(&mut canvas, self, step, focus);
+        picture::draw(&mut canvas, self, step, focus, other);
         canvas.finish(&format!("The state after step {step}"))
     }
 

@@ -14,15 +14,16 @@ const RIGHT: usize = WIDTH - MARGIN;
 const FACTS: usize = 270;
 const COLOURS: u8 = 7;
 
-/// Draws the state after `step`, and its violation if it has one.
-pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Option<&str>) {
+/// Draws the state after `step`, and its violation if it has one. It marks what differs from the same step of `other`, or
+/// else from the step before.
+pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Option<&str>, other: Option<&Story>) {
     let frame = &story.frames[step];
     let title = if step == 0 { "Initial state".to_owned() } else { format!("After step {step}: {}", frame.action) };
     canvas.y = canvas.text("strong", (MARGIN, canvas.y + MARGIN), RIGHT - MARGIN, &title) + 8;
     let violation = story.violation(step, focus);
     if story.has_pictures() {
         let harm = violation.filter(|violation| violation.since == step).and_then(|violation| violation.harm.as_ref());
-        let columns = frame.scene.columns.len();
+        let columns = frame.scene.columns.len().max(1);
         let cell_width = (448 / columns).clamp(146, 184).min((RIGHT - GRID) / columns);
         let mut grid = Grid {
             canvas,
@@ -31,11 +32,15 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Optio
             marks: harm.map_or(&[], |harm| &harm.marks),
             has_header: false,
         };
-        let (before, absent) = (&story.frames[step.saturating_sub(1)].scene, Row::default());
+        let (before, legend) = match other {
+            Some(other) => (&other.frames[step].scene, "* differs from the counterexample"),
+            None => (&story.frames[step.saturating_sub(1)].scene, "* changed in this step"),
+        };
+        let absent = Row::default();
         for row in &frame.scene.rows {
             grid.row(row, before.row(&row.name).unwrap_or(&absent));
         }
-        canvas.y = canvas.text("quiet", (MARGIN, canvas.y), RIGHT, "* changed in this step") + 4;
+        canvas.y = canvas.text("quiet", (MARGIN, canvas.y), RIGHT, legend) + 4;
     }
     if let Some(violation) = violation {
         let (top, left, width) = (canvas.y, 2 * MARGIN, RIGHT - 3 * MARGIN);

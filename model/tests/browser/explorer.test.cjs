@@ -69,14 +69,19 @@ for (const [protocol, finding, id, harm] of CASES) {
       const rows = page.locator("tbody tr:not([hidden])");
       const data = await row.evaluate((element) => ({ ...element.dataset }));
       for (const key of ["protocol", "variant", "property"]) {
+        [data[key]] = data[key].split(" ");
         await page.selectOption(`[name=${key}]`, data[key]);
         const shown = await rows.evaluateAll((all, key) => all.map((element) => element.dataset[key]), key);
-        assert.deepEqual(new Set(shown), new Set([data[key]]));
+        assert(shown.length > 0 && shown.every((values) => values.split(" ").includes(data[key])));
       }
       await page.fill("[name=search]", "no-such-word");
       assert.equal(await rows.count(), 0);
       await page.fill("[name=search]", finding);
+      const bug = await row.locator("a").first().innerText();
       await row.locator("a").first().click();
+      await page.locator("#finding", { hasText: "Workaround" }).waitFor();
+      await page.getByRole("link", { name: "Stateright's explorer" }).click();
+      await page.locator("nav", { hasText: bug }).waitFor();
 
       await page.locator("svg", { hasText: harm }).waitFor();
       const title = `${data.property} (${id})`;
@@ -116,11 +121,20 @@ test("a configuration is served at the root, and a complete search decides the o
   });
 });
 
+test("the late commit stays marked after it arrives", async (t) => {
+  await withPage((await explore(t, "h1")).url, async (page) => {
+    await page.locator("h2:text('Next Action') + ul a", { hasText: /commit/ }).first().click();
+    await page.locator("svg", { hasText: "After step 14:" }).locator("text", { hasText: "As of step 13" }).waitFor();
+    await screenshot(page, "explorer-after-the-commit");
+  });
+});
+
 test("fifty counterexamples share four processes, which end with the server", { timeout: 600_000 }, async (t) => {
   const { server, url } = await explore(t);
   await withPage(url, async (page) => {
     await screenshot(page, "index");
-    const opened = (await links(page.locator("tbody tr"))).slice(0, 50);
+    const pages = (await links(page.locator("tbody tr"))).slice(0, 50);
+    const opened = pages.map((link) => link.replace(/([^/]+)\.html$/, "explore/$1"));
     // The first one is opened again after its process has ended.
     for (const link of [...opened, opened[0]]) assert.equal((await (await fetch(`${link}/.states`)).json()).length, 1);
   });
@@ -136,6 +150,9 @@ test("fifty counterexamples share four processes, which end with the server", { 
 test("a gallery page works from a file, with keys, links and the fixed variant", async () => {
   await withPage(`${GALLERY}index.html`, async (page) => {
     const shows = (text) => page.locator(".frame:visible", { hasText: text }).waitFor();
+    await page.fill("[name=search]", "KAFKA-18991");
+    await page.locator("tbody tr:visible", { hasText: "replication/kafka-4.0/" }).first().waitFor();
+    await page.fill("[name=search]", "");
     await page.locator("tbody a").first().click();
     await page.waitForURL(/lost-ack.html/);
     await shows("the new leader C does not have it");

@@ -88,6 +88,23 @@ fn counts_and_paths_depend_on_neither_the_engine_nor_the_threads() {
 }
 
 #[test]
+fn the_lean_engine_finds_the_same_counterexamples_in_fewer_states() {
+    let folder = Folder::new();
+    let verdicts = |engine: &str| {
+        let (code, text) =
+            folder.run(&format!("check proposal-taken-back:unfences=1 --report r.json --engine {engine}"));
+        assert_eq!(code, 1, "{text}");
+        let report = folder.report();
+        let paths = report["verdicts"].as_array().expect("verdicts").iter().map(|verdict| verdict["path"].clone());
+        (paths.collect::<Vec<_>>(), report["verdicts"][0].clone())
+    };
+    let ((lean_paths, lean), (paths, explicit)) = (verdicts("lean"), verdicts("fencepost"));
+    assert_eq!(lean_paths, paths);
+    assert!(lean["unique"].as_u64() < explicit["unique"].as_u64(), "{lean}");
+    assert!(lean["not_exercised"].as_array().expect("a list").contains(&"P6c".into()), "{lean}");
+}
+
+#[test]
 fn a_large_search_moves_to_the_symbolic_engine_and_keeps_its_count() {
     let folder = Folder::new();
     let summary = |flags: &str| {

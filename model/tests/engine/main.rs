@@ -7,6 +7,7 @@ mod check;
 mod cli;
 mod counterexamples;
 mod export;
+mod hunt;
 mod listing;
 mod names;
 mod path;

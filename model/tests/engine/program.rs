@@ -60,9 +60,13 @@ fn every_help_example_runs() {
             }
             // A search of all configurations takes minutes, so it is started and then cut short.
             let searches_all = matches!(command.get_name(), "check" | "export") && !example.contains('/');
-            let (limit, expected) = if searches_all { ("--time-limit 0", 4) } else { ("", 0) };
+            let (limit, expected): (_, &[_]) = match command.get_name() {
+                _ if searches_all => ("--time-limit 0", &[4]),
+                "hunt" => ("--time-limit 1", &[0, 1]),
+                _ => ("", &[0]),
+            };
             let (code, text) = folder.run(&format!("{example} {limit}"));
-            assert_eq!(code, expected, "{example}\n{text}");
+            assert!(expected.contains(&code), "{example} exits with {code}\n{text}");
         }
     }
     assert!(count > 10, "only {count} examples were found");

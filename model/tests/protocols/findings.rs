@@ -1,5 +1,4 @@
-//! Tests that `FINDINGS`, the list of known Kafka bugs, agrees with the model, with `model/matrix` and with
-//! `docs/findings`.
+//! Tests that `FINDINGS`, the list of known Kafka bugs, agrees with the model and with `model/matrix`.
 
 use fencepost_model::engine::path::Indices;
 use fencepost_model::findings::FINDINGS;
@@ -19,13 +18,4 @@ fn each_stored_path_is_a_shortest_counterexample() {
         assert!(finding.properties.iter().all(|id| row.fails.contains_key(*id)), "{}", finding.name);
         assert_eq!(row.fails[finding.properties[0]], path.steps() as u64, "{}", finding.name);
     }
-}
-
-#[test]
-fn the_manual_lists_the_findings_in_the_same_order() {
-    let index = std::fs::read_to_string("../docs/findings/README.md").expect("the index");
-    let places = FINDINGS
-        .iter()
-        .map(|finding| index.find(&format!("| [{}]({}.md)", finding.title, finding.name)).expect(finding.name));
-    assert!(places.is_sorted());
 }

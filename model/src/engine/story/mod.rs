@@ -67,13 +67,8 @@ impl FixedStory {
     pub(crate) fn new<P: Exported>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
         let (variant, fixed) = protocol.fixed()?;
         let world = World::new(fixed);
-        let mut repetition = Repetition::new(&world);
-        for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
-            if !repetition.repeat(action) {
-                repetition.walk.push((repetition.state().clone(), None));
-            }
-        }
-        Some(Self { variant, story: Story::new(&world.protocol, &repetition.walk) })
+        let actions: Vec<_> = walk.iter().filter_map(|(_, action)| *action).collect();
+        Some(Self { variant, story: Story::new(&world.protocol, &Repetition::aligned(&world, &actions)) })
     }
 }
 
@@ -150,7 +145,26 @@ impl Story {
 
     /// What a step changed, one line per replica or member. For step 0, this is the initial state.
     pub(crate) fn changes(&self, step: usize) -> Vec<String> {
-        changes(self.frames[..step].last().map_or(&Scene::default(), |frame| &frame.scene), &self.frames[step].scene)
+        changes(
+            self.frames[..step].last().map_or(&Scene::default(), |frame| &frame.scene),
+            &self.frames[step].scene,
+            false,
+        )
+    }
+
+    /// How the state after a step differs in `other`, one line per replica or member.
+    pub(crate) fn differences(&self, other: &Self, step: usize) -> Vec<String> {
+        changes(&self.frames[step].scene, &other.frames[step].scene, true)
+    }
+
+    /// Keeps each violation in all later frames, even if their states satisfy the property again.
+    pub(crate) fn with_lasting_violations(mut self) -> Self {
+        for step in 1..self.frames.len() {
+            let mut earlier = self.frames[step - 1].violations.clone();
+            earlier.retain(|old| self.frames[step].violations.iter().all(|new| new.id != old.id));
+            self.frames[step].violations.extend(earlier);
+        }
+        self
     }
 
     /// The violation to explain at a step: that of the property `focus`, or else the most recent one.

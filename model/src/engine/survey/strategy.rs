@@ -44,15 +44,16 @@ impl StateSpace {
         if forced {
             (survey.violations, survey.applied) = Default::default();
         }
-        let now = Instant::now();
+        // A lean search is too large for the explicit one to repeat.
+        let (last, now) = (forced || request.lean, Instant::now());
         let halfway = request.limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
         let limits =
-            Limits { deadline: if forced { request.limits.deadline } else { halfway }, ..request.limits.clone() };
+            Limits { deadline: if last { request.limits.deadline } else { halfway }, ..request.limits.clone() };
         let known = survey.counted().failed;
         let mut findings = Findings { lean: symbolic.lean.filter(|_| request.lean), ..Findings::default() };
         let cut = symbolic.run((request.properties, known), &limits, request.observer, &mut findings).err();
-        let recount = cut.is_none() && findings.unmarked && !request.lean && findings.progress.unique <= RECOUNT_STATES;
-        if !forced && (recount || matches!(cut, Some(Cut::Time | Cut::Memory))) {
+        let recount = cut.is_none() && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
+        if !last && (recount || matches!(cut, Some(Cut::Time | Cut::Memory))) {
             // The allocator may keep what the symbolic search has freed, and the explicit search reuses it.
             let kept = crate::engine::limits::resident_bytes().unwrap_or(0);
             let memory_bytes = request.limits.memory_bytes.map(|limit| limit.max(kept + kept / 50));

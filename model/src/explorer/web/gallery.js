@@ -10,8 +10,10 @@ function filterIndex(form) {
   const words = String(search).toLowerCase().split(/\s+/);
   const rows = all("tbody tr");
   for (const row of rows) {
-    const text = `${row.dataset.name} ${row.textContent}`.toLowerCase();
-    const chosen = Object.entries(choices).every(([key, value]) => !value || row.dataset[key] === value);
+    const text = `${row.dataset.words} ${row.textContent}`.toLowerCase();
+    const chosen = Object.entries(choices).every(
+      ([key, value]) => !value || row.dataset[key]?.split(" ").includes(String(value)),
+    );
     row.hidden = !chosen || !words.every((word) => text.includes(word));
   }
   for (const group of all(".group")) group.hidden = !group.querySelector("tbody tr:not([hidden])");

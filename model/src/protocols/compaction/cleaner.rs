@@ -100,7 +100,7 @@ impl Broker {
         }
         match setting.rules.tombstones {
             HorizonRule::CheckpointPair => {
-                self.edit_past_rounds(|rounds| *rounds = SmallVec::from_slice(&[(round.cleaned_to, round.now)]))
+                self.edit_past_rounds(|rounds| *rounds = SmallVec::from_slice(&[(round.cleaned_to, round.now)]));
             }
             HorizonRule::CheckpointList
                 if self.past_rounds().last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>

@@ -103,7 +103,7 @@ fn caveats(run: &Run) -> impl Iterator<Item = (&'static str, String)> {
 }
 
 /// Appends `text` as an indented Markdown code block. A fenced block could be closed early by backticks in the text.
-fn code_block(out: &mut String, text: &str) {
+pub(crate) fn code_block(out: &mut String, text: &str) {
     for line in text.lines() {
         let _ = writeln!(out, "    {}", printable(line));
     }

@@ -4,14 +4,16 @@ use std::fmt::Write;
 
 use super::table::grouped;
 use super::{paragraph, wrapped};
+use crate::cause::Cause;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
 use crate::check::verdict::{Answer, Verdict};
+use crate::engine::keys::text;
 use crate::engine::limits::Cut;
 use crate::matrix::Matrix;
-use crate::protocols::keys::text;
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
 use crate::render::show;
 
 /// Explains an unexpected verdict. A new violation comes with its counterexample.
@@ -48,10 +50,19 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
 pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let name = run.property_name(&verdict.property);
     let arguments = format!("{} --violates {name}", verdict.configuration);
-    format!(
-        "Explore it:   {program} explore {arguments}\nSave it:      {program} show {arguments} --format yaml > {}.yaml\n",
-        name.to_lowercase()
-    )
+    let mut out = match run.causes.get(verdict.property.as_str()) {
+        Some(Cause::Finding(finding)) => format!("Finding {}: {}\n", finding.name, finding.title),
+        Some(Cause::Limit(reason)) => format!("Known limit:  {reason}\n"),
+        _ => String::new(),
+    };
+    let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
+    let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
+    if path.is_some_and(|path| {
+        Shipped::named(run.protocol).is_some() || show::yaml(run.subject.as_ref(), &path, &verdict.property).is_ok()
+    }) {
+        let _ = writeln!(out, "Save it:      {program} show {arguments} --format yaml > {}.yaml", name.to_lowercase());
+    }
+    out
 }
 
 /// An unexpected verdict in one line.

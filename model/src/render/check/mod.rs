@@ -10,12 +10,12 @@ pub mod table;
 const COLUMNS: usize = 100;
 
 /// Wraps text, indented by two spaces.
-fn paragraph(text: &str) -> String {
+pub(crate) fn paragraph(text: &str) -> String {
     format!("  {}\n", super::canvas::wrap(text, COLUMNS - 2).join("\n  "))
 }
 
 /// Lists `items` after `start`, and continues on lines that are indented by `indent`.
-fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {
+pub(crate) fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {
     let (mut text, mut width) = (start.to_owned(), start.len());
     for (index, item) in items.into_iter().enumerate() {
         if index > 0 {

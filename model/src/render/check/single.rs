@@ -4,10 +4,9 @@ use std::fmt::Write;
 
 use super::explanation::{commands, headline, scope, unexpected, verdict_line};
 use super::{COLUMNS, paragraph};
+use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
-use crate::findings::FINDINGS;
-use crate::registry::names::Name;
 
 /// A counterexample keeps at least this many of its last steps, even if the summary then exceeds its lines.
 const LEAST_STEPS: usize = 5;
@@ -16,7 +15,7 @@ const LEAST_STEPS: usize = 5;
 pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) -> String {
     let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
     let mut violations: Vec<_> = violations.iter().collect();
-    violations.sort_by_key(|verdict| (verdict.as_expected, harm_rank(run, &verdict.property)));
+    violations.sort_by_key(|verdict| (verdict.as_expected, harm_rank(run.protocol, &verdict.property)));
     let problems = unexpected(run, summary, program);
     if run.unviolated.is_none() && violations.is_empty() {
         return problems;
@@ -31,7 +30,11 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
             }
             _ => headline(run, verdict),
         };
-        let _ = writeln!(head, "    {line}");
+        let _ = match run.causes.get(verdict.property.as_str()) {
+            Some(Cause::Finding(finding)) => writeln!(head, "    {line}: finding {}", finding.name),
+            Some(Cause::Limit(_)) => writeln!(head, "    {line}: a known limit"),
+            _ => writeln!(head, "    {line}"),
+        };
     }
     head += &scope(outcome, run);
     match violations.into_iter().find(|verdict| !verdict.as_expected && verdict.path.is_some()) {
@@ -42,13 +45,6 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
         }
         None => head,
     }
-}
-
-/// Ranks a violated property by harm, using the order of the known Kafka bugs in `FINDINGS` and of their properties.
-/// Other properties come last.
-fn harm_rank(run: &Run, property: &str) -> usize {
-    let findings = FINDINGS.iter().filter(|finding| Name::of(finding.configuration).protocol == run.protocol);
-    findings.flat_map(|finding| finding.properties).position(|id| *id == property).unwrap_or(usize::MAX)
 }
 
 /// Formats a counterexample as one line per step, followed by a description of the violation.

@@ -8,13 +8,11 @@ use super::table::{notices, totals};
 use super::{COLUMNS, single, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
-use crate::findings::FINDINGS;
+use crate::findings::{FINDINGS, LATEST_RELEASE};
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 
 const LINES: usize = 50;
-/// The latest release that is modelled.
-const KAFKA: &str = "4.4";
 
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     // A user who names one configuration, or changes one, gets its whole result.
@@ -66,7 +64,7 @@ fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
 fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let shipped = Shipped::named(runs[0].protocol);
     let variants = shipped.map(|shipped| (shipped.variants)()).unwrap_or_default();
-    let kafka = variants.iter().find(|variant| variant.kafka.contains(&KAFKA)).map(|variant| variant.name);
+    let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).map(|variant| variant.name);
     // Look up the variant with all known fixes only for protocols that model a Kafka release. The TLA+ ports do not.
     let fixed = kafka.and(shipped).map(|shipped| shipped.fixed);
     let [mut released, mut repaired, mut designs, mut mutants] = <[Vec<&Run>; 4]>::default();
@@ -146,7 +144,7 @@ fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
         .map(|violation| format!("{} in {}", item(violation), Name::of(&violation.0.configuration).bounds))
         .collect();
     if !rest.is_empty() {
-        out.push_str(&wrapped(&format!("  Kafka {KAFKA}:"), 6, rest));
+        out.push_str(&wrapped(&format!("  Kafka {LATEST_RELEASE}:"), 6, rest));
     }
     out
 }

@@ -365,9 +365,10 @@ fn mapped(outcome: &RoundOutcome, answer: Answer) -> Answer {
     Answer { cleaned_to: Some(outcome.cleaned_to.0), map_entries: Some(map_entries), ..answer }
 }
 
-fn with_size_limit(config: LogConfig, limit: Option<u32>) -> LogConfig {
+fn with_size_limit(mut config: LogConfig, limit: Option<u32>) -> LogConfig {
     let limit = limit.and_then(|limit| usize::try_from(limit).ok());
-    LogConfig { max_message_bytes: limit.unwrap_or(config.max_message_bytes), ..config }
+    config.max_message_bytes = limit.unwrap_or(config.max_message_bytes);
+    config
 }
 
 fn with_policy(mut config: LogConfig, policy: Option<&[CleanupPolicy]>) -> LogConfig {

@@ -47,6 +47,8 @@ fn added_model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
     Some(Compaction::with_added(Setting { rules: rules(variant)?, mutant, bounds }, added))
 }
 
+const GENERAL: Bounds = Bounds { offsets: 1, rolls: 0, clock: 1, retention: 1, ..Bounds::BASE };
+
 impl Catalogue for Compaction {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [
@@ -59,7 +61,7 @@ impl Catalogue for Compaction {
             scenarios::larger,
             mutant::scenarios,
         ];
-        let mut configurations = List::of(ORACLE, &groups).configurations(model);
+        let mut configurations = List::of(ORACLE, &groups).with_general(GENERAL).configurations(model);
         let added = AddedList::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, added::scenarios]);
         configurations.extend(added.configurations(added_model));
         configurations

@@ -4,7 +4,7 @@ mod keys;
 pub mod scenarios;
 
 use super::Consumer;
-use super::bounds::{Bounds, Setting};
+use super::bounds::{Bounds, Setting, Start};
 use super::mutant::{self, Mutant};
 use super::rules::rules;
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
@@ -18,6 +18,15 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
     Some(Consumer::new(Setting { variant, rules: rules(variant)?, mutant, bounds: scenario.bounds }))
 }
 
+const GENERAL: Bounds = Bounds {
+    start: Start { ends: [0; 3], high: 0, read: 0, ..Bounds::BASE.start },
+    unclean: 0,
+    appends: [0; 3],
+    metadata: 0,
+    elapses: 0,
+    ..Bounds::BASE
+};
+
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [
@@ -28,7 +37,7 @@ impl Catalogue for Consumer {
             scenarios::late_error,
             mutant::scenarios,
         ];
-        List::of(ORACLE, &groups).configurations(model)
+        List::of(ORACLE, &groups).with_general(GENERAL).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

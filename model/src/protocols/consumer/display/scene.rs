@@ -1,8 +1,9 @@
 //! The brokers' logs and the records that the consumer has read, aligned by offset.
 
 use super::text::{broker, epoch, leader, position_state, told};
-use crate::engine::protocol::Walk;
+use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Row, Scene, last_step};
+use crate::engine::world::Action;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{Kind, Log, Record, UNDEFINED};
 use crate::protocols::consumer::{Consumer, Done};
@@ -46,21 +47,47 @@ pub(crate) fn scene(protocol: &Consumer, walk: &Walk<Consumer>) -> Scene {
         .fact_if(committed != UNDEFINED, "committed offset", format!("{committed} ({})", epoch(committed_epoch)));
     row.pointers.extend(u8::try_from(position.offset).map(|offset| ("position", offset)));
     records(row, client.view, "read");
-    if let Some((before, action, _)) = last_step(walk)
-        && let Some(Done::Consumer(effect)) = protocol.done(before, action)
-    {
-        if effect.trail.has(Label::ValidationHolds) {
-            scene.note(format!(
-                "the consumer accepts its position {} ({}) as valid",
-                position.offset,
-                epoch(position.epoch)
-            ));
-        }
-        for text in told(&effect) {
-            scene.output("app", text);
-        }
-    }
+    add_events(&mut scene, protocol, walk);
     scene
+}
+
+/// Notes the decisions of the last step.
+fn add_events(scene: &mut Scene, protocol: &Consumer, walk: &Walk<Consumer>) {
+    let Some((before, action, after)) = last_step(walk) else { return };
+    let (cluster, client) = (&after.actors.cluster, &after.actors.client);
+    if cluster.topic == 0 && cluster.unclean && !before.actors.cluster.unclean {
+        scene.note(format!(
+            "an unclean election: {} leads in epoch {}",
+            leader(cluster.elected().leader),
+            cluster.elected().epoch
+        ));
+    }
+    let Some(Done::Consumer(effect)) = protocol.done(before, action) else { return };
+    let position = client.position;
+    if effect.trail.has(Label::ValidationHolds) {
+        scene.note(format!(
+            "the consumer accepts its position {} ({}) as valid",
+            position.offset,
+            epoch(position.epoch)
+        ));
+    }
+    if effect.trail.has(Label::FetchDropped) {
+        scene.note("the consumer discards this outdated response".to_owned());
+    }
+    if let Action::Deliver(envelope) = action
+        && client.view != before.actors.client.view
+        && let sender = protocol.lane(envelope.src, &envelope.msg)
+        && cluster.broker(sender).leads
+        && cluster.broker(sender).leader_epoch < client.known.epoch
+    {
+        scene.note(format!(
+            "the consumer accepts this late response, although it knows that {} no longer leads",
+            broker(sender)
+        ));
+    }
+    for text in told(&effect) {
+        scene.output("app", text);
+    }
 }
 
 /// A leader epoch identifies the record at an offset.

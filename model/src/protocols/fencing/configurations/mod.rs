@@ -11,6 +11,7 @@ use super::bounds::{Bounds, Setting};
 use super::export::ORACLE;
 use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::fencing::partitions::Topics;
 use crate::protocols::scenario::{Scenario, Scenarios};
 
 /// Returns the rules of the fencing variant with this name, or `None` if there is no such variant.
@@ -29,10 +30,12 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
     Some(Fencing::with_added(setting, added::FencingRules::of(variant)))
 }
 
+const GENERAL: Bounds = Bounds { topics: Topics { t: 1, u: 0 }, targets: 0, commits: 0, ..Bounds::BASE };
+
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [scenarios::base, scenarios::larger, mutant::scenarios];
-        List::of(ORACLE, &groups).configurations(model)
+        List::of(ORACLE, &groups).with_general(GENERAL).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

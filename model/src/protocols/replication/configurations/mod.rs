@@ -39,6 +39,8 @@ fn model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
     Some(Replication::with_added(setting, Added::new(&setting, ReplicationRules::of(variant), added_mutant)))
 }
 
+const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
+
 impl Catalogue for Replication {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [
@@ -52,7 +54,7 @@ impl Catalogue for Replication {
             simulated::simulated,
             mutant::scenarios,
         ];
-        let mut configurations = List::of(ORACLE, &groups).configurations(model);
+        let mut configurations = List::of(ORACLE, &groups).with_general(GENERAL).configurations(model);
         configurations.extend(Scenarios::of(ORACLE, &[added::scenarios]).configurations(model));
         configurations
     }

@@ -11,7 +11,8 @@ type Translate = fn(&str, &Value) -> String;
 type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
 
 /// A bound that users can set by name, with access to the field that stores it.
-pub(crate) struct Key<'a> {
+#[non_exhaustive]
+pub struct Key<'a> {
     pub(crate) about: About,
     pub(crate) store: Store<'a>,
 }
@@ -32,6 +33,12 @@ impl About {
     /// True if `name` is this key's own name or Kafka's, in any letter case and with `-` for `_`.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         self.name == name.to_ascii_lowercase().replace('-', "_") || self.has_kafka_name(name)
+    }
+
+    /// Converts a value that was given under the name `name` into the key's own terms.
+    pub(crate) fn translated(&self, name: &str, value: &str) -> String {
+        let translate = self.kafka_name.filter(|_| self.has_kafka_name(name));
+        translate.map_or_else(|| value.to_owned(), |(_, translate)| translate(value, &self.value))
     }
 
     pub(crate) fn has_kafka_name(&self, name: &str) -> bool {
@@ -69,7 +76,8 @@ impl<'a> Key<'a> {
         Self { about: About { name, kafka_name: None, help, allowed, schema, value }, store }
     }
 
-    pub(crate) fn number(name: &str, field: &'a mut u8, range: RangeInclusive<u8>, help: &str) -> Self {
+    /// A number in `range`. `help` describes it in `--print-config`.
+    pub fn number(name: &str, field: &'a mut u8, range: RangeInclusive<u8>, help: &str) -> Self {
         let (allowed, value) = (integers(&range), json!(*field));
         let store = move |text: &str| text.parse().ok().filter(|new| range.contains(new)).map(|new| *field = new);
         Self::new(name, help, allowed, value, Box::new(store))
@@ -84,11 +92,16 @@ impl<'a> Key<'a> {
         key
     }
 
-    pub(crate) fn flag(name: &str, field: &'a mut bool, help: &str) -> Self {
+    /// `true` or `false`.
+    pub fn flag(name: &str, field: &'a mut bool, help: &str) -> Self {
         Self::choice(name, field, [(true, true), (false, false)], help)
     }
 
-    pub(crate) fn choice<T: Clone + PartialEq + 'a>(
+    /// One of `options`, each of which is a name and the value that it stands for.
+    ///
+    /// # Panics
+    /// If the field's current value is not among them.
+    pub fn choice<T: Clone + PartialEq + 'a>(
         name: &str,
         field: &'a mut T,
         options: impl IntoIterator<Item = (impl Into<Value>, T)>,

@@ -1,0 +1,41 @@
+sizes:
+- offsets=3:keys=2:rolls=2:clock=2
+- offsets=3:producers=1:rolls=2:clock=2
+- offsets=2:rolls=2:clock=3:retention=2
+large:
+- offsets=4:keys=2:rolls=4:clock=3
+- offsets=5:producers=1:rolls=2:clock=3
+- offsets=6:producers=1:rolls=5:clock=3:retention=1
+- offsets=6:keys=2:rolls=4:clock=6:retention=2
+- offsets=7:keys=2:producers=1:rolls=6:clock=5:retention=1
+- offsets=8:producers=1:plain=false:rolls=7:clock=4:retention=0
+- offsets=10:keys=3:deletable=2:producers=2:rolls=6:clock=8:retention=2
+faults:
+  a full offset map: ["map_least=1:map_most=1", "map_least=1:map_most=3"]
+  a consumer: ["reader=read_committed:retention=2", "reader=read_uncommitted:retention=2"]
+  merged segments: [capacity=4, "capacity=4:indexed=false"]
+  transaction protocol 1: [protocol=1]
+  slow rounds: [grain=steps, "grain=steps:aborts=true"]
+  crashes during a round: ["grain=steps:crashes=true"]
+  lost producer snapshots: ["crashes=true:replays=true"]
+  truncations: [truncations=1, truncations=2]
+  events during a round: ["grain=steps:round_events=true"]
+  a lost log end: [losses=1]
+  changes of cleanup.policy: [policies=2]
+  a lagging high watermark: [lagging=true]
+  retention: [deletes=true]
+  DeleteRecords: [deletes_records=true]
+  idempotent producers: ["producers=1:idempotent=true"]
+  empty transactions: ["producers=1:empty_transactions=true"]
+  producer expiry: ["producers=1:expiry=1:snapshots=true"]
+  batches of two: ["keys=2:pairs=true"]
+  records without a key: [unkeyed=true]
+  client horizons: [client_horizons=true]
+  changes of delete.retention.ms: [altered=0]
+  a minimum lag: [min_lag=1]
+  a maximum lag: ["max_lag=1:patience=1:dirty_percent=50", "max_lag=1:patience=1:dirty_percent=50:other=3"]
+  a follower: ["replicas=2:follower_cleans=true", "replicas=2:follower_cleans=true:elects=true"]
+  idle rounds: ["watch=true:idempotence=true:rolls=3"]
+off:
+  forgets: losing the cleaner's checkpoint
+fixed: [above_watermark, values, other_writes]

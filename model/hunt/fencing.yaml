@@ -1,0 +1,29 @@
+sizes:
+- partitions=1:targets=1:commits=1
+- partitions=2:targets=2:commits=1
+large:
+- partitions=2:targets=3:commits=2
+- partitions=3:targets=3:commits=1
+- members=3:partitions=2:targets=2:commits=1
+- members=3:partitions=3:targets=3:commits=2
+sized_by: [members]
+faults:
+  more targets: [targets=3]
+  offset fetches: [fetches=1, fetches=2]
+  session timeouts: [sessions=1, sessions=2]
+  coordinator fail-overs: [fail_overs=1, fail_overs=2]
+  a rolling upgrade: ["other=4.2:fail_overs=2"]
+  heartbeat timeouts: [give_ups=1, give_ups=2]
+  transactions: [transactions=1, transactions=2]
+  subscription changes: ["other_partitions=1:subscriptions=1", "other_partitions=1:subscriptions=2"]
+  the assignment interval: [interval=true]
+  leaves: [leaves=1, "leaves=1:returns=1"]
+  static members: ["statics=a:leaves=1", "statics=a:leaves=1:restarts=1", "statics=a,b:leaves=1:returns=1:restarts=1"]
+  member crashes: ["crashes=1:sessions=1"]
+  rebalance timeouts: ["rebalances=1:stuck=true", "rebalances=2:stuck=false"]
+  commit responses: ["answers=true:wide_commits=true", "answers=true:commit_give_ups=1"]
+  slow assignment: [assign_step=true]
+  late joins: [outside=1]
+  tracked ownership: [grip=true]
+off:
+  max_size: a full group

@@ -1,0 +1,33 @@
+sizes:
+- writes=1,1,0,0
+- min_isr=2:start.leader=B:start.records=1:writes=1,1,0,0
+- start.isr=A:writes=2,1,0,0
+- brokers=3:min_isr=2:start.isr=A,B,C:start.leader=B:writes=0,1,0,0
+- brokers=3:min_isr=2:start.isr=A,B:writes=1,0,0,0
+- brokers=3:min_isr=2:start.isr=A,B,C:writes=2,1,0,0
+large:
+- writes=2,2,0,0
+- start.records=1:writes=2,2,0,0:start.checkpointed=true
+- brokers=3:start.isr=A,B,C:writes=1
+- brokers=3:min_isr=2:start.isr=A,B,C:start.leader=C:writes=2
+- brokers=3:min_isr=3:start.isr=A,B,C:writes=1
+- brokers=3:min_isr=2:start.isr=A,B,C:writes=1:crashes=1:unfences=2:stops=A,B,C:checkpoints=true:epochs=3
+sized_by: [brokers, min_isr]
+faults:
+  elections: [chosen=1, chosen=2, chosen=3, chosen=4]
+  preferred elections: [preferred=1, preferred=2]
+  fencing: ["fenced=A,B,C,D:fences=1", "fenced=A,B,C,D:fences=1:unfences=1", "fenced=A,B,C,D:fences=2:unfences=1"]
+  ISR shrinks: [shrinks=1, shrinks=2]
+  crashes of A: ["crashes=1,0,0,0:unfences=1", "crashes=1,0,0,0:unfences=1:lossy=A"]
+  crashes of B: ["crashes=0,1,0,0:unfences=1", "crashes=0,1,0,0:unfences=1:lossy=B"]
+  controlled shutdowns: [shutdowns=1]
+  request timeouts: [fails=1]
+  fetch timeouts: [expires=true]
+  eligible leader replicas: [elr=true]
+  batches of two: ["pairs=A,B,C,D:writes=2"]
+  moves between disks: [moves=B, "moves=A,B:outages=1"]
+off:
+  unclean: unclean elections
+  damages: damaged epoch checkpoints
+  old_formats: old message formats
+fixed: [offsets, restarts, flushed, batch]

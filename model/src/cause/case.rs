@@ -1,0 +1,174 @@
+//! A violation with its configuration, and the experiments that make both smaller.
+
+use serde_json::Value;
+
+use super::{Repair, repaired};
+use crate::engine::keys::text;
+use crate::engine::limits::{Limits, Silent};
+use crate::engine::path::Indices;
+use crate::engine::runs::Shortest;
+use crate::engine::script::Script;
+use crate::engine::survey::{Request, Strategy, Survey};
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::{GENERAL, Registry};
+
+/// A search for another path under lower bounds stops after this many states.
+const LOWERING_STATES: u64 = 15_000;
+/// The explicit search stops at the first violation, while the symbolic one must first find all states.
+const SYMBOLIC_BEYOND_STATES: u64 = 2_000_000;
+
+#[derive(Clone)]
+pub(crate) struct Case {
+    pub(crate) question: Question,
+    pub(crate) custom: Custom,
+    /// The index of the violated property.
+    pub(crate) property: usize,
+    pub(crate) path: Indices,
+    /// True if a search has shown that no shorter path exists within these bounds.
+    pub(crate) shortest: bool,
+    script: Script,
+}
+
+impl Case {
+    pub(crate) fn property_id(&self) -> &'static str {
+        self.custom.subject.properties()[self.property].id
+    }
+}
+
+/// Runs the experiments.
+pub(crate) struct Lab<'a> {
+    pub(crate) registry: &'a Registry,
+    /// `states` limits each search. Without a deadline, the results are the same in every run.
+    pub(crate) limits: Limits,
+    /// The keys that must keep their values.
+    pub(crate) pinned: Vec<String>,
+}
+
+impl<'a> Lab<'a> {
+    /// For naming the cause of a violation that is already known, which must not take long.
+    pub(crate) fn quick(registry: &'a Registry) -> Self {
+        Self { registry, limits: Limits { states: Some(LOWERING_STATES), ..Limits::default() }, pinned: Vec::new() }
+    }
+
+    /// Returns `None` if the question is invalid, or the script does not violate the property in it.
+    pub(crate) fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
+        let custom =
+            self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+        let path = custom.subject.internal()?.follow(script, property)?;
+        let script = custom.subject.internal()?.script(&path);
+        Some(Case { question, custom, property, path, shortest: false, script })
+    }
+
+    /// The same steps under another question.
+    pub(crate) fn moved(&self, case: &Case, question: Question) -> Option<Case> {
+        self.case(question, case.property, &case.script)
+    }
+
+    /// True if the same steps still violate the property after the repairs.
+    pub(crate) fn survives<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
+        self.moved(case, repaired(&case.question, repairs)).is_some()
+    }
+
+    /// True if a search finds no violation of the property after the repairs.
+    pub(crate) fn removes<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
+        self.searched(repaired(&case.question, repairs), case.property, &self.limits).is_none()
+    }
+
+    /// The shortest violation, if a search finds one within `limits`.
+    pub(crate) fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
+        let custom =
+            self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+        let enough = |survey: &Survey| survey.violation(property).is_some();
+        let request = Request {
+            properties: 1 << property,
+            enough: &enough,
+            strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+            ..Request::new(limits, &Silent)
+        };
+        let Shortest { path, .. } = custom.subject.state_space()?.survey(&request).shortest(property);
+        let script = custom.subject.internal()?.script(path.as_ref()?);
+        Some(Case { question, custom, property, path: path?, shortest: true, script })
+    }
+
+    /// Drops the steps and lowers the bounds that the violation does not need.
+    pub(crate) fn lowered(&self, mut case: Case) -> Case {
+        let same_cause = self.same_repair(&case);
+        if let Some(internal) = case.custom.subject.internal() {
+            let script = internal.shortened(&case.script, case.property);
+            case = self.case(case.question.clone(), case.property, &script).filter(&same_cause).unwrap_or(case);
+        }
+        self.lower(case, &|case, question| self.moved(case, question).filter(&same_cause))
+    }
+
+    /// Like [`Self::lowered`], but searches for other paths that are shorter or need lower bounds.
+    pub(crate) fn shrunk(&self, case: Case) -> Case {
+        let same_cause = self.same_repair(&case);
+        let searched =
+            |case: &Case, question, limits: &Limits| self.searched(question, case.property, limits).filter(&same_cause);
+        let case = searched(&case, case.question.clone(), &self.limits).map_or(case, |shortest| self.lowered(shortest));
+        let limits = Limits { states: Some(LOWERING_STATES), ..self.limits.clone() };
+        let case = self.lower(case, &|case, question| searched(case, question, &limits));
+        searched(&case, case.question.clone(), &self.limits).unwrap_or(case)
+    }
+
+    /// Returns a test that the repair which stops this violation also stops another. A smaller violation of the same
+    /// property often has a different cause.
+    fn same_repair<'b>(&'b self, case: &Case) -> impl Fn(&Case) -> bool + use<'a, 'b> {
+        let repair = Repair::all(&case.custom).into_iter().find(|repair| !self.survives(case, [repair]));
+        move |other| repair.as_ref().is_none_or(|repair| !self.survives(other, [repair]))
+    }
+
+    /// Moves each bound towards its value in the general bounds, as far as `test` finds the violation there.
+    fn lower(&self, mut case: Case, test: &dyn Fn(&Case, Question) -> Option<Case>) -> Case {
+        let base = Name::of(&case.question.base);
+        let least = [Name { bounds: GENERAL, ..base }, base]
+            .into_iter()
+            .find_map(|name| self.registry.customize(&Question { base: name.to_string(), ..Question::default() }).ok());
+        let (least, mut improved) = (least.expect("the case has these bounds").bounds, true);
+        while std::mem::take(&mut improved) {
+            for (index, key) in least.iter().enumerate().filter(|(_, key)| !self.pinned.contains(&key.name)) {
+                let lower = |value| {
+                    let mut question = case.question.clone();
+                    question.bounds.retain(|(name, _)| *name != key.name);
+                    question.bounds.push((key.name.clone(), text(&value)));
+                    test(&case, question)
+                };
+                if self.limits.stopped().is_none()
+                    && let Some(smaller) =
+                        between(&key.value, &case.custom.bounds[index].value).into_iter().find_map(lower)
+                {
+                    (case, improved) = (smaller, true);
+                }
+            }
+        }
+        case
+    }
+}
+
+/// The values to try instead of `value`, starting with `least`.
+fn between(least: &Value, value: &Value) -> Vec<Value> {
+    let mut values = Vec::from_iter((least != value).then(|| least.clone()));
+    match (least, value) {
+        (Value::Array(least), Value::Array(items)) => {
+            for (index, item) in items.iter().enumerate() {
+                let mut lower = items.clone();
+                match item.as_u64() {
+                    Some(number) if least[index].as_u64() < Some(number) => lower[index] = (number - 1).into(),
+                    None if !least.contains(item) => drop(lower.remove(index)),
+                    _ => continue,
+                }
+                values.push(lower.into());
+            }
+        }
+        _ => values.extend(
+            least
+                .as_u64()
+                .zip(value.as_u64())
+                .filter(|(least, value)| least + 1 < *value)
+                .map(|(_, value)| Value::from(value - 1)),
+        ),
+    }
+    values.dedup();
+    values
+}

@@ -1,0 +1,95 @@
+//! The single changes that bring a design closer to the fixed variant.
+
+use std::fmt;
+
+use crate::engine::keys::text;
+use crate::findings::{FINDINGS, Finding, LATEST_RELEASE};
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Repair {
+    /// Removes the planted bug with this name.
+    Mutant(String),
+    Rule {
+        key: String,
+        value: String,
+    },
+}
+
+impl Repair {
+    pub(crate) fn of(finding: &Finding) -> Option<Self> {
+        finding.notes.rule.map(|(key, value)| Self::Rule { key: key.to_owned(), value: value.to_owned() })
+    }
+
+    /// The findings that this change fixes.
+    pub(crate) fn findings(&self, protocol: &str) -> impl Iterator<Item = &'static Finding> {
+        FINDINGS
+            .iter()
+            .filter(move |finding| finding.notes.protocol == protocol && Self::of(finding).as_ref() == Some(self))
+    }
+
+    fn changes(&self, rule: &str) -> bool {
+        matches!(self, Self::Rule { key, .. } if key == rule)
+    }
+}
+
+/// Completes "It disappears".
+impl fmt::Display for Repair {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Mutant(name) => write!(formatter, "without the mutant {name}"),
+            Self::Rule { key, value } => write!(formatter, "with --rule {key}={value}"),
+        }
+    }
+}
+
+/// Applies repairs. Of two that change the same rule, the later one wins.
+pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item = &'a Repair>) -> Question {
+    let mut question = question.clone();
+    for repair in repairs {
+        match repair {
+            Repair::Mutant(_) => question.base = Name { mutant: None, ..Name::of(&question.base) }.to_string(),
+            Repair::Rule { key, value } => question.rules.push((key.clone(), value.clone())),
+        }
+    }
+    question
+}
+
+impl Repair {
+    /// The repairs of a design, in the order in which they are tried: its mutant, its differences from Kafka, the
+    /// findings' fixes, and the fixed variant's other rules.
+    pub(crate) fn all(custom: &Custom) -> Vec<Self> {
+        let Some(shipped) = Shipped::named(custom.protocol) else { return Vec::new() };
+        let variants = (shipped.variants)();
+        let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
+        let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).unwrap_or(fixed);
+        let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
+        let known: Vec<_> = FINDINGS
+            .iter()
+            .filter(|finding| finding.notes.protocol == custom.protocol)
+            .filter_map(Repair::of)
+            .collect();
+        let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());
+        first.extend(name.mutant.map(|mutant| Repair::Mutant(mutant.to_owned())));
+        for rule in &custom.rules {
+            let to = |value| Repair::Rule { key: rule.name.clone(), value: text(value) };
+            let [own, kafka, fixed] = [&rule.value, &kafka.rules[&rule.name], &fixed.rules[&rule.name]].map(to);
+            let known: Vec<_> = known.iter().filter(|fix| fix.changes(&rule.name)).collect();
+            if own != kafka && own != fixed && !known.contains(&&own) {
+                first.push(kafka.clone());
+            }
+            // Where several findings change one rule, each fix includes those before it.
+            let reached = |value: &Repair| known.iter().rposition(|fix| *fix == value);
+            if own != fixed || fixed == kafka || reached(&own).is_some() {
+                second.extend(known[reached(&own).map_or(0, |at| at + 1)..].iter().copied().cloned());
+            }
+            if own != fixed && fixed != kafka && reached(&fixed).is_none() {
+                third.push(fixed);
+            }
+        }
+        second.dedup();
+        [first, second, third].concat()
+    }
+}

@@ -1,0 +1,137 @@
+//! `fencepost-model hunt`.
+
+use std::io::{IsTerminal, Write};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use fencepost_fixtures::program::{OutputFolder, Outputs};
+
+use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
+use super::reports::Reports;
+use super::{CliError, config_file, print, warn};
+use crate::check::own::Expected;
+use crate::engine::limits::Limits;
+use crate::engine::program;
+use crate::hunt::{Hunt, Options, Outcome, report};
+use crate::registry::Registry;
+use crate::registry::custom::{Question, key_and_value};
+
+/// The time after the limit in which the last violation may still be shrunk.
+const SHRINKING: Duration = Duration::from_secs(60);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  fencepost-model hunt replication/4.4 --set min.insync.replicas=3
+  fencepost-model hunt fencing/fixed --rule unrevoked_exit=epoch-bumped --until new
+  fencepost-model hunt compaction/kafka-4.4 --save questions")]
+pub(super) struct Arguments {
+    /// The design to check
+    #[arg(value_name = "PROTOCOL/VARIANT[+MUTANT]")]
+    design: String,
+    /// Pin a bound; the hunt chooses all others
+    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
+    set: Vec<(String, String)>,
+    /// Change one of the variant's rules
+    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
+    rule: Vec<(String, String)>,
+    /// Check every property in every state, even after an event that it excludes, such as an unclean election
+    #[arg(long)]
+    unconditional: bool,
+    /// Stop after this many seconds
+    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
+    time_limit: u64,
+    /// Stop as soon as this cause is found: `new` for any new one, or the name of a finding or mutant
+    #[arg(long, value_name = "CAUSE")]
+    until: Option<String>,
+    /// The seed of the random bounds and walks
+    #[arg(long, value_name = "S", default_value_t = 0)]
+    seed: u64,
+    /// Number of threads [default: one per core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+    /// Postpone a search when the process uses more memory than this (Linux only)
+    #[arg(long, value_name = "MB", default_value_t = LimitArgs::DEFAULT.memory_limit)]
+    memory_limit: u64,
+    /// Write a question file for each cause into this directory; `check --config` fails on it until the cause is fixed
+    #[arg(long, value_name = "DIR")]
+    save: Option<PathBuf>,
+    /// Write the report as JSON to this file
+    #[arg(long, value_name = "FILE")]
+    report: Option<PathBuf>,
+    /// Write a report for test dashboards to this file
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Write a Markdown summary to this file
+    #[arg(long, value_name = "FILE")]
+    markdown: Option<PathBuf>,
+}
+
+impl Arguments {
+    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+        let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
+        let reports = Reports::claim(paths, &mut Outputs::default())?;
+        let hunted = self.hunt(registry, &reports);
+        let (outcome, folder) = hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
+        let printed = print(report::text(&outcome, program()));
+        let written = reports.write_texts(&report::files(&outcome, program()));
+        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcome, folder, root))?;
+        written?;
+        printed?;
+        Ok(outcome.exit_code())
+    }
+
+    fn hunt(&self, registry: &Registry, reports: &Reports) -> Result<(Outcome, Option<OutputFolder<'_>>), CliError> {
+        let mut question = Question::parse(&self.design)?;
+        if question.walks.is_some() {
+            return Err(CliError::Usage("hunt chooses its own walks; remove `walks=`"));
+        }
+        question.base = registry.least_bounds(&question.base)?;
+        question.bounds.extend_from_slice(&self.set);
+        question.rules.extend_from_slice(&self.rule);
+        question.unconditional |= self.unconditional;
+        let limits =
+            LimitArgs { time_limit: Some(self.time_limit), state_limit: None, memory_limit: self.memory_limit }
+                .limits();
+        let options = Options {
+            seed: self.seed,
+            threads: threads(self.threads),
+            limits: limits.clone(),
+            until: self.until.clone(),
+        };
+        let hunt = Hunt::new(registry, question, options)?;
+        let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
+
+        let (reports, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
+        let limits = Limits { deadline, memory_bytes: None, ..limits };
+        let _watchdog = Watchdog::start(&limits, move |message| reports.fail(message, CUT_SHORT));
+        let flags = [("set", &self.set), ("rule", &self.rule)]
+            .into_iter()
+            .flat_map(|(flag, changes)| changes.iter().map(move |(key, value)| format!(" --{flag} {key}={value}")));
+        let design: String = std::iter::once(self.design.clone()).chain(flags).collect();
+        let (terminal, mut last) = (std::io::stderr().is_terminal(), Instant::now());
+        let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
+        let outcome = hunt.run(design, &mut |line| {
+            bar.set_message(line.to_owned());
+            if !terminal && last.elapsed() >= PROGRESS_INTERVAL {
+                let _ = writeln!(std::io::stderr(), "{line}");
+                last = Instant::now();
+            }
+        });
+        bar.finish_and_clear();
+        Ok((outcome, folder))
+    }
+}
+
+fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path) -> Result<(), CliError> {
+    let written = outcome.entries.iter().try_for_each(|entry| {
+        let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
+        let change = folder.write(&file, &config_file::print(&entry.case.custom, &Expected::default()))?;
+        change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
+        Ok(print(format!("Saved {}\n", file.display()))?)
+    });
+    folder.save_manifest()?;
+    written
+}

@@ -1,0 +1,313 @@
+//! Looks for violations of a design without being told which bounds show them.
+//!
+//! Exhaustive searches with ever more faults share the time with weighted walks on random faults. A third kind of search
+//! adds faults to the bounds of a violation, because the worst harm often takes one more fault than the first sign of it.
+//!
+//! | module | subject |
+//! |---|---|
+//! | `plan` | the sizes and faults to combine |
+//! | `ladder` | the order of the exhaustive searches |
+//! | `triage` | one entry per cause |
+//! | `coverage` | what was exhausted, only sampled or never enabled |
+//! | `report` | the result as text, JSON, `JUnit` and Markdown |
+
+mod coverage;
+mod ladder;
+mod plan;
+pub(crate) mod report;
+mod triage;
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use self::coverage::{Coverage, Tally};
+use self::ladder::{Ladder, Rung};
+use self::plan::{Change, Plan};
+pub(crate) use self::triage::Entry;
+use self::triage::Found;
+use crate::cause::{Case, Lab, Repair, harm_rank, repaired};
+use crate::engine::limits::{Cut, Limits, Silent};
+use crate::engine::path::Indices;
+use crate::engine::simulate::Random;
+use crate::engine::survey::{Request, Strategy, Survey, ones};
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question, QuestionError};
+
+/// The steps of the walks on one set of bounds.
+const SAMPLE_STEPS: usize = 10_000;
+/// The limit of a search that shrinks or attributes a violation.
+const EXPERIMENT_STATES: u64 = 150_000;
+const FOLLOW_UP_TIME: Duration = Duration::from_millis(150);
+const SYMBOLIC_BEYOND_STATES: u64 = 30_000;
+
+pub(crate) struct Options {
+    pub(crate) seed: u64,
+    pub(crate) threads: usize,
+    pub(crate) limits: Limits,
+    /// The hunt ends as soon as an entry has this name, or, for `new`, as soon as a cause is new.
+    pub(crate) until: Option<String>,
+}
+
+pub(crate) struct Outcome {
+    /// The design, as the user named it.
+    pub(crate) design: String,
+    /// The new causes, then the findings, then the known limits. Each group is sorted by harm.
+    pub(crate) entries: Vec<Entry>,
+    pub(crate) coverage: Coverage,
+    pub(crate) seconds: f64,
+    pub(crate) seed: u64,
+    /// Why the hunt ended before its time, if that is a problem.
+    pub(crate) cut: Option<String>,
+}
+
+impl Outcome {
+    pub(crate) fn exit_code(&self) -> u8 {
+        if self.cut.is_some() { 4 } else { u8::from(!self.entries.is_empty()) }
+    }
+}
+
+pub(crate) struct Hunt<'a> {
+    /// The design and the pinned keys, with the least bounds.
+    question: Question,
+    plan: Plan,
+    repairs: Vec<Repair>,
+    lab: Lab<'a>,
+    options: Options,
+    found: Mutex<Found>,
+    work: Mutex<Work>,
+    ended: AtomicBool,
+}
+
+struct Work {
+    ladder: Ladder,
+    tally: Tally,
+    /// The time spent on exhaustive searches, on walks, and on searches for worse violations of known causes.
+    spent: [Duration; 3],
+    panicked: Option<String>,
+}
+
+impl<'a> Hunt<'a> {
+    /// The bounds in `question` are pinned.
+    pub(crate) fn new(registry: &'a Registry, mut question: Question, options: Options) -> Result<Self, QuestionError> {
+        question.walks = Some(Question::EXHAUSTIVE);
+        let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
+        if least.subject.internal().is_none() {
+            return Err(QuestionError::Invalid(format!("{} does not support hunt", question.base)));
+        }
+        plan::pin(&mut question, &least);
+        let pinned = question.bounds.iter().map(|(key, _)| key.clone()).collect();
+        let plan = Plan::new(&least, &question.bounds);
+        let build = |size: &Change| {
+            registry.customize(&Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() })
+        };
+        let custom =
+            build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
+        let limits = Limits { states: Some(EXPERIMENT_STATES), deadline: None, ..options.limits.clone() };
+        let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
+        let work = Work { ladder, tally: Tally::default(), spent: Default::default(), panicked: None };
+        Ok(Self {
+            repairs: Repair::all(&custom),
+            lab: Lab { registry, limits, pinned },
+            question,
+            plan,
+            options,
+            found: Mutex::default(),
+            work: Mutex::new(work),
+            ended: AtomicBool::new(false),
+        })
+    }
+
+    /// Calls `progress` with a line of text about ten times per second.
+    pub(crate) fn run(self, design: String, progress: &mut dyn FnMut(&str)) -> Outcome {
+        let start = Instant::now();
+        std::thread::scope(|scope| {
+            let hunt = &self;
+            let workers: Vec<_> =
+                (0..).take(self.options.threads).map(|number| scope.spawn(move || hunt.worker(number))).collect();
+            while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
+                std::thread::sleep(Duration::from_millis(100));
+                let names: Vec<_> = self.found().entries.iter().map(Entry::name).collect();
+                let found = if names.is_empty() { "no violation".to_owned() } else { names.join(", ") };
+                progress(&format!("{} s: {}; {found}", start.elapsed().as_secs(), self.work().tally));
+            }
+        });
+        let (mut entries, work) = (self.found().entries.clone(), self.work());
+        entries.sort_by_key(|entry| {
+            let place = entry.cause.finding().map(crate::findings::Finding::rank);
+            (!entry.is_new(), place.is_none(), place, entry.harm())
+        });
+        let interrupted =
+            (self.options.limits.stopped() == Some(Cut::Interrupted)).then(|| Cut::Interrupted.to_string());
+        Outcome {
+            design,
+            entries,
+            coverage: Coverage::new(&self.plan, &work.ladder, &work.tally),
+            seconds: start.elapsed().as_secs_f64(),
+            seed: self.options.seed,
+            cut: work.panicked.as_ref().map(|name| format!("{} in {name}", Cut::Panicked)).or(interrupted),
+        }
+    }
+
+    fn found(&self) -> MutexGuard<'_, Found> {
+        self.found.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn work(&self) -> MutexGuard<'_, Work> {
+        self.work.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn is_over(&self) -> bool {
+        let wanted = |until: &String| {
+            self.found().entries.iter().any(|entry| {
+                entry.name() == *until && (entry.cause.finding().is_none() || entry.harm().0 == 0)
+                    || until == "new" && entry.is_new()
+            })
+        };
+        self.ended.load(Ordering::Relaxed)
+            || self.options.limits.stopped().is_some()
+            || self.options.until.as_ref().is_some_and(wanted)
+            || self.plan.large.is_empty() && self.work().ladder.is_done()
+    }
+
+    fn worker(&self, number: u64) {
+        let mut random = Random::new(self.options.seed, number);
+        while !self.is_over() {
+            let (start, [exhausting, sampling, following]) = (Instant::now(), self.work().spent);
+            let entry = if 2 * following < sampling { self.found().next_to_follow_up() } else { None };
+            let rung = if entry.is_none() && exhausting <= sampling { self.work().ladder.take() } else { None };
+            let (size, levels) = match &rung {
+                Some(Rung { point: (size, levels), .. }) => (self.plan.sizes[*size].clone(), levels.clone()),
+                None => {
+                    self.plan.draw(&mut random, entry.as_ref().filter(|entry| entry.case.shortest).map(Entry::bounds))
+                }
+            };
+            let bounds = [self.plan.combine(size, &levels).0, self.question.bounds.clone()].concat();
+            let question = Question { bounds, ..self.question.clone() };
+            let Ok(custom) = self.lab.registry.customize(&question) else {
+                rung.inspect(|rung| self.work().ladder.skip(rung));
+                continue;
+            };
+            let kind = if entry.is_some() { 2 } else { usize::from(rung.is_none()) };
+            let task = || match (entry, rung) {
+                (Some(entry), _) => self.follow_up(&entry, &question, &levels, &mut random),
+                (None, Some(rung)) => self.exhaust(rung, &question, &custom),
+                (None, None) => {
+                    // Some walks keep a cause, to find another finding with the same fix.
+                    let keeps = random.choose(2) == Some(0);
+                    let fixes = self.fixes(&|found, repair| keeps && found.hides_finding(repair, &custom));
+                    self.sample(&question, &fixes, None, &levels, &mut random);
+                }
+            };
+            if catch_unwind(AssertUnwindSafe(task)).is_err() {
+                self.panicked(&custom);
+            }
+            self.work().spent[kind] += start.elapsed();
+        }
+    }
+
+    fn panicked(&self, custom: &Custom) {
+        self.work().panicked.get_or_insert_with(|| custom.subject.name().to_owned());
+        self.ended.store(true, Ordering::Relaxed);
+    }
+
+    fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, Custom) {
+        let question = repaired(question, fixes);
+        let custom = self.lab.registry.customize(&question).expect("a repair keeps the bounds valid");
+        (question, custom)
+    }
+
+    fn limited_to(&self, time: Duration) -> Limits {
+        let end = Instant::now() + time;
+        Limits {
+            deadline: Some(self.options.limits.deadline.map_or(end, |last| last.min(end))),
+            ..self.options.limits.clone()
+        }
+    }
+
+    fn exhaust(&self, mut rung: Rung, question: &Question, custom: &Custom) {
+        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_finding(repair, custom));
+        let ((question, custom), limits) = (self.with_fixes(question, &fixes), self.limited_to(rung.time()));
+        let same_bounds = self.work().tally.time_of(&custom);
+        let Some(space) = custom.subject.state_space().filter(|_| same_bounds.is_none()) else {
+            return self.work().ladder.finish(&rung, same_bounds.unwrap_or_default());
+        };
+        // The first search stops at a violation, because the fix of its cause changes the states anyway.
+        let wanted = if rung.all_fixes { 0 } else { !self.found().unrepairable() };
+        let enough = |survey: &Survey| survey.counted().failed & wanted != 0;
+        let (strategy, start) = (Strategy::Beyond(SYMBOLIC_BEYOND_STATES), Instant::now());
+        let survey = space.survey(&Request { strategy, enough: &enough, lean: true, ..Request::new(&limits, &Silent) });
+        let (counted, time) = (survey.counted(), start.elapsed());
+        let paths: Vec<_> = ones(counted.failed).filter_map(|index| Some((index, survey.violation(index)?))).collect();
+        let partly =
+            survey.symbolic.as_ref().and_then(|findings| findings.lean).is_some_and(|unchecked| unchecked != 0);
+        drop(survey);
+        let known = self.fixes(&|_, _| false).len();
+        let fixable = self.report(&question, &custom, paths, &fixes);
+        let mut work = self.work();
+        work.ladder.charge(&rung, time);
+        work.tally.enable(&custom, &rung.point.1);
+        match counted.cut {
+            Some(Cut::Panicked) => {
+                drop(work);
+                self.panicked(&custom);
+            }
+            // The fix may uncover another cause.
+            _ if fixable || counted.failed & wanted != 0 => {
+                drop(work);
+                rung.all_fixes |= self.fixes(&|_, _| false).len() == known;
+                self.work().ladder.add(rung);
+            }
+            Some(_) => work.ladder.add(Rung { estimate: rung.time(), late: true, ..rung }),
+            None => {
+                work.tally.exhaust(&custom, &counted, time, partly);
+                work.ladder.finish(&rung, time);
+            }
+        }
+    }
+
+    /// The walks continue the violation `from`, if it also occurs in these bounds.
+    fn sample(
+        &self,
+        question: &Question,
+        fixes: &[Repair],
+        from: Option<&Case>,
+        levels: &[usize],
+        random: &mut Random,
+    ) {
+        let (question, custom) = self.with_fixes(question, fixes);
+        let Some(internal) = custom.subject.internal() else { return };
+        let start =
+            from.and_then(|case| self.lab.moved(case, question.clone())).map_or(Indices(vec![0]), |case| case.path);
+        let sample = internal.sample(&start, random, SAMPLE_STEPS, &self.options.limits);
+        let mut work = self.work();
+        work.tally.enable(&custom, levels);
+        work.tally.sample(sample.walks);
+        drop(work);
+        self.report(&question, &custom, sample.violations.into_iter().collect(), fixes);
+    }
+
+    fn follow_up(&self, entry: &Entry, question: &Question, levels: &[usize], random: &mut Random) {
+        let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause.repair().as_ref());
+        let Some(property) = entry.worse_property().filter(|_| random.choose(8) == Some(0)) else {
+            return self.sample(question, &fixes, Some(&entry.case), levels, random);
+        };
+        if let Some(case) = self.lab.searched(repaired(question, &fixes), property, &self.limited_to(FOLLOW_UP_TIME)) {
+            self.triage(case, &fixes);
+        }
+    }
+
+    /// Handles the violations of one search, the most harmful first. Returns true if a known repair that the search did
+    /// not apply removes one, and leaves the others to a search that applies it.
+    fn report(&self, question: &Question, custom: &Custom, mut paths: Vec<(usize, Indices)>, fixes: &[Repair]) -> bool {
+        let (properties, Some(internal)) = (custom.subject.properties(), custom.subject.internal()) else {
+            return false;
+        };
+        paths.sort_by_key(|(property, _)| harm_rank(custom.protocol, properties[*property].id));
+        let mut cases = paths
+            .iter()
+            .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &internal.script(path)));
+        cases.any(|case| self.triage(case, fixes))
+    }
+}

@@ -1,0 +1,166 @@
+//! The bounds that a hunt varies. `model/hunt/README.md` describes the files.
+
+use fencepost_fixtures::yaml;
+use indexmap::IndexMap;
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::engine::keys::{About, text};
+use crate::engine::simulate::Random;
+use crate::registry::custom::{Custom, Question, key_and_value};
+
+/// Keys and their new values.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[serde(try_from = "String")]
+pub(crate) struct Change(pub(crate) Vec<(String, String)>);
+
+impl TryFrom<String> for Change {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        text.split(':').map(key_and_value).collect::<Result<_, _>>().map(Self)
+    }
+}
+
+impl Change {
+    /// Adds `other`. Of two numbers for one key, the larger wins.
+    pub(super) fn with(mut self, other: &Self) -> Self {
+        for (key, value) in &other.0 {
+            match self.0.iter_mut().find(|(known, _)| known == key) {
+                Some((_, old)) if old.parse::<u8>().is_ok_and(|old| value.parse().is_ok_and(|new: u8| new < old)) => {}
+                Some((_, old)) => old.clone_from(value),
+                None => self.0.push((key.clone(), value.clone())),
+            }
+        }
+        self
+    }
+
+    pub(crate) fn text(&self) -> String {
+        self.0.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Gives the question's bounds the keys' own names, also those that it has among its rules under a Kafka name.
+pub(super) fn pin(question: &mut Question, custom: &Custom) {
+    let is_bound = |(name, _): &mut (String, String)| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+    question.bounds.extend(question.rules.extract_if(.., is_bound));
+    for (name, value) in &mut question.bounds {
+        if let Some(key) = custom.bounds.iter().find(|key| key.is_named(name)) {
+            (*name, *value) = (key.name.clone(), key.translated(name, value));
+        }
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Plan {
+    pub(super) sizes: Vec<Change>,
+    pub(super) large: Vec<Change>,
+    sized_by: Vec<String>,
+    pub(super) faults: IndexMap<String, Vec<Change>>,
+    pub(super) off: IndexMap<String, String>,
+    fixed: Vec<String>,
+}
+
+impl Plan {
+    /// The plan for a protocol, without the keys in `pins`.
+    pub(super) fn new(custom: &Custom, pins: &[(String, String)]) -> Self {
+        let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
+        let mut plan = Self::stored(custom.protocol).unwrap_or_else(|| Self::of_keys(&custom.bounds));
+        for pin in pins.iter().filter(|(key, _)| plan.sized_by.contains(key)) {
+            let [small, large] = [&plan.sizes, &plan.large]
+                .map(|sizes| sizes.iter().filter(|size| size.0.contains(pin)).cloned().collect::<Vec<_>>());
+            if !small.is_empty() || !large.is_empty() {
+                (plan.sizes, plan.large) = (if small.is_empty() { large.clone() } else { small }, large);
+            }
+        }
+        for changes in [&mut plan.sizes, &mut plan.large].into_iter().chain(plan.faults.values_mut()) {
+            for change in &mut *changes {
+                change.0.retain(|(key, _)| !pinned.contains(key));
+            }
+            changes.dedup();
+        }
+        plan.faults.values_mut().for_each(|levels| levels.retain(|level| !level.0.is_empty()));
+        plan.faults.retain(|_, levels| !levels.is_empty());
+        plan.off.retain(|key, _| !pinned.contains(key));
+        plan
+    }
+
+    fn stored(protocol: &str) -> Option<Self> {
+        let text = match protocol {
+            "fencing" => include_str!("../../hunt/fencing.yaml"),
+            "compaction" => include_str!("../../hunt/compaction.yaml"),
+            "replication" => include_str!("../../hunt/replication.yaml"),
+            "consumer" => include_str!("../../hunt/consumer.yaml"),
+            _ => return None,
+        };
+        Some(yaml::from_str(text).expect("the built-in plans are valid"))
+    }
+
+    /// For a protocol without a file: every number rises, and every choice takes its other values.
+    fn of_keys(keys: &[About]) -> Self {
+        let mut faults = IndexMap::new();
+        for About { name, schema, value, .. } in keys {
+            let set = |value: &Value| Change(vec![(name.clone(), text(value))]);
+            if let Some((now, most)) = value.as_u64().zip(schema["maximum"].as_u64()) {
+                faults.insert(name.clone(), (now + 1..=most).map(|number| set(&number.into())).collect());
+            }
+            let options = schema["enum"].as_array().into_iter().flatten().filter(|option| *option != value);
+            faults.extend(options.map(|option| (set(option).text(), vec![set(option)])));
+        }
+        Self { sizes: vec![Change::default()], faults, ..Self::default() }
+    }
+
+    /// Adds faults to a size. `levels` has one number per fault, which is 0 if it is off.
+    pub(super) fn combine(&self, size: Change, levels: &[usize]) -> Change {
+        let chosen = self.faults.values().zip(levels).filter_map(|(changes, level)| changes.get(level.checked_sub(1)?));
+        chosen.fold(size, Change::with)
+    }
+
+    /// Draws a size and a subset of the faults. If there are bounds to stay `near`, it adds only a little to them.
+    pub(super) fn draw(&self, random: &mut Random, near: Option<Change>) -> (Change, Vec<usize>) {
+        let sizes: Vec<_> = self.sizes.iter().chain(&self.large).collect();
+        let size = (*random.pick(&sizes)).clone();
+        let (size, expected) = match near {
+            Some(near) if random.choose(2) == Some(0) => (near, 2),
+            Some(near) => (size.with(&near), 1),
+            None => (size, *random.pick(&[2, 3, 4, 6])),
+        };
+        let level = |changes: &Vec<Change>| {
+            let on = random.choose(self.faults.len()).is_some_and(|number| number < expected);
+            random.choose(changes.len()).filter(|_| on).map_or(0, |level| level + 1)
+        };
+        (size, self.faults.values().map(level).collect())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::registry::Registry;
+
+    #[test]
+    fn each_plan_covers_every_key_and_each_fault_fits_a_size() {
+        let registry = Registry::shipped();
+        for protocol in ["fencing", "compaction", "replication", "consumer"] {
+            let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
+            let build = |change: Change| {
+                registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })
+            };
+            let (sizes, faults) = (|| plan.sizes.iter().chain(&plan.large), || plan.faults.values().flatten());
+            let named: Vec<_> = sizes().chain(faults()).flat_map(|change| &change.0).map(|(key, _)| key).collect();
+            for About { name, .. } in build(Change::default()).expect("valid").bounds {
+                assert!(
+                    named.contains(&&name) || plan.off.contains_key(&name) || plan.fixed.contains(&name),
+                    "{protocol}: {name}"
+                );
+            }
+            for size in sizes() {
+                assert_eq!(build(size.clone()).err().map(|error| error.to_string()), None, "{size:?}");
+            }
+            for fault in faults() {
+                assert!(plan.sizes.iter().any(|size| build(size.clone().with(fault)).is_ok()), "{fault:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! The result of a hunt, in the formats of `check`.
+
+use std::fmt::Write;
+
+use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+use serde_json::{Value, json};
+
+use super::coverage::{Coverage, Size};
+use super::{Entry, Outcome};
+use crate::cause::{Case, Cause};
+use crate::check::verdict::Answer;
+use crate::render::check::ci::code_block;
+use crate::render::check::table::grouped;
+use crate::render::check::{paragraph, wrapped};
+
+pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
+    let mut out = format!("{}\n", headline(outcome));
+    for (number, entry) in (1..).zip(&outcome.entries) {
+        let _ = write!(out, "\n{number}. {}\n{}", title(entry), details(entry, program));
+    }
+    out + "\n" + &coverage(outcome)
+}
+
+fn headline(outcome: &Outcome) -> String {
+    let new = outcome.entries.iter().filter(|entry| entry.is_new()).count();
+    let found = match outcome.entries.len() {
+        0 => "no violation".to_owned(),
+        1 => format!("1 cause ({new} new)"),
+        causes => format!("{causes} causes ({new} new)"),
+    };
+    let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}.")).unwrap_or_default();
+    format!("{}: {found} in {:.0} s, with seed {}.{cut}", outcome.design, outcome.seconds, outcome.seed)
+}
+
+fn title(Entry { cause, case }: &Entry) -> String {
+    let property = case.custom.subject.property_name(case.property_id());
+    match cause {
+        Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
+        Cause::Limit(reason) => format!("Known limit: {reason}"),
+        Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
+    }
+}
+
+fn details(Entry { cause, case }: &Entry, program: &str) -> String {
+    let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
+    let length = if case.shortest { "" } else { ", and perhaps in fewer" };
+    let mut sentences = vec![format!("{} fails in {steps} steps{length}.", subject.property_title(id))];
+    let story = subject.story(&case.path);
+    sentences.extend(
+        story
+            .as_ref()
+            .filter(|_| !matches!(cause, Cause::Limit(_)))
+            .and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
+    );
+    sentences.extend(match cause {
+        Cause::Several => Some("It disappears only if several rules change.".to_owned()),
+        Cause::Unknown if !case.custom.rules.is_empty() => Some("The fixed variant has it too.".to_owned()),
+        _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
+    });
+    format!(
+        "{}  {program} show {} --violates {}\n",
+        paragraph(&sentences.join(" ")),
+        subject.name(),
+        subject.property_name(id)
+    )
+}
+
+fn coverage(outcome: &Outcome) -> String {
+    let Coverage {
+        sizes,
+        possible,
+        exhausted,
+        sampled_configurations,
+        walks,
+        only_sampled,
+        never_enabled,
+        not_checked,
+    } = &outcome.coverage;
+    let fixes = outcome.entries.iter().any(|entry| entry.cause.repair().is_some());
+    let mut out = format!(
+        "Exhausted {} configurations with {} states{}:\n",
+        grouped(exhausted.len() as u64),
+        grouped(exhausted.values().fold(0, |sum, states| states.saturating_add(sum))),
+        if fixes { ", mostly with the fixes above" } else { "" },
+    );
+    for Size { bounds, combinations, complete } in sizes {
+        let count = |faults: usize| combinations.get(faults).copied().unwrap_or(0);
+        let (more, [singles, pairs]) = (combinations.iter().skip(3).sum::<usize>(), possible);
+        let reach = match count(0) {
+            _ if *complete => "every combination of faults".to_owned(),
+            0 => "not exhausted".to_owned(),
+            _ => format!("{} of {singles} single faults, {} of {pairs} pairs, {more} larger sets", count(1), count(2)),
+        };
+        let _ = writeln!(out, "  {}: {reach}", if bounds.is_empty() { "the given bounds" } else { bounds });
+    }
+    if sizes.iter().any(|size| !size.complete) || *walks > 0 && !only_sampled.is_empty() {
+        let (walks, configurations) = (grouped(*walks), grouped(*sampled_configurations));
+        let _ = writeln!(
+            out,
+            "Only sampled: more faults and larger sizes, by {walks} walks on {configurations} configurations."
+        );
+        if !only_sampled.is_empty() {
+            out += &wrapped("  In no exhausted configuration:", 4, only_sampled.iter().cloned());
+        }
+    }
+    if !never_enabled.is_empty() {
+        out += &wrapped("Never enabled:", 2, never_enabled.iter().cloned());
+    }
+    if !not_checked.is_empty() {
+        out += &wrapped("Some properties were not checked", 2, not_checked.iter().map(ToString::to_string));
+    }
+    out + "This says nothing about bounds that were not exhausted.\n"
+}
+
+/// The JSON, `JUnit` and Markdown reports.
+pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
+    let json = json!({
+        "design": outcome.design,
+        "verdicts": outcome.entries.iter().map(verdict).collect::<Vec<_>>(),
+        "coverage": outcome.coverage,
+        "cut": outcome.cut.is_some(),
+        "seconds": outcome.seconds,
+        "seed": outcome.seed,
+        "exit_code": outcome.exit_code(),
+    });
+    let (mut report, mut suite) = (Report::new(program), TestSuite::new(&outcome.design));
+    for entry in &outcome.entries {
+        let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
+        status.set_message(title(entry)).set_description(details(entry, program));
+        suite.add_test_case(TestCase::new(entry.name(), status));
+    }
+    let mut status = if outcome.cut.is_some() {
+        TestCaseStatus::non_success(NonSuccessKind::Error)
+    } else {
+        TestCaseStatus::success()
+    };
+    status.set_message(headline(outcome));
+    let mut whole = TestCase::new("the run as a whole", status);
+    whole.set_system_out(coverage(outcome));
+    suite.add_test_case(whole);
+    report.add_test_suite(suite);
+    let result = match outcome.exit_code() {
+        0 => "no violation found",
+        4 => "FAILED, cut short",
+        _ => "FAILED",
+    };
+    let mut markdown = format!("## Hunt: {result}\n\n");
+    code_block(&mut markdown, &text(outcome, program));
+    [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
+}
+
+/// An entry, with the keys that a violation has in the report of `check`.
+fn verdict(entry: &Entry) -> Value {
+    let Case { custom, property, path, shortest, .. } = &entry.case;
+    let (subject, property) = (&custom.subject, custom.subject.properties()[*property]);
+    json!({
+        "configuration": subject.name(),
+        "property": property.id,
+        "name": subject.property_name(property.id),
+        "statement": property.statement,
+        "expected": Answer::Holds,
+        "found": Answer::FailsIn(path.steps() as u64),
+        "as_expected": false,
+        "path": path.to_string(),
+        "steps": subject.narrate(path).expect("the hunt found this path"),
+        "shortest": shortest,
+        "cause": entry.name(),
+        "new": entry.is_new(),
+        "finding": entry.cause.finding().map(|finding| finding.name),
+        "known_limit": if let Cause::Limit(reason) = entry.cause { Some(reason) } else { None },
+    })
+}

@@ -1,0 +1,198 @@
+//! Turns the violations that a hunt meets into one entry per cause.
+//!
+//! Once a cause has a repair, most later searches apply it. They then find only other causes, also of the same property.
+
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
+use std::collections::HashMap;
+use std::time::{Duration, Instant};
+
+use super::Hunt;
+use super::plan::Change;
+use crate::cause::{Case, Cause, Repair, harm_rank, repaired};
+use crate::engine::limits::Limits;
+use crate::findings::FINDINGS;
+use crate::registry::custom::{Custom, Question};
+
+/// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
+const PROOF_TIME: Duration = Duration::from_secs(3);
+const FOLLOW_UPS: u32 = 150;
+
+/// A cause, with the most harmful violation that was found for it.
+#[derive(Clone)]
+pub(crate) struct Entry {
+    pub(crate) cause: Cause,
+    pub(crate) case: Case,
+}
+
+impl Entry {
+    /// Distinguishes the entries of one hunt, and names their files.
+    pub(crate) fn name(&self) -> String {
+        name(&self.cause, &self.case)
+    }
+
+    pub(crate) fn is_new(&self) -> bool {
+        !matches!(self.cause, Cause::Finding(_) | Cause::Limit(_))
+    }
+
+    /// The bounds that differ from the least ones.
+    pub(super) fn bounds(&self) -> Change {
+        Change(Question::parse(self.case.custom.subject.name()).expect("it is a name").bounds)
+    }
+
+    /// Lower is more telling: a worse harm, and then a path that is known to be the shortest.
+    pub(super) fn harm(&self) -> (usize, bool) {
+        (harm(&self.cause, &self.case), !self.case.shortest && self.cause.repair().is_some())
+    }
+
+    /// If a more telling violation of the cause may exist, returns the index of its property.
+    pub(super) fn worse_property(&self) -> Option<usize> {
+        let custom = &self.case.custom;
+        let worst =
+            self.cause.finding().or_else(|| FINDINGS.iter().find(|one| one.notes.protocol == custom.protocol))?;
+        let property = custom.subject.find_property(worst.properties[0]).ok()?;
+        let is_worst = property == self.case.property && (self.cause.finding().is_none() || custom.allows(worst));
+        (!(is_worst && self.case.shortest) && self.cause.repair().is_some()).then_some(property)
+    }
+}
+
+fn name(cause: &Cause, case: &Case) -> String {
+    let property = case.custom.subject.property_name(case.property_id());
+    match cause {
+        Cause::Finding(finding) => finding.name.to_owned(),
+        Cause::Design(Repair::Mutant(mutant)) => mutant.clone(),
+        Cause::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
+        Cause::Limit(reason) => {
+            let words = reason.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+            ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
+        }
+        Cause::Several | Cause::Unknown => property.to_owned(),
+    }
+}
+
+/// Lower is worse. A finding's own properties come first, and a violation outside its usual conditions comes last.
+fn harm(cause: &Cause, case: &Case) -> usize {
+    let id = case.property_id();
+    match cause {
+        Cause::Finding(finding) if !case.custom.allows(finding) => usize::MAX,
+        Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
+        Cause::Limit(_) => 0,
+        _ => harm_rank(case.custom.protocol, id),
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Found {
+    pub(super) entries: Vec<Entry>,
+    /// How often a property was violated for a cause that looked known.
+    repeats: HashMap<(String, usize), u32>,
+    /// The number of searches for a worse violation of each entry.
+    follow_ups: HashMap<String, u32>,
+}
+
+impl Found {
+    pub(super) fn entry(&self, name: &str) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.name() == name)
+    }
+
+    /// The entry that has had the fewest searches for a worse violation, unless all have had enough.
+    pub(super) fn next_to_follow_up(&mut self) -> Option<Entry> {
+        let tries = |entry: &Entry| self.follow_ups.get(&entry.name()).copied().unwrap_or(0);
+        let open = self.entries.iter().filter(|entry| entry.worse_property().is_some() && tries(entry) < FOLLOW_UPS);
+        let entry = open.min_by_key(|entry| tries(entry))?.clone();
+        *self.follow_ups.entry(entry.name()).or_default() += 1;
+        Some(entry)
+    }
+
+    /// The properties with a violation that no repair removes, one bit each.
+    pub(super) fn unrepairable(&self) -> u64 {
+        let entries = self.entries.iter().filter(|entry| entry.cause.repair().is_none());
+        entries.fold(0, |bits, entry| bits | 1 << entry.case.property)
+    }
+
+    /// True if the repair also fixes a finding that was not found yet, and that these bounds allow.
+    pub(super) fn hides_finding(&self, repair: &Repair, custom: &Custom) -> bool {
+        let mut missing = repair.findings(custom.protocol).filter(|finding| self.entry(finding.name).is_none());
+        missing.any(|finding| custom.allows(finding))
+    }
+
+    /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
+    fn is_news(&mut self, guess: &Cause, case: &Case) -> bool {
+        let name = name(guess, case);
+        let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (harm(guess, case), false));
+        let certain = guess.repair().is_some_and(|repair| !self.hides_finding(&repair, &case.custom));
+        let repeats = self.repeats.entry((name, case.property)).or_default();
+        *repeats += 1;
+        repeats.is_power_of_two() && !(known && certain)
+    }
+}
+
+impl Hunt<'_> {
+    /// The repairs of the causes that were found, except those that `leave_out` selects.
+    pub(super) fn fixes(&self, leave_out: &dyn Fn(&Found, &Repair) -> bool) -> Vec<Repair> {
+        let found = self.found();
+        let is_found =
+            |repair: &Repair| found.entries.iter().any(|entry| entry.cause.repair().as_ref() == Some(repair));
+        self.repairs.iter().filter(|repair| is_found(repair) && !leave_out(&found, repair)).cloned().collect()
+    }
+
+    /// Handles a violation that was found with the repairs in `applied`. Returns true if another known repair removes it.
+    pub(super) fn triage(&self, case: Case, applied: &[Repair]) -> bool {
+        let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(&case, [*repair]);
+        let guess = match self.repairs.iter().find(stops) {
+            Some(repair) => Cause::of_repair(repair, &case),
+            None if self.lab.survives(&case, &self.repairs) => Cause::of_fixed_variant(&case.custom, case.property),
+            None => Cause::Several,
+        };
+        let mut repair = guess.repair();
+        if self.found().is_news(&guess, &case)
+            && let Some(entry) = self.examine(case, applied)
+        {
+            repair = entry.cause.repair();
+            self.record(entry);
+        }
+        repair.is_some_and(|repair| !applied.contains(&repair) && self.fixes(&|_, _| false).contains(&repair))
+    }
+
+    /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
+    fn examine(&self, case: Case, applied: &[Repair]) -> Option<Entry> {
+        let is_known = |cause: &Cause, case: &Case| {
+            self.found().entry(&name(cause, case)).is_some_and(|entry| entry.harm() <= (harm(cause, case), false))
+        };
+        let lowered = self.lab.lowered(case);
+        let cause = self.lab.cause(&lowered);
+        if is_known(&cause, &lowered) {
+            return None;
+        }
+        // The search may find a shorter violation with another cause. Then the original one is kept.
+        let same_cause = |other: &Case| name(&self.lab.cause(other), other) == name(&cause, other);
+        let mut case = Some(self.lab.shrunk(lowered.clone())).filter(same_cause).unwrap_or(lowered);
+        let time = if matches!(cause, Cause::Limit(_)) { PROOF_TIME / 10 } else { PROOF_TIME };
+        let limits = || Limits { states: None, deadline: Some(Instant::now() + time), ..self.lab.limits.clone() };
+        // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
+        // another cause has a shorter violation in these bounds, which `show` would print instead.
+        let own = Question { bounds: case.question.bounds.clone(), ..self.question.clone() };
+        if !(case.shortest && applied.is_empty()) {
+            case = match self.lab.searched(own.clone(), case.property, &limits()) {
+                Some(shortest) if same_cause(&shortest) => shortest,
+                Some(_) if case.shortest => case,
+                Some(_) => self
+                    .lab
+                    .searched(repaired(&own, applied), case.property, &limits())
+                    .filter(same_cause)
+                    .unwrap_or(case),
+                None => self.lab.moved(&case, own).unwrap_or(case),
+            };
+        }
+        Some(Entry { cause, case })
+    }
+
+    fn record(&self, entry: Entry) {
+        let (mut found, name) = (self.found(), entry.name());
+        if found.entry(&name).is_some_and(|known| known.harm() <= entry.harm()) {
+            return;
+        }
+        found.entries.retain(|known| known.name() != name);
+        found.entries.push(entry);
+    }
+}

@@ -1,0 +1,80 @@
+//! What the commands need from a configuration beyond the released methods of [`Subject`].
+
+use std::sync::Arc;
+
+use super::Subject;
+use super::custom::{self, Custom, Question, QuestionError};
+use super::typed::Typed;
+use crate::engine::limits::Limits;
+use crate::engine::path::Indices;
+use crate::engine::protocol::{Configuration, Exported, Tier};
+use crate::engine::repeat::Repetition;
+use crate::engine::script::Script;
+use crate::engine::simulate::Random;
+use crate::engine::story::Story;
+use crate::engine::swarm::{self, Sample};
+use crate::engine::world::World;
+
+/// Lets the public trait [`Subject`] return the private trait [`Internal`].
+pub struct Handle<'a>(pub(super) &'a dyn Internal);
+
+/// Properties are given by their index.
+pub(crate) trait Internal {
+    fn script(&self, path: &Indices) -> Script;
+    /// See [`Script::follow`].
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
+    /// See [`Script::shortened`].
+    fn shortened(&self, script: &Script, property: usize) -> Script;
+    /// Repeats a script with the same step numbers.
+    fn repeated(&self, script: &Script) -> Story;
+    /// See [`swarm::sample`].
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample;
+    /// Changes the bounds of a protocol from another crate.
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
+}
+
+impl dyn Subject + '_ {
+    /// `None` if another crate implements [`Subject`] itself.
+    pub(crate) fn internal(&self) -> Option<&dyn Internal> {
+        self.handle().map(|handle| handle.0)
+    }
+}
+
+impl<P: Exported> Typed<P> {
+    fn world(&self) -> World<P> {
+        World::new(self.0.protocol.clone())
+    }
+}
+
+impl<P: Exported> Internal for Typed<P> {
+    fn script(&self, path: &Indices) -> Script {
+        Script::of(&self.world(), path)
+    }
+
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
+        script.follow(&self.world(), property)
+    }
+
+    fn shortened(&self, script: &Script, property: usize) -> Script {
+        script.shortened(&self.world(), property)
+    }
+
+    fn repeated(&self, script: &Script) -> Story {
+        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), script.actions::<P>()))
+    }
+
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample {
+        swarm::sample(&self.world(), start, random, steps, limits)
+    }
+
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
+        custom::apply(question, &mut protocol.adjustable(), &mut [])?;
+        let bounds = custom::about(protocol.adjustable());
+        custom::append_changes(&mut name, "", &self.0.protocol.clone().adjustable(), &bounds);
+        let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
+        let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
+        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1));
+        Ok(Custom { subject, protocol: P::NAME, bounds, rules: Vec::new() })
+    }
+}

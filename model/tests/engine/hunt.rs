@@ -1,0 +1,145 @@
+//! `hunt`, `findings`, and the naming of findings in `check`. The nightly run measures how much a hunt finds.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+fn entry(folder: &Folder, cause: &str) -> Value {
+    let report = folder.report();
+    let found = report["verdicts"].as_array().expect("a list").iter().find(|entry| entry["cause"] == cause);
+    found.unwrap_or_else(|| panic!("no entry for {cause} in {report}")).clone()
+}
+
+#[test]
+fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
+    let folder = Folder::new();
+    let flags = "--time-limit 600 --report r.json --junit j --markdown m --save saved";
+    let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
+    expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Never enabled"]);
+    assert!(read(&folder, "j").contains("<failure") && read(&folder, "m").contains("FAILED"));
+    let found = entry(&folder, "revoked-at-once");
+    let [name, property] = ["configuration", "name"].map(|key| found[key].as_str().expect("text"));
+    // Moving one partition once is enough, and no fault is needed.
+    assert!(name.contains("/general:targets=1") && name.matches(':').count() <= 2, "{name}");
+    let steps = format!("fails in {} steps", found["found"]["fails-in"]);
+    expect(&folder, &format!("show {name} --violates {property}"), 0, &[&steps]);
+    expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[name]);
+    expect(&folder, "gallery --out g --config saved/revoked-at-once.yaml", 0, &[]);
+    assert!(read(&folder, "g/index.html").contains(name));
+}
+
+#[test]
+fn a_changed_rule_is_the_cause_and_a_pinned_key_keeps_its_value() {
+    let folder = Folder::new();
+    let hunt = "hunt fencing/4.4 --rule commit_check=none --set commits=2 --until rule-commit_check --time-limit 600";
+    expect(&folder, &format!("{hunt} --report r.json"), 1, &["--rule commit_check=assignment-epoch"]);
+    let found = entry(&folder, "rule-commit_check");
+    assert!(found["new"] == true && found["configuration"].as_str().expect("text").contains("commits=2"), "{found}");
+}
+
+#[test]
+fn a_hunt_without_a_violation_claims_only_what_it_searched() {
+    let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
+    expect(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --time-limit 1", 0, &words);
+}
+
+#[test]
+fn a_hunt_names_the_cause_of_bad_input() {
+    for (arguments, cause) in [
+        ("fencing", "PROTOCOL/VARIANT"),
+        ("fencing/fixed/crash", "chooses the bounds"),
+        ("fencin/fixed", "did you mean fencing"),
+        ("fencing/kafka-9", "no variant"),
+        ("fencing/fixed --set member=2", "did you mean members"),
+        ("replication/4.4 --set min.insync.replicas=9", "1 to 4"),
+        ("fencing/fixed --save /dev/null/d", "/dev/null/d"),
+    ] {
+        expect(&Folder::new(), &format!("hunt {arguments}"), 2, &[cause]);
+    }
+}
+
+#[test]
+fn check_names_a_finding_only_if_its_fix_removes_the_violation() {
+    let folder = Folder::new();
+    let causes = |name: &str, key: &str| -> Vec<Value> {
+        expect(&folder, &format!("check {name} --report r.json"), 1, &[]);
+        let mut causes: Vec<_> =
+            folder.report()["verdicts"].as_array().expect("a list")[1..].iter().map(|one| one[key].clone()).collect();
+        causes.dedup();
+        causes
+    };
+    assert_eq!(causes("late-answer:elapses=3", "finding"), ["late-answer"]);
+    // Two findings share this fix, and the bounds that the violation needs tell them apart.
+    assert_eq!(causes("h2:commits=2", "finding"), ["late-commit-after-smaller-subscription"]);
+    assert_eq!(causes("fencing/no-fencing/general:targets=1:commits=1", "finding"), [Value::Null]);
+    assert_eq!(
+        causes("fencing/fixed/general:outside=1:max_size=1", "known_limit"),
+        ["The group is full, which is fatal for the client."]
+    );
+}
+
+#[test]
+fn releases_and_findings_work_as_names() {
+    let folder = Folder::new();
+    for (name, listed) in [
+        ("'consumer/3.9/*'", "consumer/kip-320/late-fetch"),
+        ("'*/kafka-4.4.0/*'", "consumer/kip-320/late-fetch"),
+        ("'*/fixed/general'", "consumer/strict/general"),
+        // KAFKA-18991 was fixed in 3.9.1.
+        ("replication/3.9.0/skipped-epoch", "replication/kafka-4.0/skipped-epoch"),
+        ("replication/kafka-3.9.1/skipped-epoch", "replication/kafka-4.4/skipped-epoch"),
+        ("lost-ack --set elr=true", "replication/kafka-4.4/skipped-epoch-then-failure:elr=true"),
+    ] {
+        expect(&folder, &format!("check --list {name}"), 0, &[listed]);
+    }
+    expect(&folder, "simulate h1 --depth 3", 0, &["fencing/kafka-4.3/two-members-two-targets"]);
+}
+
+#[test]
+fn findings_follow_the_release_and_the_settings() {
+    let folder = Folder::new();
+    let settings = "--set cleanup.policy=delete --set unclean.leader.election.enable=false";
+    let words = ["lost-ack: ", "model, cluster (3.9.2)", "no rules for fencing"];
+    let text = expect(&folder, &format!("findings --release 3.9.1 {settings}"), 0, &words);
+    let (listed, ruled_out) = text.split_once("Ruled out").expect("a list");
+    for name in ["late-answer", "stale-abort-entry"] {
+        assert!(!listed.contains(name) && ruled_out.contains(name), "{text}");
+    }
+    // Raising min.insync.replicas does not prevent the loss.
+    expect(&folder, "findings --set min.insync.replicas=3", 0, &["lost-ack: "]);
+    let text = expect(&folder, "findings --release 4.2 --release 4.3 --set replication.factor=1", 0, &[]);
+    let (new, both) = text.split_once("In both").expect("a list");
+    assert!(new.contains("smaller-subscription") && both.contains("second-revocation"), "{text}");
+    for (flags, cause) in
+        [("--release 9.9", "latest is"), ("--set elr=maybe", "true, false"), ("--set min.insync=2", "did you mean")]
+    {
+        expect(&folder, &format!("findings {flags}"), 2, &[cause]);
+    }
+}
+
+#[test]
+fn the_manual_has_the_table_of_findings() {
+    let (path, table) = ("../docs/findings/README.md", expect(&Folder::new(), "findings --markdown", 0, &[]));
+    let page = fs::read_to_string(path).expect("the page");
+    let (before, rest) = page.split_at(page.find("| Finding |").expect("a table"));
+    let (stored, after) = rest.split_at(rest.find("\n\n").expect("text after it") + 1);
+    if std::env::var_os("FENCEPOST_BLESS").is_some() {
+        fs::write(path, [before, &table, after].concat()).expect("written");
+    } else {
+        assert_eq!(stored, table, "run the tests with FENCEPOST_BLESS=1");
+    }
+}
+
+#[test]
+fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
+    let folder = Folder::new();
+    expect(&folder, "gallery --out g stale-abort-entry", 0, &[]);
+    let page = read(&folder, "g/stale-abort-entry.html");
+    for text in ["with --rule aborted=from-first-dirty", "do not violate", "Cleaner#buildOffsetMap", "demo deleted-key"]
+    {
+        assert!(page.contains(text), "{text}");
+    }
+}
