@@ -10,6 +10,7 @@ large:
 - start.records=1:writes=2,2,0,0:start.checkpointed=true
 - brokers=3:start.isr=A,B,C:writes=1
 - brokers=3:min_isr=2:start.isr=A,B,C:start.leader=C:writes=2
+- brokers=3:min_isr=3:start.isr=A,B,C:start.leader=B:writes=0,1,0,0
 - brokers=3:min_isr=3:start.isr=A,B,C:writes=1
 - brokers=3:min_isr=2:start.isr=A,B,C:writes=1:crashes=1:unfences=2:stops=A,B,C:checkpoints=true:epochs=3
 sized_by: [brokers, min_isr]

@@ -50,14 +50,14 @@ impl Cause {
     /// The cause of a violation that `repair` removes. Where findings share a fix, the one that is known to
     /// violate the property wins, and then the one with the most conditions that the bounds meet.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
-        let findings = || repair.findings(case.custom.protocol);
-        let possible = findings().filter(|finding| case.custom.allows(finding));
-        let is_listed = |finding: &Finding| finding.properties.contains(&case.property_id());
+        let fit = |finding: &Finding| (finding.properties.contains(&case.property_id()), case.custom.allows(finding));
+        let conditions =
+            |finding: &Finding| if fit(finding).1 { finding.notes.needs.split_whitespace().count() } else { 0 };
         let best =
-            possible.min_by_key(|one| std::cmp::Reverse((is_listed(one), one.notes.needs.split_whitespace().count())));
+            repair.findings(case.custom.protocol).min_by_key(|one| std::cmp::Reverse((fit(one), conditions(one))));
         // A fix can postpone a known limit until the bounds no longer reach it.
-        let is_typical = best.is_some_and(is_listed);
-        match (best.or_else(|| findings().next()), Self::of_fixed_variant(&case.custom, case.property)) {
+        let is_typical = best.is_some_and(|finding| fit(finding) == (true, true));
+        match (best, Self::of_fixed_variant(&case.custom, case.property)) {
             (Some(_), limit @ Self::Limit(_)) if !is_typical => limit,
             (Some(finding), _) => Self::Finding(finding),
             (None, _) => Self::Design(repair.clone()),
