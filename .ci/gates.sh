@@ -220,6 +220,12 @@ gate_findings() {
   for page in docs/findings/*-*.md; do "$drivers/kafka/finding" "$(basename "$page" .md)"; done
 }
 
+gate_fixes() {
+  needs_java || return 0
+  build_release
+  "$drivers/kafka/check-fixes"
+}
+
 # Covers the drivers that earlier gates have built.
 gate_tables() {
   build_release

@@ -210,7 +210,7 @@ pub static FINDINGS: &[Finding] = &[
         notes: Notes {
             protocol: "fencing",
             rule: Some(("commit_check", "assignment-epoch-owned")),
-            needs: "group.protocol=consumer subscriptions interval",
+            needs: "group.protocol=consumer subscriptions",
             conditions: "With group.protocol=consumer and an assignment interval, which is the default, a member unsubscribes \
                 from a topic while a commit is in flight.",
             cause: "The coordinator revokes the topic's partitions without waiting for a new target assignment, so the \

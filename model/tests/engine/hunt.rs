@@ -28,7 +28,7 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     expect(&folder, &format!("show {name} --violates {property}"), 0, &[&steps]);
     expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[name]);
     expect(&folder, "gallery --out g --config saved/revoked-at-once.yaml", 0, &[]);
-    assert!(read(&folder, "g/index.html").contains(name));
+    assert!(read(&folder, "g/index.html").contains("targets=1"));
 }
 
 #[test]
@@ -110,9 +110,9 @@ fn findings_follow_the_release_and_the_settings() {
     }
     // Raising min.insync.replicas does not prevent the loss.
     expect(&folder, "findings --set min.insync.replicas=3", 0, &["lost-ack: "]);
-    let text = expect(&folder, "findings --release 4.2 --release 4.3 --set replication.factor=1", 0, &[]);
+    let text = expect(&folder, "findings --release 4.1 --release 4.2 --set replication.factor=1", 0, &[]);
     let (new, both) = text.split_once("In both").expect("a list");
-    assert!(new.contains("smaller-subscription") && both.contains("second-revocation"), "{text}");
+    assert!(new.contains("second-revocation") && both.contains("early-stamp"), "{text}");
     for (flags, cause) in
         [("--release 9.9", "latest is"), ("--set elr=maybe", "true, false"), ("--set min.insync=2", "did you mean")]
     {

@@ -116,7 +116,7 @@ fn a_mistake_is_refused_with_its_remedy() {
         (format!("check {fencing}:walks=1,0,0"), "at least 1 step"),
         (format!("audit {fencing} --states 0"), "invalid value"),
         ("check fencing --set commits=2".to_owned(), "full name"),
-        ("check compaction/kafka-4.4/expiry --set truncations=1".to_owned(), "cannot be combined"),
+        ("check compaction/kafka-4.4/expiry --set truncations=1".to_owned(), "requires snapshots=true"),
         ("properties fenceing".to_owned(), "did you mean fencing"),
     ] {
         expect(&folder, &arguments, 2, &[part]);

@@ -152,6 +152,11 @@ impl Client {
         self.warned = false;
     }
 
+    /// True if the consumer received `OFFSET_OUT_OF_RANGE` before it had read anything.
+    pub(super) fn had_early_out_of_range(&self) -> bool {
+        self.faults & fault::RANGE != 0
+    }
+
     /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has read nothing and no truncation
     /// was reported (P5-range). An error from a follower proves nothing, so the property also judges that.
     pub(super) fn note_out_of_range(&mut self, setting: &Setting, from: u8) {
