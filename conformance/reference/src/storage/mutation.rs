@@ -1,5 +1,5 @@
-//! The mutants of the log and its cleaner. Each is a planted bug that removes one check or reverts one fix, and a good test suite must
-//! catch it.
+//! The mutants of the log and its cleaner. Each is a planted bug that removes one check or reverts one fix, and a good
+//! test suite must catch it.
 //!
 //! Fixes that also distinguish Kafka releases (KIP-534, KAFKA-17076, KAFKA-20452) can be reverted with the older value
 //! in [`Rules`](super::rules::Rules). Numbers such as A1 and B2 are rows of the tables in docs/compaction.md 2.6.
@@ -126,11 +126,6 @@ pub enum Mutation {
     UncleanableNotMarked,
     /// `max.compaction.lag.ms` is ignored, so a log with a low dirty ratio is never cleaned (KIP-354, KAFKA-7321).
     MaxCompactionLagIgnored,
-    /// A round continues after a truncation below the active segment, with an offset map of removed records (Redpanda
-    /// #5991).
-    TruncationKeepsRound,
-    /// A round continues after `compact` was removed from the cleanup policy.
-    PolicyChangeKeepsRound,
     // Mutants that affect several rules, or the files on disk
     /// The last batch of the log is removed when it loses all its records (KAFKA-17076).
     LastBatchNotKept,
@@ -159,6 +154,12 @@ pub enum Mutation {
     EmptyRangeCleaned,
     /// KAFKA-9144: a marker does not delay its producer's expiration.
     ExpiresByData,
+    // Events during a round
+    /// A round continues after a truncation below the active segment, with an offset map of removed records (Redpanda
+    /// #5991).
+    TruncationKeepsRound,
+    /// A round continues after `compact` was removed from the cleanup policy.
+    PolicyChangeKeepsRound,
     // Producer admission (docs/compaction-producers.md)
     /// A retried batch is not recognised.
     DuplicatesNotDetected,
