@@ -40,7 +40,7 @@ pub(super) struct Partition {
     pub(super) topic: String,
     pub(super) topic_id: Uuid,
     /// The number of partitions in the topic. A broker may create more than one.
-    pub(super) partition_count: i32,
+    pub(super) count_in_topic: i32,
     /// The broker that receives the requests: the leader, unless a caller changes it.
     pub(super) broker: Address,
     pub(super) leader_epoch: i32,
@@ -70,7 +70,7 @@ impl Partition {
         let cluster = client.metadata(client.bootstrap(), Some(topic))?;
         let found = single(cluster.topics.clone())?;
         check(found.error_code)?;
-        let partition_count = found.partitions.len().try_into().map_err(Error::malformed)?;
+        let count_in_topic = found.partitions.len().try_into().map_err(Error::malformed)?;
         let state = found.partitions.into_iter().find(|state| state.partition_index == 0);
         let mut state = state.ok_or(Error::Pending("the topic has a partition"))?;
         // An offline follower does not keep the leader from serving the partition.
@@ -80,7 +80,7 @@ impl Partition {
             client: client.clone(),
             topic: topic.to_owned(),
             topic_id: found.topic_id,
-            partition_count,
+            count_in_topic,
             broker: address_of(&cluster, state.leader_id)?,
             leader_epoch: state.leader_epoch,
             replicas: state.replica_nodes,

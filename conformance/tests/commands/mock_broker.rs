@@ -237,7 +237,7 @@ impl State {
         bytes[..8].copy_from_slice(&offset.to_be_bytes());
         bytes[12..16].copy_from_slice(&epoch.to_be_bytes());
         let Some(Ok(LogBatch::V2(batch))) = BatchReader::new(&bytes).next() else { panic!("an invalid batch") };
-        let key = batch.records().unwrap().remove(0).key.map(|key| key.to_vec());
+        let key = batch.records().unwrap().remove(0).key;
         let mut result = PartitionProduceResponse::default().with_error_code(exchange.error_code());
         if result.error_code == 0 {
             result.base_offset = offset;

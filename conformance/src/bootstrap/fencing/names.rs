@@ -71,7 +71,7 @@ impl Names {
         match self.topics.get(partition).or_else(|| self.topics.get(&TopicPartition::new(&partition.topic, 0))) {
             Some(found) => {
                 // The broker may have given the topic more than one partition.
-                let index = if index > 0 { found.partition_count.saturating_add(index - 1) } else { index };
+                let index = if index > 0 { found.count_in_topic.saturating_add(index - 1) } else { index };
                 Location { topic: text(&found.topic), topic_id: found.topic_id, index }
             }
             None => Location { topic: self.absent_topic(&partition.topic), topic_id: Uuid::new_v4(), index },
@@ -81,7 +81,7 @@ impl Names {
     /// The broker's partition indexes that a member owns if it owns this partition of the trace.
     pub(super) fn indexes(&self, partition: &TopicPartition) -> Vec<i32> {
         let topic = self.topics.get(partition);
-        topic.map_or_else(|| vec![self.locate(partition).index], |topic| (0..topic.partition_count).collect())
+        topic.map_or_else(|| vec![self.locate(partition).index], |topic| (0..topic.count_in_topic).collect())
     }
 
     /// The trace's partition for one topic of an assignment.
@@ -91,7 +91,7 @@ impl Names {
             (Some((partition, _)), _) if BTreeSet::from_iter(indexes).into_iter().eq(&self.indexes(partition)) => {
                 Ok(Some(partition.clone()))
             }
-            (Some((_, topic)), _) if topic.partition_count > 1 => {
+            (Some((_, topic)), _) if topic.count_in_topic > 1 => {
                 Err(Error::unsupported("the trace needs topics with one partition; set num.partitions=1"))
             }
             _ => Err(Error::malformed("an assignment with an unknown partition")),

@@ -216,6 +216,7 @@ impl Expectations {
     /// Compares `results` with the list. Set `filtered` if only some traces were selected: an entry that matches no
     /// result is then not stale.
     #[must_use]
+    #[expect(clippy::missing_panics_doc, reason = "no input makes it panic")]
     pub fn check(&self, results: &[&TraceResult], filtered: bool) -> Checked {
         let mut checked = Checked::default();
         let (entries, indexed) = (self.index(), Results::new(results));
