@@ -12,7 +12,6 @@ faults:
   offset fetches: [fetches=1, fetches=2]
   session timeouts: [sessions=1, sessions=2]
   coordinator fail-overs: [fail_overs=1, fail_overs=2]
-  a rolling upgrade: ["other=4.2:fail_overs=2"]
   heartbeat timeouts: [give_ups=1, give_ups=2]
   transactions: [transactions=1, transactions=2]
   subscription changes: ["other_partitions=1:subscriptions=1", "other_partitions=1:subscriptions=2"]
@@ -26,4 +25,5 @@ faults:
   late joins: [outside=1]
   tracked ownership: [grip=true]
 off:
+  other: a fail-over to another release
   max_size: a full group

@@ -69,7 +69,7 @@ pub(crate) fn harm(protocol: &Consumer, walk: &Walk<Consumer>, property: &str) -
         }
         "P5-range" if !client.had_early_out_of_range() => Harm::new(format!(
             "A lagging follower sent OFFSET_OUT_OF_RANGE, and the consumer gave up {position}, although the leader has it."
-        )),
+        )).mark(CONSUMER, old.offset.unsigned_abs().saturating_sub(1), "false alarm"),
         "P5-range" => {
             Harm::new(format!("The consumer received OFFSET_OUT_OF_RANGE at {position}, although it had read nothing."))
         }
