@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::open::fencing::{
-    Call, Commit, Configure, Fencing, Fetch, Given, GivenMember, Heartbeat, MemberPhase, Offset, Operation,
+    Call, Commit, Configure, Fencing, Fetch, Given, GivenMember, GroupType, Heartbeat, MemberPhase, Offset, Operation,
 };
 use fencepost_fixtures::{Protocol, TraceId};
 
@@ -180,6 +180,7 @@ impl Conversation {
             max_size: None,
             replication: None,
             transaction_protocol: None,
+            group_type: GroupType::Consumer,
         };
         let reset = Reset { trace: &trace()?, configure: &configure, settings: Settings::default() };
         match self.target()?.reset(&reset)? {

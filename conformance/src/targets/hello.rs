@@ -32,6 +32,8 @@ released::extend_feature! {
     ControllerEvents,
     /// A lookup by timestamp can have an isolation level.
     IsolatedLookUp,
+    /// The group can be a classic group, whose leader assigns the partitions.
+    ClassicGroups,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

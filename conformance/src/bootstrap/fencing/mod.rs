@@ -173,6 +173,7 @@ impl<'a> Group<'a> {
             Operation::Topics(_)
             | Operation::Replicate(_)
             | Operation::JoinGroup(_)
+            | Operation::LeaveGroup(_)
             | Operation::SyncGroup(_)
             | Operation::ClassicHeartbeat(_) => unreachable!("hello lacks the feature"),
         }))

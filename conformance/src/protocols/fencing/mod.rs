@@ -26,6 +26,7 @@ impl Playable for Fencing {
 
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let needs = [
+            (!configure.group_type.is_consumer(), Feature::ClassicGroups),
             (configure.assignment_interval_ms.is_some(), Feature::AssignmentInterval),
             (configure.max_size.is_some(), Feature::MaxSize),
             (configure.replication == Some(Replication::Held), Feature::LaggingHighWatermark),
@@ -39,6 +40,7 @@ impl Playable for Fencing {
     }
 
     fn operation_lacks(operation: &Operation, configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
+        let classic = if configure.group_type.is_consumer() { Feature::ClassicMembers } else { Feature::ClassicGroups };
         let needs: &[(bool, Feature)] = match operation {
             Operation::Target(_) => &[(true, Feature::Targets)],
             Operation::Topics(_) => &[(true, Feature::TopicsChange)],
@@ -77,11 +79,14 @@ impl Playable for Fencing {
             ],
             Operation::Replicate(_) => &[(true, Feature::LaggingHighWatermark)],
             Operation::FailOver(fail_over) => &[(fail_over.variant.is_some(), Feature::MixedVersions)],
-            Operation::JoinGroup(join) => {
-                &[(true, Feature::ClassicMembers), (join.instance.is_some(), Feature::StaticMembers)]
-            }
-            Operation::SyncGroup(asked) | Operation::ClassicHeartbeat(asked) => {
-                &[(true, Feature::ClassicMembers), (asked.instance.is_some(), Feature::StaticMembers)]
+            Operation::JoinGroup(join) => &[(true, classic), (join.instance.is_some(), Feature::StaticMembers)],
+            Operation::SyncGroup(asked) | Operation::ClassicHeartbeat(asked) => &[
+                (true, classic),
+                (asked.assignment.is_some(), Feature::ClassicGroups),
+                (asked.instance.is_some(), Feature::StaticMembers),
+            ],
+            Operation::LeaveGroup(leave) => {
+                &[(true, Feature::ClassicGroups), (leave.instance.is_some(), Feature::StaticMembers)]
             }
         };
         first_lacking(needs, has)
@@ -165,6 +170,7 @@ impl Playable for Fencing {
             Operation::EndTransaction(request) => Some(request.producer.to_string()),
             Operation::Fetch(request) => Some(request.member.as_ref().map_or_else(nobody, named)),
             Operation::JoinGroup(request) => Some(named(&request.member)),
+            Operation::LeaveGroup(request) => Some(named(&request.member)),
             Operation::SyncGroup(request) | Operation::ClassicHeartbeat(request) => Some(named(&request.member)),
             Operation::Target(_)
             | Operation::Topics(_)

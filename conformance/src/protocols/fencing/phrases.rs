@@ -55,12 +55,17 @@ fn reported(owned: Option<&BTreeSet<TopicPartition>>) -> String {
     option(", owns ", owned.map(partitions))
 }
 
+fn shares(assignment: &BTreeMap<MemberName, BTreeSet<TopicPartition>>) -> String {
+    joined(assignment.iter().map(|(name, gets)| format!("{name} gets {}", partitions(gets))), ", ", "empty")
+}
+
 fn classic(what: &str, asked: &ClassicRequest) -> String {
     format!(
-        "{what} from {}, generation {}{}{}",
+        "{what} from {}, generation {}{}{}{}",
         member(&asked.member),
         asked.generation,
         instance(asked.instance.as_ref()),
+        option(", as leader: ", asked.assignment.as_ref().map(shares)),
         request(asked.id.as_ref())
     )
 }
@@ -68,10 +73,7 @@ fn classic(what: &str, asked: &ClassicRequest) -> String {
 /// An operation, as in `commit from a, epoch 2: t-1 = 50`.
 pub(crate) fn operation(operation: &Operation) -> String {
     match operation {
-        Operation::Target(target) => {
-            let moves = target.iter().map(|(name, gets)| format!("{name} gets {}", partitions(gets)));
-            format!("target assignment: {}", joined(moves, ", ", "empty"))
-        }
+        Operation::Target(target) => format!("target assignment: {}", shares(target)),
         Operation::Topics(topics) => {
             let topics = topics.iter().map(|(topic, count)| format!("{topic} with {count} partitions"));
             format!("topics: {}", joined(topics, ", ", "none"))
@@ -155,6 +157,9 @@ pub(crate) fn operation(operation: &Operation) -> String {
         }
         Operation::SyncGroup(asked) => classic("SyncGroup", asked),
         Operation::ClassicHeartbeat(asked) => classic("classic heartbeat", asked),
+        Operation::LeaveGroup(leave) => {
+            format!("LeaveGroup from {}{}", member(&leave.member), instance(leave.instance.as_ref()))
+        }
     }
 }
 

@@ -111,6 +111,7 @@ impl System {
             | Operation::Topics(_)
             | Operation::Expire(_)
             | Operation::Replicate(_)
+            | Operation::LeaveGroup(_)
             | Operation::FailOver(_) => return None,
         })
     }
