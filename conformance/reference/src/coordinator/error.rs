@@ -64,6 +64,8 @@ pub enum ErrorCode {
     InvalidTxnState,
     /// A transactional commit does not belong to an open transaction.
     TransactionAbortable,
+    /// A classic member must repeat its join with the id in this response.
+    MemberIdRequired,
 }
 
 impl ErrorCode {
@@ -106,6 +108,7 @@ impl ErrorCode {
             Self::StaleMemberEpoch => 113,
             Self::InvalidTxnState => 48,
             Self::TransactionAbortable => 120,
+            Self::MemberIdRequired => 79,
         }
     }
 }

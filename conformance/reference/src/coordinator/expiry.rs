@@ -23,6 +23,7 @@ impl Coordinator {
             self.now_ms = self.now_ms.max(armed.due_ms);
             fired.push(self.timer_fired(key, armed, armed.due_ms));
         }
+        self.advance_classic(now_ms);
         self.now_ms = self.now_ms.max(now_ms);
         fired
     }
@@ -80,7 +81,8 @@ impl Coordinator {
     fn expire_offsets_by(&mut self, now_ms: i64) -> Range<u64> {
         let start = self.log.end_offset();
         let mut entries = Vec::new();
-        for group_id in self.state.offsets.groups() {
+        // The subscriptions of a classic group are opaque, so its members may need any offset.
+        for group_id in self.state.offsets.groups().filter(|group_id| !self.classic.has_members(group_id)) {
             let group = self.state.groups.get(group_id);
             let subscribed =
                 group.map(crate::coordinator::group::ConsumerGroup::all_subscribed_names).unwrap_or_default();

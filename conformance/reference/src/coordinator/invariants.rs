@@ -25,6 +25,7 @@ impl Coordinator {
             assert!(high_watermark < waiting.position && waiting.position <= end, "a response waits for nothing");
         }
         self.state.groups.values().for_each(ConsumerGroup::validate);
+        self.classic.by_id.values().for_each(super::classic_group::Group::validate);
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use crate::coordinator::classic;
+use crate::coordinator::classic_group;
 use crate::coordinator::config::{Config, ScriptedTarget};
 use crate::coordinator::draft::{Accepted, Context, Draft, TimerAction};
 use crate::coordinator::error::ErrorCode;
@@ -66,7 +67,7 @@ pub enum Activity {
 }
 
 impl Activity {
-    fn refusal(self) -> Result<(), ErrorCode> {
+    pub(crate) fn refusal(self) -> Result<(), ErrorCode> {
         match self {
             Self::Active => Ok(()),
             Self::Loading => Err(ErrorCode::CoordinatorLoadInProgress),
@@ -112,6 +113,7 @@ pub struct Coordinator {
     // State that a failover loses.
     pub(crate) activity: Activity,
     pub(crate) timers: Timers,
+    pub(crate) classic: classic_group::Groups,
     pub(crate) waiting: VecDeque<Waiting>,
     pub(crate) revocation_epochs: BTreeMap<(GroupId, MemberId), Epoch>,
     /// The `world_version` at which each group last checked its metadata hash.
@@ -150,6 +152,7 @@ impl Coordinator {
             replicated: None,
             activity: Activity::Active,
             timers: Timers::default(),
+            classic: classic_group::Groups::default(),
             waiting: VecDeque::new(),
             revocation_epochs: BTreeMap::new(),
             refreshed: BTreeMap::new(),
@@ -213,6 +216,10 @@ impl Coordinator {
     fn heartbeat(&mut self, request: &HeartbeatRequest) -> Result<Output, ErrorCode> {
         validate(&self.rules, request)?;
         let group_id = &request.group_id;
+        if self.classic.has_members(group_id) {
+            // Kafka's response if `group.consumer.migration.policy` forbids an upgrade.
+            return Err(ErrorCode::GroupIdNotFound);
+        }
         let context = self.context(group_id);
         let group = self.state.groups.get(group_id);
         if request.member_epoch < Epoch::JOIN {
@@ -241,6 +248,7 @@ impl Coordinator {
         };
         let accepted = draft.accept();
         self.refreshed.insert(group_id.clone(), self.world_version);
+        self.classic.by_id.remove(group_id);
         Ok(self.write_draft(group_id, accepted, Response::Heartbeat(response)))
     }
 
@@ -289,6 +297,7 @@ impl Coordinator {
         let group_id = request.group_id.clone().unwrap_or_default();
         let decision = self.decide_commit(&group_id, &request.member_id, &commit)?;
         let response = Response::Commit(decision.response());
+        self.classic_member_committed(&group_id, &request.member_id);
         for phantom in decision.phantoms {
             self.state.offsets.leave_phantom(&group_id, phantom);
         }
@@ -339,6 +348,7 @@ impl Coordinator {
             config: &self.config,
             topics: &self.topics,
             state: &self.state,
+            classic_group: self.classic_group(group_id),
             now_ms: self.now_ms,
             revocation_epoch: self.revocation_epochs.get(&(group_id.clone(), member_id.clone())).copied(),
             replaced: self.rules.slips(Mutation::ReplacedMemberAccepted)

@@ -27,12 +27,15 @@
 //! | 3.3 commit check | [`commit_check`] |
 //! | 4.1 records | [`records`] |
 //! | 4.3 durability and failover | [`log`], `durability` |
+//! | 6 classic groups | `classic_group` |
 //!
 //! The coordinator has no clock, randomness or threads. The caller supplies ids and the current time. [`Rules`] holds
 //! the differences between releases, and a [`Mutation`] plants a bug.
 
 pub mod assignor;
 mod classic;
+#[doc(hidden)]
+pub mod classic_group;
 pub mod commit_check;
 mod config;
 pub mod describe;

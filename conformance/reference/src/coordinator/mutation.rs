@@ -197,6 +197,21 @@ pub enum Mutation {
     HighWatermarkAfterLeadership,
     /// A transactional commit is written although its transaction has ended (KAFKA-15449).
     TransactionNotVerified,
+    // Commits in a classic group (docs/fencing.md 6.2).
+    /// A classic group accepts a commit from an unknown member that has the current generation.
+    ClassicMemberNotChecked,
+    /// A classic group accepts a commit from a replaced static member.
+    ClassicInstanceNotChecked,
+    /// A classic group accepts a member's commit with any generation.
+    ClassicGenerationNotChecked,
+    /// A classic group accepts a plain commit while the new generation waits for its assignment.
+    ClassicCommitWhileCompleting,
+    /// A classic group rejects a plain commit while it waits for its members to rejoin.
+    ClassicCommitRefusedWhilePreparing,
+    /// A classic group that has members accepts a plain commit without a member or a generation.
+    ClassicAnonymousCommit,
+    /// A classic group accepts every transactional commit, as before KIP-447.
+    ClassicTransactionNotChecked,
 }
 
 impl Mutation {

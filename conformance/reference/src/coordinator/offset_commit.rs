@@ -1,6 +1,7 @@
 //! Decides `OffsetCommit` and `TxnOffsetCommit` requests (docs/fencing.md 3.1, 3.2 and 3.4; Kafka's
 //! `OffsetMetadataManager#commitOffset` and `#commitTransactionalOffset`).
 
+use crate::coordinator::classic_group;
 use crate::coordinator::commit_check::{CommitCall, CommitMember, CommitValidator, commit_check};
 use crate::coordinator::config::Config;
 use crate::coordinator::error::ErrorCode;
@@ -59,6 +60,7 @@ pub(crate) struct CommitContext<'a> {
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
     pub(crate) state: &'a State,
+    pub(crate) classic_group: Option<&'a classic_group::Group>,
     pub(crate) now_ms: i64,
     /// The member's revocation epoch, which only `CommitCheck::RevocationEpoch` uses.
     pub(crate) revocation_epoch: Option<Epoch>,
@@ -140,6 +142,16 @@ fn resolve<'a>(topics: &Topics, request: &'a CommitPartition) -> Result<Resolved
 fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitValidator<'a>, ErrorCode> {
     let rules = context.rules;
     let group_id = commit.group_id.ok_or(ErrorCode::InvalidGroupId)?;
+    let call = CommitCall {
+        member_id: commit.member_id,
+        instance_id: commit.instance_id,
+        epoch: commit.epoch,
+        transactional: commit.transactional,
+        api_version: commit.api_version,
+    };
+    if let Some(group) = context.classic_group {
+        return group.check_commit(rules, &call).map(|()| CommitValidator::AcceptAll);
+    }
     let Some(group) = context.state.groups.get(group_id) else {
         let simple = context.state.offsets.has_any(group_id);
         let outcome = match (simple, commit.epoch < Epoch::JOIN) {
@@ -170,13 +182,6 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
         pending_revocation: current.map_or(&NOTHING, |current| &current.pending_revocation),
         revocation_epoch: context.revocation_epoch,
     });
-    let call = CommitCall {
-        member_id: commit.member_id,
-        instance_id: commit.instance_id,
-        epoch: commit.epoch,
-        transactional: commit.transactional,
-        api_version: commit.api_version,
-    };
     commit_check(rules, group.members.is_empty(), member, &call).map_err(|error| client_error(rules, commit, error))
 }
 

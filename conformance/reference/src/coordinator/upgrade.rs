@@ -1,5 +1,5 @@
 //! Converts a classic group to a consumer group while its members keep running (docs/fencing.md 2.11; Kafka's
-//! `ConsumerGroup#fromClassicGroup`). This coordinator does not run classic groups, so the caller supplies one.
+//! `ConsumerGroup#fromClassicGroup`). The caller supplies the group, with its members' decoded assignments.
 
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -1,5 +1,6 @@
 //! Tests of the group coordinator.
 
+mod classic_groups;
 mod durability;
 mod group;
 mod members;

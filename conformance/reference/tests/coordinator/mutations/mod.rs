@@ -22,6 +22,7 @@ fn claim(mutation: Mutation) -> Option<Claim> {
         .or_else(|| commits::claim(mutation))
         .or_else(|| offsets::claim(mutation))
         .or_else(|| records::claim(mutation))
+        .or_else(|| crate::classic_groups::claim(mutation))
 }
 
 #[test]

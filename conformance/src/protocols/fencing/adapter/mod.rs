@@ -1,6 +1,7 @@
 //! Runs fencing traces on the reference's coordinator.
 
 mod answers;
+mod classic;
 mod functions;
 mod requests;
 mod rules;
@@ -9,7 +10,9 @@ mod transactions;
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::names::{BrokerName, MessageName, TopicName};
-use fencepost_fixtures::open::fencing::{Completion, Configure, Fencing, Operation, Replication, State};
+use fencepost_fixtures::open::fencing::{
+    ClassicRequest, Completion, Configure, Fencing, Operation, Replication, State,
+};
 use fencepost_reference::coordinator as reference;
 use fencepost_reference::coordinator::records::Uuid;
 use fencepost_reference::coordinator::{Coordinator, Rules, Survives, Ticket};
@@ -38,6 +41,8 @@ pub(crate) struct System {
     transactions: transactions::Transactions,
     /// The requests whose responses wait for replication.
     waiting: BTreeMap<Ticket, Waiting>,
+    /// The members, if the group is a classic group.
+    classic: Option<classic::Clients>,
 }
 
 /// A request whose response is delayed.
@@ -79,6 +84,7 @@ impl Adapter<Fencing> for System {
             slip: settings.slip.map(ToOwned::to_owned),
             configured: configure.topics.keys().cloned().collect(),
             transactions: transactions::Transactions::new(configure.transaction_protocol),
+            classic: (!configure.group_type.is_consumer()).then(classic::Clients::default),
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         system.set_topics(&configure.topics);
@@ -117,11 +123,13 @@ impl System {
             producers: Vec::new(),
             transactions: transactions::Transactions::default(),
             waiting: BTreeMap::new(),
+            classic: None,
         }
     }
 
     fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
-        let reply = self.perform(operation);
+        let classic = self.classic.as_mut().and_then(|clients| clients.perform(&mut self.coordinator, operation));
+        let reply = classic.unwrap_or_else(|| self.perform(operation));
         self.coordinator.validate();
         reply
     }
@@ -135,6 +143,9 @@ impl System {
             Operation::Topics(topics) => {
                 self.set_topics(topics);
                 Ok(Reply::new(Answered::Nothing))
+            }
+            Operation::LeaveGroup(_) | Operation::SyncGroup(ClassicRequest { assignment: Some(_), .. }) => {
+                Err(Fault::broken("the operation needs `group_type: classic`"))
             }
             Operation::Expire(expire) => Ok(Reply::new(self.expire(expire))),
             Operation::Replicate(replicate) => {
@@ -221,15 +232,7 @@ impl System {
         for (ticket, answer) in released {
             let Waiting { name, commit } =
                 self.waiting.remove(&ticket).ok_or_else(|| Fault::broken("a response matches no waiting request"))?;
-            let completion = match self.answered(answer, commit) {
-                Answered::Answer(answer) => Completion { answer: Some(answer), error: None },
-                Answered::Error(error) => {
-                    let error = error.parse().map_err(Fault::broken)?;
-                    Completion { answer: None, error: Some(error) }
-                }
-                Answered::Nothing | Answered::Skipped(_) => Completion { answer: None, error: None },
-            };
-            reply.completes.insert(name, completion);
+            reply.completes.insert(name, completion(self.answered(answer, commit))?);
         }
         Ok(reply)
     }
@@ -257,8 +260,17 @@ impl System {
     }
 
     fn state(&self) -> State {
-        answers::state(self, self.coordinator.describe(&GROUP.into()))
+        let state = answers::state(self, self.coordinator.describe(&GROUP.into()));
+        State { group: state.group.filter(|_| self.classic.is_none()), ..state }
     }
+}
+
+fn completion(answered: Answered<Fencing>) -> Result<Completion, Fault> {
+    Ok(match answered {
+        Answered::Answer(answer) => Completion { answer: Some(answer), error: None },
+        Answered::Error(error) => Completion { answer: None, error: Some(error.parse().map_err(Fault::broken)?) },
+        Answered::Nothing | Answered::Skipped(_) => Completion { answer: None, error: None },
+    })
 }
 
 /// The id of the `number`th topic to be created.

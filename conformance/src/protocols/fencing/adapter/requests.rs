@@ -40,7 +40,7 @@ fn epoch(epoch: Epoch) -> reference::Epoch {
     reference::Epoch(epoch.0)
 }
 
-fn instance(instance: Option<&InstanceName>) -> Option<reference::InstanceId> {
+pub(super) fn instance(instance: Option<&InstanceName>) -> Option<reference::InstanceId> {
     instance.map(|instance| instance.as_str().into())
 }
 

@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,13 +40,17 @@ final class ClassicRequests {
     }
 
     JoinGroupRequestData join(JsonNode operation, String memberId) {
+        return join(operation, memberId, null);
+    }
+
+    /** A join whose subscription has a number as its user data, unless that is null. */
+    JoinGroupRequestData join(JsonNode operation, String memberId, Integer number) {
         List<String> topics = operation.hasNonNull(
             "topics") ? Requests.words(operation.get("topics")) : configuredTopics;
-        List<TopicPartition> owned = new ArrayList<>();
-        Requests.partitions(Requests.words(operation.path("owned")))
-            .forEach((name, partitions) -> partitions.forEach(partition -> owned.add(new TopicPartition(name, partition))));
+        List<TopicPartition> owned = partitions(operation.path("owned"));
+        ByteBuffer userData = number == null ? null : ByteBuffer.allocate(Integer.BYTES).putInt(0, number);
         ByteBuffer subscription =
-            ConsumerProtocol.serializeSubscription(new ConsumerPartitionAssignor.Subscription(topics, null, owned));
+            ConsumerProtocol.serializeSubscription(new ConsumerPartitionAssignor.Subscription(topics, userData, owned));
         JoinGroupRequestData.JoinGroupRequestProtocolCollection protocols =
             new JoinGroupRequestData.JoinGroupRequestProtocolCollection();
         protocols.add(new JoinGroupRequestData.JoinGroupRequestProtocol()
@@ -71,6 +76,21 @@ final class ClassicRequests {
             .setProtocolName(PROTOCOL);
     }
 
+    /** One member's part of the leader's assignment. */
+    static SyncGroupRequestData.SyncGroupRequestAssignment share(String memberId, JsonNode partitions) {
+        var assignment = new ConsumerPartitionAssignor.Assignment(partitions(partitions));
+        return new SyncGroupRequestData.SyncGroupRequestAssignment()
+            .setMemberId(memberId)
+            .setAssignment(Utils.toArray(ConsumerProtocol.serializeAssignment(assignment)));
+    }
+
+    private static List<TopicPartition> partitions(JsonNode names) {
+        List<TopicPartition> all = new ArrayList<>();
+        Requests.partitions(Requests.words(names))
+            .forEach((name, partitions) -> partitions.forEach(partition -> all.add(new TopicPartition(name, partition))));
+        return all;
+    }
+
     HeartbeatRequestData heartbeat(JsonNode operation, String memberId) {
         return new HeartbeatRequestData()
             .setGroupId(Requests.GROUP)
@@ -87,14 +107,20 @@ final class ClassicRequests {
     static Reply synced(SyncGroupResponseData response) {
         return replyUnless(response.errorCode(), () -> {
             TreeSet<String> assigned = new TreeSet<>();
-            ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(response.assignment())).partitions()
-                .forEach(partition -> assigned.add(partition.topic() + "-" + partition.partition()));
+            if (response.assignment().length > 0) {
+                ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(response.assignment())).partitions()
+                    .forEach(partition -> assigned.add(partition.topic() + "-" + partition.partition()));
+            }
             return Reply.of(JsonNodeFactory.instance.objectNode().set("assigned", Answers.array(assigned)));
         });
     }
 
     static Reply heard(HeartbeatResponseData response) {
         return replyUnless(response.errorCode(), Answers::empty);
+    }
+
+    static Reply left(LeaveGroupResponseData response) {
+        return replyUnless(response.errorCode(), () -> replyUnless(response.members().get(0).errorCode(), Answers::empty));
     }
 
     private static Reply replyUnless(short errorCode, Supplier<Reply> reply) {

@@ -35,6 +35,8 @@ final class FencingTrace implements Trace {
     private final List<String> producers = new ArrayList<>();
     private final MemberIds members = new MemberIds();
     private final ScriptedTarget target = new ScriptedTarget();
+    /** Null unless the group is a classic group. */
+    private final ClassicGroupClients classicGroup;
 
     FencingTrace(JsonNode configure) {
         Map<String, Integer> topics = topics(configure.path("topics"));
@@ -46,6 +48,8 @@ final class FencingTrace implements Trace {
         observation = new Observation(cluster);
         boolean held = configure.path("replication").asText().equals("held");
         coordinator = new Coordinator(settings(configure), cluster, clock, held);
+        boolean isClassic = configure.path("group_type").asText().equals("classic");
+        classicGroup = isClassic ? new ClassicGroupClients(coordinator, classicRequests, members) : null;
     }
 
     private Map<String, Object> settings(JsonNode configure) {
@@ -54,7 +58,9 @@ final class FencingTrace implements Trace {
             List.of(ScriptedAssignor.Uniform.class.getName(), ScriptedAssignor.Range.class.getName()));
         settings.put("group.consumer.assignment.interval.ms", assignmentIntervalMs);
         settings.put("group.consumer.max.assignment.interval.ms", Integer.MAX_VALUE);
+        settings.put("group.initial.rebalance.delay.ms", 0);
         if (configure.hasNonNull("max_size")) {
+            settings.put("group.max.size", configure.get("max_size").asInt());
             settings.put("group.consumer.max.size", configure.get("max_size").asInt());
         }
         return settings;
@@ -74,6 +80,10 @@ final class FencingTrace implements Trace {
         JsonNode body = only.getValue();
         if (!body.isObject()) {
             throw new IllegalArgumentException("`" + only.getKey() + "` has no fields");
+        }
+        Outcome classic = classicGroup == null ? null : classicGroup.step(only.getKey(), body);
+        if (classic != null) {
+            return classic;
         }
         ScriptedAssignor.setScript(id -> target.partitions(members.name(id)));
         return switch (only.getKey()) {

@@ -19,6 +19,16 @@ final class MemberIds {
         return id;
     }
 
+    /** True if the coordinator has chosen this member's id. */
+    boolean isGiven(String name) {
+        return !id(name).equals(name);
+    }
+
+    void give(String name, String id) {
+        ids.put(name, id);
+        names.put(id, name);
+    }
+
     /** From now on, an id that no member has is the one that this member is given. */
     void givesIdTo(String name) {
         joining = name;

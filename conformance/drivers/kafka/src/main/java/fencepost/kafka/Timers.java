@@ -15,6 +15,20 @@ final class Timers {
     private Timers() {
     }
 
+    /** The key of a classic group's timer. Only the session timer belongs to a member. */
+    static String classicKey(String timer, String memberId) {
+        return (String) switch (timer) {
+            case "session" -> call("classicGroupHeartbeatKey", Requests.GROUP, memberId);
+            case "rebalance" -> call("classicGroupJoinKey", Requests.GROUP);
+            case "sync" -> call("classicGroupSyncKey", Requests.GROUP);
+            default -> throw new Skipped("a classic group has no timer `" + timer + "`");
+        };
+    }
+
+    private static Object call(String function, Object... arguments) {
+        return KafkaRelease.call(KafkaRelease.method(GroupMetadataManager.class, function, arguments.length), null, arguments);
+    }
+
     static String key(String timer, String memberId) {
         Method function = KafkaRelease.method(GroupMetadataManager.class, FUNCTIONS.getOrDefault(timer, timer), 2);
         if (function == null) {

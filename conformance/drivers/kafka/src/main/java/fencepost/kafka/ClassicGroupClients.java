@@ -1,0 +1,147 @@
+package fencepost.kafka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.coordinator.group.GroupMetadataManager;
+import org.apache.kafka.coordinator.group.classic.ClassicGroup;
+import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
+
+/** The members of a trace's classic group (docs/format-version-1.md). Commits and fetches are in {@link FencingTrace}. */
+final class ClassicGroupClients {
+    private record Waiting(String name, CompletableFuture<Reply> reply) {
+    }
+
+    private final Coordinator coordinator;
+    private final ClassicRequests requests;
+    private final MemberIds members;
+    private final List<Waiting> waiting = new ArrayList<>();
+    private int joins;
+
+    ClassicGroupClients(Coordinator coordinator, ClassicRequests requests, MemberIds members) {
+        this.coordinator = coordinator;
+        this.requests = requests;
+        this.members = members;
+    }
+
+    /** Returns null for an operation that both group types handle alike. */
+    Outcome step(String operation, JsonNode body) {
+        CompletableFuture<Reply> reply = switch (operation) {
+            case "join_group" -> join(body);
+            case "sync_group" -> sync(body);
+            case "leave_group" -> CompletableFuture.completedFuture(leave(body));
+            case "classic_heartbeat" -> CompletableFuture.completedFuture(heartbeat(body));
+            case "expire" -> expire(body);
+            default -> null;
+        };
+        if (reply == null) {
+            return null;
+        }
+        Map<String, Reply> completed = new LinkedHashMap<>();
+        waiting.stream().filter(request -> request.reply().isDone())
+            .forEach(request -> completed.put(request.name(), request.reply().join()));
+        waiting.removeIf(request -> request.reply().isDone());
+        if (!reply.isDone()) {
+            waiting.add(new Waiting(body.path("id").asText("unnamed"), reply));
+        }
+        return new Outcome(reply.getNow(null), Outcome.completed(completed).completes(), Map.of());
+    }
+
+    private CompletableFuture<Reply> join(JsonNode body) {
+        String name = body.path("member").asText();
+        boolean wasEmpty = group().map(group -> group.isInState(ClassicGroupState.EMPTY)).orElse(true);
+        var response = sendJoin(body, members.isGiven(name) ? members.id(name) : "");
+        if (response.isDone() && response.join().errorCode() == Errors.MEMBER_ID_REQUIRED.code()) {
+            members.give(name, response.join().memberId());
+            response = sendJoin(body, members.id(name));
+        } else if (!members.isGiven(name) && body.hasNonNull("instance")) {
+            group().map(group -> group.staticMemberId(body.get("instance").asText())).ifPresent(id -> members.give(name, id));
+        }
+        if (wasEmpty) {
+            // A trace has no initial rebalance delay.
+            coordinator.fire(Timers.classicKey("rebalance", null));
+        }
+        return response.thenApply(ClassicRequests::joined);
+    }
+
+    private CompletableFuture<JoinGroupResponseData> sendJoin(JsonNode body, String memberId) {
+        var context = Requests.context(ApiKeys.JOIN_GROUP, body);
+        var request = requests.join(body, memberId, ++joins);
+        var response = new CompletableFuture<JoinGroupResponseData>();
+        Reply thrown = coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
+            () -> KafkaRelease.join(coordinator.shard(), context, request, response), nothing -> null);
+        if (thrown != null) {
+            response.complete(new JoinGroupResponseData().setErrorCode(Errors.valueOf(thrown.error()).code()));
+        }
+        return response;
+    }
+
+    private CompletableFuture<Reply> sync(JsonNode body) {
+        String memberId = memberId(body);
+        // The trace chooses the leader: the sender if it has an assignment, and otherwise any other member.
+        group().ifPresent(group -> group.allMemberIds().stream().sorted()
+            .filter(other -> other.equals(memberId) == body.has("assignment"))
+            .findFirst().ifPresent(leader -> appoint(group, leader)));
+        var context = Requests.context(ApiKeys.SYNC_GROUP, body);
+        var request = requests.sync(body, memberId);
+        body.path("assignment").fields().forEachRemaining(share ->
+            request.assignments().add(ClassicRequests.share(members.id(share.getKey()), share.getValue())));
+        var response = new CompletableFuture<SyncGroupResponseData>();
+        Reply thrown = coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
+            () -> coordinator.shard().classicGroupSync(context, request, response), nothing -> null);
+        return thrown != null ? CompletableFuture.completedFuture(thrown) : response.thenApply(ClassicRequests::synced);
+    }
+
+    private static void appoint(ClassicGroup group, String memberId) {
+        try {
+            KafkaRelease.field(ClassicGroup.class, "leaderId").set(group, Optional.of(memberId));
+        } catch (IllegalAccessException problem) {
+            throw new IllegalStateException(problem);
+        }
+    }
+
+    private Reply heartbeat(JsonNode body) {
+        var context = Requests.context(ApiKeys.HEARTBEAT, body);
+        var request = requests.heartbeat(body, memberId(body));
+        return coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
+            () -> coordinator.shard().classicGroupHeartbeat(context, request), ClassicRequests::heard);
+    }
+
+    private Reply leave(JsonNode body) {
+        var context = Requests.context(ApiKeys.LEAVE_GROUP, body);
+        var member = new LeaveGroupRequestData.MemberIdentity()
+            .setMemberId(memberId(body))
+            .setGroupInstanceId(Requests.word(body, "instance"));
+        var request = new LeaveGroupRequestData().setGroupId(Requests.GROUP).setMembers(List.of(member));
+        return coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
+            () -> coordinator.shard().classicGroupLeave(context, request), ClassicRequests::left);
+    }
+
+    private CompletableFuture<Reply> expire(JsonNode body) {
+        coordinator.fire(Timers.classicKey(body.path("timer").asText(), memberId(body)));
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private String memberId(JsonNode body) {
+        return members.id(body.path("member").asText());
+    }
+
+    private Optional<ClassicGroup> group() {
+        var manager = (GroupMetadataManager) KafkaRelease.peek(coordinator.shard(), "groupMetadataManager");
+        try {
+            return Optional.of((ClassicGroup) manager.group(Requests.GROUP));
+        } catch (GroupIdNotFoundException notYet) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! The checks that fence a classic group's former members (docs/fencing.md 6.2).
+
+use super::group::{Group, Phase};
+use crate::coordinator::commit_check::CommitCall;
+use crate::coordinator::error::ErrorCode;
+use crate::coordinator::mutation::Mutation;
+use crate::coordinator::names::{Epoch, InstanceId, MemberId};
+use crate::coordinator::rules::Rules;
+
+impl Group {
+    /// Kafka's `ClassicGroup#validateMember`.
+    pub(super) fn check_member(&self, member_id: &MemberId, instance_id: Option<&InstanceId>) -> Result<(), ErrorCode> {
+        match instance_id.map(|instance_id| self.holder_of(instance_id)) {
+            // The instance has restarted, and this is its previous process.
+            Some(Some(holder)) if holder != member_id => Err(ErrorCode::FencedInstanceId),
+            Some(Some(_)) => Ok(()),
+            None if self.members.contains_key(member_id) => Ok(()),
+            Some(None) | None => Err(ErrorCode::UnknownMemberId),
+        }
+    }
+
+    pub(super) fn check_generation(&self, generation: Epoch) -> Result<(), ErrorCode> {
+        if generation == self.generation { Ok(()) } else { Err(ErrorCode::IllegalGeneration) }
+    }
+
+    /// Kafka's `ClassicGroup#validateOffsetCommit`. The coordinator cannot read assignments, so it checks no partition.
+    pub(crate) fn check_commit(&self, rules: &Rules, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
+        let has_generation = call.epoch >= Epoch::JOIN;
+        // An empty group has no owner to protect, so an administrator or a consumer with manual assignment may commit.
+        if !has_generation && self.phase == Phase::Empty {
+            return Ok(());
+        }
+        if call.transactional && rules.slips(Mutation::ClassicTransactionNotChecked) {
+            return Ok(());
+        }
+        if has_generation || !call.member_id.is_empty() || call.instance_id.is_some() {
+            match self.check_member(call.member_id, call.instance_id) {
+                Err(ErrorCode::UnknownMemberId) if rules.slips(Mutation::ClassicMemberNotChecked) => {}
+                Err(ErrorCode::FencedInstanceId) if rules.slips(Mutation::ClassicInstanceNotChecked) => {}
+                checked => checked?,
+            }
+            if !rules.slips(Mutation::ClassicGenerationNotChecked) {
+                self.check_generation(call.epoch)?;
+            }
+        } else if !call.transactional && !rules.slips(Mutation::ClassicAnonymousCommit) {
+            // Only a producer from before KIP-447 has a reason to commit for a live group without naming a member.
+            return Err(ErrorCode::UnknownMemberId);
+        }
+        let is_rebalancing = match self.phase {
+            // The member has the new generation but not its assignment, so it may commit a partition that has moved.
+            Phase::CompletingRebalance => !rules.slips(Mutation::ClassicCommitWhileCompleting),
+            // The members still own their partitions, and commit them before they rejoin.
+            Phase::PreparingRebalance => rules.slips(Mutation::ClassicCommitRefusedWhilePreparing),
+            Phase::Empty | Phase::Stable => false,
+        };
+        // Kafka does not apply this check to a transactional commit.
+        if is_rebalancing && !call.transactional { Err(ErrorCode::RebalanceInProgress) } else { Ok(()) }
+    }
+}
