@@ -20,7 +20,7 @@ use kafka_protocol::messages::produce_response::PartitionProduceResponse;
 use kafka_protocol::messages::{BrokerId, FetchRequest, ListOffsetsRequest, ProduceRequest};
 use uuid::Uuid;
 
-use super::client::error::{Error, Result, check, check_except, compared, single, until};
+use super::client::error::{Error, Result, check, check_except, compared, optional, single, until};
 use super::client::{Address, Client, address_of, text};
 use super::producer::Producer;
 
@@ -100,13 +100,21 @@ impl Partition {
     /// The same partition, with its requests sent to a follower that knows the current leader epoch.
     pub(super) fn at_follower(&self) -> Result<Self> {
         let id = self.replicas.get(1).ok_or_else(|| Error::unsupported("the broker gave a topic only one replica"))?;
-        self.client.retry(|| {
+        let follower = self.client.retry(|| {
             let broker = address_of(&self.client.cluster()?, *id)?;
             let topics = self.client.metadata(&broker, Some(&self.topic))?.topics;
             let mut states = topics.iter().flat_map(|topic| &topic.partitions);
             let is_current = states.any(|state| state.partition_index == 0 && state.leader_epoch >= self.leader_epoch);
             until(is_current, "a follower knows its leader").map(|()| Self { broker, ..self.clone() })
-        })
+        })?;
+        // Kafka updates its metadata cache before its replicas, so the replica can still have an older epoch and role.
+        // If it never catches up, the trace's request shows that.
+        optional(self.client.retry(|| {
+            let reader = Reader { current_leader_epoch: self.leader_epoch, ..Reader::PLAIN };
+            let code = follower.list_offset(LATEST, reader)?.error_code;
+            until(code != ResponseError::UnknownLeaderEpoch.code(), "a follower has the current leader epoch")
+        }))?;
+        Ok(follower)
     }
 
     pub(super) fn high_watermark(&self) -> Result<i64> {

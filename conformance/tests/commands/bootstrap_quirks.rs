@@ -56,6 +56,16 @@ fn an_old_broker_with_raft_terms_passes_and_is_cleaned_up() {
 }
 
 #[test]
+fn a_follower_gets_time_to_apply_the_leader_epoch_that_its_metadata_shows() {
+    let test = Test::new();
+    test.broker.add_follower();
+    test.broker.state().follower_lag = 3;
+    let trace = "consumer/regression/librdkafka-4425-second-leader-while-it-asks-again";
+    assert_contains(&test.replay(&format!("{trace} {MOVE_LEADER}"), 0), "1 passed");
+    assert_eq!(test.broker.state().follower_lag, 0);
+}
+
+#[test]
 fn a_lost_committed_epoch_fails_and_only_real_responses_are_counted() {
     let test = Test::new();
     assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 answers compared.");

@@ -1,5 +1,6 @@
 //! A single broker in memory, with the quirks that `replay --bootstrap` must tolerate or report.
 
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -46,6 +47,10 @@ pub(crate) struct State {
     pub(crate) loses_committed_epochs: bool,
     /// A fetch at this offset returns no records if it directly follows another fetch.
     pub(crate) stuck_at: Option<i64>,
+    /// The port of a second broker, which follows every partition.
+    pub(crate) follower: Option<i32>,
+    /// The number of reads that the follower still serves as the leader of the previous epoch.
+    pub(crate) follower_lag: usize,
     /// The API, its lowest affected version, the injected behaviour, and the number of requests that get it.
     pub(crate) injected: Option<(ApiKey, i16, Injected, usize)>,
     /// The requests so far.
@@ -70,8 +75,16 @@ pub(crate) struct MockBroker {
 
 impl MockBroker {
     pub(crate) fn start(state: State) -> Self {
+        Self::listen(Arc::new(Mutex::new(state)))
+    }
+
+    pub(crate) fn add_follower(&self) {
+        self.state().follower = Some(Self::listen(Arc::clone(&self.state)).address.port().into());
+    }
+
+    fn listen(state: Arc<Mutex<State>>) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let broker = Self { address: listener.local_addr().unwrap(), state: Arc::new(Mutex::new(state)) };
+        let broker = Self { address: listener.local_addr().unwrap(), state };
         let state = Arc::clone(&broker.state);
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
@@ -156,6 +169,21 @@ impl State {
         4 + 3 * i32::try_from(changes).unwrap()
     }
 
+    /// The follower's error for a read with this leader epoch. The leader has none.
+    fn follower_error(&mut self, exchange: &Exchange, topic: &str, requested: i32) -> i16 {
+        if self.follower != Some(exchange.port) {
+            return 0;
+        }
+        let lags = self.follower_lag > 0;
+        self.follower_lag -= usize::from(lags);
+        match requested.cmp(&(self.epoch(topic) - if lags { 3 } else { 0 })) {
+            Ordering::Less => ResponseError::FencedLeaderEpoch.code(),
+            Ordering::Greater => ResponseError::UnknownLeaderEpoch.code(),
+            Ordering::Equal if lags => 0,
+            Ordering::Equal => ResponseError::NotLeaderOrFollower.code(),
+        }
+    }
+
     fn end(&self, topic: &str) -> i64 {
         self.topics[topic].len().try_into().unwrap()
     }
@@ -188,8 +216,10 @@ impl State {
             ApiKey::Fetch => exchange.respond(&self.fetch(exchange)),
             ApiKey::ListOffsets => {
                 use m::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
-                let end = self.end(&exchange.request::<m::ListOffsetsRequest>().topics[0].name);
-                let partitions = vec![ListOffsetsPartitionResponse::default().with_offset(end)];
+                let topic = exchange.request::<m::ListOffsetsRequest>().topics.remove(0);
+                let error = self.follower_error(exchange, &topic.name, topic.partitions[0].current_leader_epoch);
+                let end = ListOffsetsPartitionResponse::default().with_offset(self.end(&topic.name));
+                let partitions = vec![end.with_error_code(error)];
                 let topic = ListOffsetsTopicResponse::default().with_partitions(partitions);
                 exchange.respond(&m::ListOffsetsResponse::default().with_topics(vec![topic]))
             }
@@ -222,11 +252,14 @@ impl State {
             assert!(self.topics.contains_key(name.as_str()));
             let partition = MetadataResponsePartition::default()
                 .with_leader_epoch(self.epoch(&name))
-                .with_replica_nodes(vec![0.into()]);
+                .with_replica_nodes((0..=i32::from(self.follower.is_some())).map(Into::into).collect());
             MetadataResponseTopic::default().with_partitions(vec![partition.clone().with_partition_index(1), partition])
         });
-        let broker = MetadataResponseBroker::default().with_host("127.0.0.1".into()).with_port(exchange.port);
-        m::MetadataResponse::default().with_brokers(vec![broker]).with_topics(topics.collect())
+        let topics = topics.collect();
+        let brokers = (0..).zip([exchange.port].into_iter().chain(self.follower)).map(|(id, port)| {
+            MetadataResponseBroker::default().with_node_id(id.into()).with_host("127.0.0.1".into()).with_port(port)
+        });
+        m::MetadataResponse::default().with_brokers(brokers.collect()).with_topics(topics)
     }
 
     fn produce(&mut self, exchange: &Exchange) -> m::ProduceResponse {
@@ -274,10 +307,11 @@ impl State {
         m::FetchResponse::default().with_responses(vec![FetchableTopicResponse::default().with_partitions(vec![data])])
     }
 
-    fn epoch_end(&self, exchange: &Exchange) -> m::OffsetForLeaderEpochResponse {
+    fn epoch_end(&mut self, exchange: &Exchange) -> m::OffsetForLeaderEpochResponse {
         use m::offset_for_leader_epoch_response::{EpochEndOffset, OffsetForLeaderTopicResult};
         let topic = exchange.request::<m::OffsetForLeaderEpochRequest>().topics.remove(0);
         let (wanted, mut end) = (topic.partitions[0].leader_epoch, EpochEndOffset::default());
+        end.error_code = self.follower_error(exchange, &topic.topic, topic.partitions[0].current_leader_epoch);
         if wanted <= self.epoch(&topic.topic) {
             let batches = self.topics[topic.topic.as_str()].iter().take_while(|batch| batch.epoch <= wanted);
             end.leader_epoch = batches.clone().last().map_or(wanted, |batch| batch.epoch);
