@@ -36,10 +36,6 @@ pub(crate) trait Exporter: Catalogue {
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String>;
 
-    /// True if the reference lacks this configuration's mutant, so that a trace could not be replayed.
-    fn has_model_only_mutant(&self) -> bool {
-        false
-    }
     /// See [`Exported::same_choice`].
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         same_kind(one, other)
@@ -111,13 +107,6 @@ impl<P: Exporter> Rendered<P> {
     }
 }
 
-fn render<P: Exporter>(goal: Option<&Goal>, world: &World<P>, walk: &Walk<P>) -> Result<Rendered<P>, String> {
-    if world.protocol.has_model_only_mutant() {
-        return Err("only the model has this mutant, so no implementation could replay its trace".to_owned());
-    }
-    P::render(goal, world, walk)
-}
-
 /// The variant in the configuration's name, unless changed rules have turned it into another one.
 fn variant_name<'a, P: Exporter>(protocol: &P, configuration: &'a str) -> &'a str {
     let named = configuration.split(['/', '+']).nth(1).unwrap_or(configuration);
@@ -144,7 +133,7 @@ impl<P: Exporter> Exported for P {
 
     fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let Goal { id, title, configuration, rests_on, .. } = goal.clone();
-        Ok(render(Some(goal), world, walk)?.document(&world.protocol, &configuration, id, title, rests_on))
+        Ok(P::render(Some(goal), world, walk)?.document(&world.protocol, &configuration, id, title, rests_on))
     }
 
     fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
@@ -179,6 +168,6 @@ impl<P: Exporter> Exported for P {
         walk: &Walk<Self>,
     ) -> Result<Document, String> {
         let title = format!("Behaviour {number} of seed {seed}");
-        Ok(render(None, world, walk)?.document(&world.protocol, configuration, id, title, vec![P::KIP.to_owned()]))
+        Ok(P::render(None, world, walk)?.document(&world.protocol, configuration, id, title, vec![P::KIP.to_owned()]))
     }
 }

@@ -225,7 +225,9 @@ impl Process {
             }
             Err(error) => return Err(error),
         }
-        self.log.set_high_watermark(high_watermark);
+        // Mutant: `WatermarkAtLogEnd` treats every record that the follower has as committed.
+        let committed = if self.slips(Slip::WatermarkAtLogEnd) { self.log.end_offset() } else { high_watermark };
+        self.log.set_high_watermark(committed);
         if log_start > self.log.high_watermark() {
             self.fail();
             return Ok(());

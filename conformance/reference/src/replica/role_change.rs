@@ -33,12 +33,16 @@ impl Process {
         }
         let Some((record, partition_epoch)) = last else { return Ok(()) };
         // An `AlterPartition` response can overtake metadata, so this state may already be outdated.
-        if partition_epoch < self.partition_epoch {
+        // Mutant: `OldMetadataApplied` returns to the outdated state.
+        if partition_epoch < self.partition_epoch && !self.slips(Slip::OldMetadataApplied) {
             return Ok(());
         }
         let later_epoch = record.leader_epoch > self.leader_epoch;
         if record.leader == Some(self.setup.broker) {
             self.make_leader(record, partition_epoch)?;
+        } else if self.leading().is_some() && self.slips(Slip::LeaderKeepsRole) {
+            // Mutant: the deposed leader accepts writes in its successor's epoch.
+            (self.leader_epoch, self.partition_epoch) = (record.leader_epoch, partition_epoch);
         } else {
             self.make_follower(record, partition_epoch)?;
         }

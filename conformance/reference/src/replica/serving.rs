@@ -265,7 +265,10 @@ impl Process {
         }
         let header = BatchHeader::plain(Offset(end));
         let batch = BatchBuilder::new(header).records(records).build().map_err(AppendError::from)?;
-        self.log.append_as_leader(&batch, AppendOrigin::Client, self.leader_epoch, Self::clock())
+        // Mutant: `AppendKeepsLastEpoch` continues the epoch of the previous leader.
+        let inherited = self.log.epochs().cache().epoch_for_offset(Offset(end - 1));
+        let epoch = inherited.filter(|_| self.slips(Slip::AppendKeepsLastEpoch)).unwrap_or(self.leader_epoch);
+        self.log.append_as_leader(&batch, AppendOrigin::Client, epoch, Self::clock())
     }
 
     pub(super) fn expire_produce(&mut self, id: ProduceId) {

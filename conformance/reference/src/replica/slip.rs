@@ -128,6 +128,15 @@ pub enum Slip {
     // The lag check (docs/replication.md 4.2).
     /// A new leader epoch does not restart the followers' lag time (Fluss issue 3698).
     LagTimeNotRestarted,
+    // Roles and appends (docs/replication.md 2.2, 2.7 and 4.2).
+    /// A follower sets its high watermark to its log end offset instead of the leader's high watermark.
+    WatermarkAtLogEnd,
+    /// A leader that loses an election takes the new leader epoch, but does not become a follower.
+    LeaderKeepsRole,
+    /// A leader writes its records with the epoch of its last record instead of its own leader epoch.
+    AppendKeepsLastEpoch,
+    /// A broker applies a metadata record that is older than its last `AlterPartition` response.
+    OldMetadataApplied,
 }
 
 impl Slip {

@@ -189,6 +189,11 @@ pub enum Mutation {
     RepeatedMarkerRejected,
     /// A marker from a replaced transaction coordinator is accepted.
     CoordinatorEpochIgnored,
+    // Copying segments (docs/compaction.md 2.5)
+    /// The retained records of a rebuilt batch are numbered from its base offset.
+    RecordsRenumbered,
+    /// A round copies only the dirty segments, so superseded records stay in the clean ones.
+    CleanSegmentsSkipped,
 }
 
 impl Mutation {

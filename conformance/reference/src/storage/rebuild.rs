@@ -10,7 +10,7 @@ use super::compression::Compression;
 use super::error::{BatchError, Fault};
 use super::legacy::{self, LegacyBatch};
 use super::mutation::Mutation;
-use super::names::Millis;
+use super::names::{Millis, Offset};
 use super::record_view::RecordView;
 use super::retention::Output;
 use super::rules::{LegacyBatches, Rules};
@@ -77,6 +77,12 @@ pub fn rebuild(
         for record in &mut retained {
             let delta = record.timestamp.0.wrapping_sub(batch.base_timestamp().0);
             record.timestamp = horizon.wrapping_add(Millis(delta));
+        }
+    }
+    // Mutant: closes the gaps that the removed records leave.
+    if rules.slips(Mutation::RecordsRenumbered) {
+        for (offset, record) in (batch.base_offset().0..).zip(&mut retained) {
+            record.offset = Offset(offset);
         }
     }
     let keeps_max = batch.timestamp_type() == TimestampType::LogAppendTime || rules.slips(Mutation::MaxTimestampKept);

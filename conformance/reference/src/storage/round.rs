@@ -270,7 +270,12 @@ impl MappedRound {
         let all = storage.segments();
         // If the offset map covers no offsets, copy no segments.
         let end = if mapped.is_some() { outcome.cleaned_to } else { Offset(i64::MIN) };
-        let source: Vec<_> = all.iter().copied().filter(|segment| segment.base < end).collect();
+        let mut source: Vec<_> = all.iter().copied().filter(|segment| segment.base < end).collect();
+        // Mutant: starts with the segment that contains the first dirty offset.
+        if input.rules.slips(Mutation::CleanSegmentsSkipped) {
+            let first = all.iter().rposition(|segment| segment.base <= input.first_dirty).unwrap_or(0);
+            source.drain(..first.min(source.len()));
+        }
         let last_clean = all.iter().rfind(|segment| segment.base < input.first_dirty);
         let legacy_horizon = match last_clean {
             Some(segment) => Millis(segment.mtime.0.wrapping_sub(storage.delete_retention().0)),

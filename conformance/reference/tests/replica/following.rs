@@ -10,7 +10,7 @@ use fencepost_reference::replica::records::{LogRecord, encode};
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
 use fencepost_reference::replica::truncation::{OwnLog, truncation_target};
 
-use crate::cluster::{A, B, Cluster, epoch, offset, record};
+use crate::cluster::{A, B, C, Cluster, epoch, offset, record};
 use crate::truncating::reconnect;
 
 /// Returns the truncation offset for a log with ten records, a high watermark of 3 and the given epoch cache.
@@ -65,6 +65,25 @@ pub(crate) fn an_empty_reply_leaves_the_last_epoch(rules: Rules) -> bool {
         [Content::Fetch(request)] => request.last_fetched_epoch == Some(epoch(3)),
         other => panic!("{other:?}"),
     }
+}
+
+/// A record is committed only when the leader's high watermark has passed it.
+pub(crate) fn a_fetched_record_is_not_yet_committed(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(3, 1, rules);
+    cluster.lead(&[A, B], A, 1, &[A, B, C]);
+    cluster.write(A, &["r0"]);
+    cluster.settle(&[A, B]);
+    (cluster.end(B), cluster.high_watermark(B)) == (1, 0)
+}
+
+/// A record has the epoch of the leader that appended it (KIP-101).
+pub(crate) fn a_new_leader_writes_in_its_own_epoch(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(2, 1, rules);
+    for (leader_epoch, value) in [(1, "r0"), (3, "r1")] {
+        cluster.lead(&[A], A, leader_epoch, &[A]);
+        cluster.write(A, &[value]);
+    }
+    cluster.epochs(A) == [(1, 0), (3, 1)]
 }
 
 /// KAFKA-18723: a follower does not append batches from a later epoch than its own.
@@ -214,10 +233,10 @@ fn a_response_to_a_failed_request_is_dropped() {
 #[test]
 fn a_follower_has_one_fetch_in_flight_per_leader() {
     let mut cluster = Cluster::new(3, 1, crate::cluster::oracle());
-    let all = [A, B, crate::cluster::C];
+    let all = [A, B, C];
     cluster.lead(&all, A, 0, &all);
-    cluster.metadata(B, vec![record(Some(crate::cluster::C), 1, &all)]);
-    assert_eq!(cluster.in_flight(B, crate::cluster::C).len(), 1);
+    cluster.metadata(B, vec![record(Some(C), 1, &all)]);
+    assert_eq!(cluster.in_flight(B, C).len(), 1);
     // A leads again, but the first fetch to it is still in flight.
     cluster.metadata(B, vec![record(Some(A), 2, &all)]);
     assert_eq!(cluster.in_flight(B, A).len(), 1);

@@ -125,6 +125,14 @@ pub(crate) fn a_response_overtaken_by_metadata_is_dropped(rules: Rules) -> bool 
     isr(&cluster) == [A] && cluster.state(A).partition_epoch == PartitionEpoch(5)
 }
 
+/// The leader ignores metadata that is older than its last `AlterPartition` response.
+pub(crate) fn metadata_overtaken_by_a_response_is_dropped(rules: Rules) -> bool {
+    let (mut cluster, proposal) = proposing(rules);
+    cluster.deliver_message(answer(&proposal, Ok(altered(&[A, B], 6))));
+    cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
+    isr(&cluster) == [A, B]
+}
+
 /// Metadata has already decided the ISR change in flight, but the leader sends no other `AlterPartition` until the
 /// response arrives.
 pub(crate) fn an_obsolete_proposal_in_flight_blocks_the_next(rules: Rules) -> bool {

@@ -70,6 +70,10 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::FutureHighWatermarkUnbounded => oracle(future::a_future_replicas_high_watermark_is_within_its_log),
         Slip::SwapLosesEmptyEpoch => oracle(future::an_epoch_without_records_survives_the_swap),
         Slip::RegistersUnfenced => oracle(isr::an_unfenced_broker_cannot_register_again),
+        Slip::WatermarkAtLogEnd => oracle(following::a_fetched_record_is_not_yet_committed),
+        Slip::LeaderKeepsRole => oracle(isr::losing_leadership_fails_waiting_produce_requests),
+        Slip::AppendKeepsLastEpoch => oracle(following::a_new_leader_writes_in_its_own_epoch),
+        Slip::OldMetadataApplied => oracle(isr::metadata_overtaken_by_a_response_is_dropped),
         // `Slip` is non-exhaustive. The test fails for a mutant without a claim.
         _ => None,
     }

@@ -57,6 +57,8 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::LateMarkerAccepted,
     Mutation::RepeatedMarkerRejected,
     Mutation::CoordinatorEpochIgnored,
+    Mutation::RecordsRenumbered,
+    Mutation::CleanSegmentsSkipped,
 ];
 
 #[test]

@@ -235,10 +235,6 @@ impl Exporter for Compaction {
         variant.rules == Rules::Compaction(self.setting.rules) && self.added.rules == Added::of(variant.name).rules
     }
 
-    fn has_model_only_mutant(&self) -> bool {
-        self.added.mutant.is_some()
-    }
-
     fn mutant_name(&self) -> Option<&'static str> {
         (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name()).or(self.added.mutant.map(Into::into))
     }

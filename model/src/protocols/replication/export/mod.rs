@@ -126,10 +126,6 @@ impl Exporter for Replication {
         })
     }
 
-    fn has_model_only_mutant(&self) -> bool {
-        self.added.mutant.is_some()
-    }
-
     fn mutant_name(&self) -> Option<&'static str> {
         (self.setting.mutant != Mutant::None)
             .then(|| name_in_traces(self.setting.mutant))
