@@ -41,11 +41,12 @@ use cleaner::Cleaner;
 use client::error::Error;
 pub(crate) use client::{Client, Security, VersionCap};
 use compaction::{CompactedTopic, ShortReads, idempotent_producers, is_black_box};
-use fencing::{Group, Plan, Pool, lower_versions};
+use fencing::{Group, Plan, Pool, excuse_rebalance, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 
-const FEATURES: [Feature; 11] = [
+const FEATURES: [Feature; 12] = [
+    Feature::ClassicGroups,
     Feature::IsolatedLookUp,
     Feature::LateCommits,
     Feature::RequestValidation,
@@ -159,7 +160,9 @@ impl Cluster {
         let plan = Plan::new(&behaviour);
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
         let start = |configure: &_, _| Group::start(&self.namespace, &self.pool, &plan, configure);
-        target::replay(&self.namespace, &self.hello, None, &trace, &start)
+        let mut annotated = target::replay(&self.namespace, &self.hello, None, &trace, &start);
+        excuse_rebalance(&trace, &mut annotated.replay.verdict);
+        annotated
     }
 
     fn compaction(&self, header: Header, mut behaviour: Behaviour<Compaction>) -> Annotated {

@@ -6,7 +6,7 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Origin};
 use fencepost_fixtures::{Trace, TraceId};
 
-use super::cause::Cause;
+use super::cause::{Cause, Severity};
 use super::reason::Reason;
 use super::replayer::{Replay, Verdict};
 use crate::protocols::playable::{Playable, step_lacks};
@@ -80,6 +80,10 @@ impl Annotation {
         }
     }
 
+    pub(crate) fn severity(&self) -> Severity {
+        self.cause.as_ref().map_or(Severity::Other, Cause::severity)
+    }
+
     /// Explains why a failure shows other values than the trace's file.
     pub(crate) fn remarks(&self) -> impl Iterator<Item = String> {
         let shift = self.epoch_shift;
@@ -87,7 +91,9 @@ impl Annotation {
             (shift != 0).then(|| format!("epochs are shifted by {shift:+} from the file's, to match the target's"));
         let recorded =
             self.expected_from.map(|name| format!("the expected responses are those of {name}, not the file's"));
-        shifted.into_iter().chain(recorded).chain(self.explanation.clone())
+        let is_mild = self.severity() == Severity::OtherError;
+        let mild = is_mild.then(|| "the commit is rejected, as it must be; only the error code differs".to_owned());
+        mild.into_iter().chain(shifted).chain(recorded).chain(self.explanation.clone())
     }
 }
 

@@ -43,6 +43,17 @@ pub(crate) enum Mismatch {
     },
 }
 
+/// How much a failure matters, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Severity {
+    /// An offset commit was accepted that must be rejected.
+    CommitAccepted,
+    Other,
+    /// An offset commit was rejected as expected, but with another error.
+    OtherError,
+}
+
 /// A value that differs.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Change {
@@ -67,6 +78,18 @@ impl Cause {
     pub(super) fn new<V: Terms>(operation: &impl Serialize, mismatch: Mismatch) -> Self {
         let operation = json(operation).as_object().and_then(|keys| word::<V>(keys.keys().next()?));
         Self { operation, mismatch }
+    }
+
+    pub(crate) fn severity(&self) -> Severity {
+        match (&self.mismatch, self.operation) {
+            (Mismatch::Error { expected: Some(_), got: None }, Some("commit" | "txn_commit")) => {
+                Severity::CommitAccepted
+            }
+            (Mismatch::Error { expected: Some(_), got: Some(_) }, Some("commit" | "txn_commit")) => {
+                Severity::OtherError
+            }
+            _ => Severity::Other,
+        }
     }
 }
 
@@ -179,7 +202,7 @@ fn word<V: Terms>(text: &str) -> Option<&'static str> {
     words.get(text).map(String::as_str)
 }
 
-/// The failed traces by cause. The most common cause comes first, and within it the shortest trace.
+/// The failed traces by cause. The causes are ordered by severity and then by count, and their traces by length.
 ///
 /// The released result types have no room for a cause. Failures without an annotation are grouped by their message.
 pub(crate) fn group<'a>(
@@ -196,12 +219,14 @@ pub(crate) fn group<'a>(
                 .push((result, failure));
         }
     }
-    let mut causes: Vec<_> = causes.into_values().collect();
-    for traces in &mut causes {
+    let mut causes: Vec<_> = causes.into_iter().collect();
+    for (_, traces) in &mut causes {
         traces.sort_by_key(|(_, failure)| (failure.steps, failure.at));
     }
-    causes.sort_by_key(|traces| Reverse(traces.len()));
-    causes
+    causes.sort_by_key(|((_, cause), traces)| {
+        (cause.as_ref().map_or(Severity::Other, |it| it.severity()), Reverse(traces.len()))
+    });
+    causes.into_iter().map(|(_, traces)| traces).collect()
 }
 
 /// The broken traces, in the order of `results`. A broker's faults with the same message form one group. A driver's

@@ -8,7 +8,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::trace::{Header, Origin};
+use fencepost_fixtures::trace::{Body, Header, Origin, Trace};
 use fencepost_fixtures::{Protocol, variants};
 
 use super::annotation::Annotated;
@@ -18,6 +18,10 @@ use super::recording::record;
 use super::replayer::{Replay, Verdict};
 use crate::protocols::reference::Reference;
 use crate::targets::{Hello, Settings};
+
+/// Releases before 4.0 have no fencing variant, because they lack the consumer protocol. Their classic groups have
+/// the rules of this one.
+const OLDEST_FENCING: &str = "kafka-4.0";
 
 /// A Kafka release, such as `kafka-4.4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +50,8 @@ impl Release {
         play: &mut dyn FnMut(&Document, Settings<'_>) -> Annotated,
     ) -> Annotated {
         let protocol = document.header().protocol;
-        let (Some(kafka), Some(fixed)) = (self.variant(protocol), oracle(protocol)) else {
+        let kafka = self.variant(protocol).or(is_classic(document).then_some(OLDEST_FENCING));
+        let (Some(kafka), Some(fixed)) = (kafka, oracle(protocol)) else {
             return Replay::inconclusive(format!("fencepost has no {protocol} variant for {self}")).into();
         };
         let settings = Settings { variant: settings.variant.or(Some(kafka)), ..settings };
@@ -92,6 +97,10 @@ impl Release {
         });
         furthest.unwrap_or_else(|| Replay::inconclusive(format!("the trace's inputs do not apply to {self}")).into())
     }
+}
+
+fn is_classic(document: &Document) -> bool {
+    matches!(document, Document::Fencing(Trace { body: Body::Behaviour(it), .. }) if !it.configure.group_type.is_consumer())
 }
 
 /// True if the trace was made to show a bug of a Kafka release. Many others hit such a bug while testing something

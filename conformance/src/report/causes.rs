@@ -7,7 +7,7 @@ use fencepost_fixtures::TraceId;
 
 use super::Summary;
 use crate::replay::annotation::Annotation;
-use crate::replay::cause;
+use crate::replay::cause::{self, Severity};
 use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::replay::runner::TraceResult;
@@ -19,6 +19,7 @@ pub(super) struct Cause<'a> {
     /// The shortest trace comes first.
     pub(super) traces: Vec<&'a TraceId>,
     pub(super) rule: String,
+    pub(super) severity: Severity,
 }
 
 impl<'a> Summary<'a> {
@@ -49,7 +50,8 @@ impl<'a> Summary<'a> {
                 let states_rule =
                     |result: &&TraceResult| self.annotation(result).is_some_and(|found| found.title_states_rule);
                 let about = results.iter().copied().find(states_rule).or(results.first().copied());
-                Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)) }
+                let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
+                Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)), severity }
             });
         causes.collect()
     }

@@ -39,6 +39,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         json!({
             "message": cause.failure.message(),
             "rule": cause.rule,
+            "severity": cause.severity,
             "notes": summary.remarks(cause.shortest),
             "traces": cause.traces,
         })

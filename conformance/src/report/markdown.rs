@@ -78,7 +78,7 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         let message = cell(&breakdown.fault.with_standard_error());
         Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
-    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule }| {
+    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule, .. }| {
         let message = cell(&[vec![failure.message()], summary.remarks(shortest)].concat().join("; "));
         let (id, at, count) = (&shortest.id, failure.at, traces.len());
         format!("| `{id}` | failed | {at} | {message} | {} | {count} | {} |", listed(shortest), cell(&rule))

@@ -34,7 +34,7 @@ pub(super) struct Connection {
     address: String,
     socket: TcpStream,
     tls: Option<ClientConnection>,
-    timeout: Duration,
+    pub(super) timeout: Duration,
     cancelled: Arc<AtomicBool>,
     opened: Instant,
     max_age: Duration,

@@ -117,6 +117,15 @@ impl Client {
         Self { is_cleaning_up: true, ..self.clone() }
     }
 
+    /// A client for a request whose response the broker may delay.
+    pub(super) fn with_timeout(self, request_timeout: Duration) -> Self {
+        Self { request_timeout, ..self }
+    }
+
+    pub(super) fn request_timeout(&self) -> Duration {
+        self.request_timeout
+    }
+
     pub(super) fn bootstrap(&self) -> &str {
         &self.bootstrap
     }
@@ -151,6 +160,7 @@ impl Client {
         self.check_cancelled()?;
         let idle = lock(&self.idle).get_mut(broker).and_then(Vec::pop).filter(Connection::is_fresh);
         let result = idle.map_or_else(|| self.open(broker), Ok).and_then(|mut connection| {
+            connection.timeout = self.request_timeout;
             let result = call(&mut connection);
             let throttle = std::mem::take(&mut connection.throttle);
             // The caller gets the response even if Ctrl-C ends the pause, because it may have created something.

@@ -34,6 +34,11 @@ impl Exchange {
         self.message.as_ref().map(|text| format!(": {text}")).unwrap_or_default()
     }
 
+    /// Makes another thread's request the calling thread's last one.
+    pub(crate) fn adopt(exchange: Option<Self>) {
+        LAST.set(exchange);
+    }
+
     pub(crate) fn forget() {
         LAST.set(None);
     }
@@ -96,18 +101,23 @@ throttled_responses! {
     DeleteGroupsResponse,
     DeleteTopicsResponse: |all| all.responses.first()?.error_message,
     DescribeConfigsResponse: |all| all.results.first()?.error_message,
+    DescribeGroupsResponse,
     DescribeTransactionsResponse,
     ElectLeadersResponse: |all| all.replica_election_results.first()?.partition_result.first()?.error_message,
     EndTxnResponse,
     FetchResponse,
     FindCoordinatorResponse: |all| all.error_message,
+    HeartbeatResponse,
     IncrementalAlterConfigsResponse: |all| all.responses.iter().find(|one| one.error_code != 0)?.error_message,
     InitProducerIdResponse,
+    JoinGroupResponse,
+    LeaveGroupResponse,
     ListOffsetsResponse,
     MetadataResponse,
     OffsetCommitResponse,
     OffsetFetchResponse,
     OffsetForLeaderEpochResponse,
     ProduceResponse: |all| all.responses.first()?.partition_responses.first()?.error_message,
+    SyncGroupResponse,
     TxnOffsetCommitResponse,
 }

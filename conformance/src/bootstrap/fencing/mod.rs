@@ -1,5 +1,6 @@
 //! Runs a fencing trace as one consumer group on the broker.
 
+mod classic;
 mod heartbeats;
 mod names;
 mod offsets;
@@ -15,11 +16,13 @@ use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
 use fencepost_fixtures::open::fencing::{
     Answer, Configure, Fencing, Operation, Timer, TransactionProtocol, TransactionResult,
 };
+use fencepost_fixtures::trace::{Body, Trace};
 
 use super::client::error::{Error, Result};
 use super::client::{Address, Client};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
+use crate::replay::replayer::Verdict;
 use crate::replay::runner::lock;
 use crate::targets::{Action, Answered, Input, Reply};
 use names::{AUXILIARY, Names};
@@ -41,6 +44,8 @@ pub(super) struct Group<'a> {
     frozen_topics: Option<RwLockReadGuard<'a, ()>>,
     client: Client,
     coordinator: Address,
+    /// The members, if the group is a classic group. They must leave before `resources` deletes the group.
+    classic: Option<classic::Members>,
     resources: Resources,
     plan: &'a Plan,
     /// An error if the broker lacks the consumer protocol (KIP-848). Only the steps without a member can run then.
@@ -80,11 +85,22 @@ impl<'a> Group<'a> {
         }
         let (group, topics) = lock(pool).take(partitions.len())?;
         let client = namespace.client.clone();
-        let resources = Resources::new(namespace);
+        let mut resources = Resources::new(namespace);
+        let coordinator = client.await_coordinator(&group, topics.first().map_or(&group, |first| &first.topic))?;
+        let mut classic = None;
+        if !configure.group_type.is_consumer() {
+            let link = classic::Link::new(&client, &coordinator, &group)?;
+            classic = Some(classic::Members::new(link, plan.timeouts.clone(), configure)?);
+            // A broker may need seconds to start its transaction coordinator. Sessions must not expire meanwhile.
+            for producer in &plan.producers {
+                resources.producer(producer)?;
+            }
+        }
         Ok(Self {
-            coordinator: client.await_coordinator(&group, topics.first().map_or(&group, |first| &first.topic))?,
+            coordinator,
             namespace,
-            frozen_topics: Some(namespace.freeze_topics()),
+            frozen_topics: classic.is_none().then(|| namespace.freeze_topics()),
+            classic,
             client,
             resources,
             plan,
@@ -170,13 +186,35 @@ impl<'a> Group<'a> {
             }
             Operation::Expire(_) => return Err(Error::unsupported("--bootstrap fires only session timers")),
             Operation::FailOver(_) => return Err(Error::unsupported("--bootstrap cannot move a coordinator")),
+            Operation::LeaveGroup(_) => return Err(Error::unsupported("`leave_group` needs `group_type: classic`")),
             Operation::Topics(_)
             | Operation::Replicate(_)
             | Operation::JoinGroup(_)
-            | Operation::LeaveGroup(_)
             | Operation::SyncGroup(_)
             | Operation::ClassicHeartbeat(_) => unreachable!("hello lacks the feature"),
         }))
+    }
+}
+
+/// Makes a classic trace inconclusive if it failed in a rebalance that only prepares or follows its decisive step.
+/// Brokers differ in how they rebalance, and the traces about rebalances report that.
+pub(super) fn excuse_rebalance(trace: &Trace<Fencing>, verdict: &mut Verdict) {
+    let (Verdict::Failed(failure), Body::Behaviour(behaviour)) = (&*verdict, &trace.body) else { return };
+    let operation = match (failure.at.step, failure.at.within) {
+        (0, Some(number)) => &behaviour.setup[number - 1],
+        (number @ 1.., None) if Some(number) != trace.header.decisive => &behaviour.steps[number - 1].operation,
+        _ => return,
+    };
+    if !behaviour.configure.group_type.is_consumer() && classic::Members::handles(operation) {
+        let request = match operation {
+            Operation::JoinGroup(_) => "JoinGroup",
+            Operation::SyncGroup(_) => "SyncGroup",
+            Operation::ClassicHeartbeat(_) => "Heartbeat",
+            Operation::LeaveGroup(_) => "LeaveGroup",
+            _ => "a timeout",
+        };
+        *verdict =
+            Verdict::Inconclusive(format!("the rebalance differs from Kafka's at {request}: {}", failure.message()));
     }
 }
 
@@ -185,6 +223,19 @@ impl Session<Fencing> for Group<'_> {
         let (Action::Setup(operation) | Action::Operation(operation)) = input.action else {
             unreachable!("hello lacks the kind `state`")
         };
+        if let Some(members) = &mut self.classic {
+            members.prepare()?;
+            self.resources.groups = vec![self.names.group.clone()];
+            let result = if classic::Members::handles(operation) {
+                members.step(&mut self.names, operation)
+            } else {
+                self.apply(operation, input).map(Reply::new)
+            };
+            if !matches!(result, Err(Error::Fault(_))) {
+                self.classic.iter().try_for_each(classic::Members::check_timers)?;
+            }
+            return result;
+        }
         let result = self.apply(operation, input);
         let may_have_expired = self.session_timeout().is_some_and(|timeout| self.sessions_since.elapsed() > timeout);
         if may_have_expired && !matches!(result, Err(Error::Fault(_))) {
@@ -194,7 +245,8 @@ impl Session<Fencing> for Group<'_> {
     }
 
     fn inner_errors(reply: &Reply<Fencing>) -> Vec<String> {
-        let Answered::Answer(answer) = &reply.answered else { return Vec::new() };
-        answer.refused.values().map(ToString::to_string).collect()
+        let refused = if let Answered::Answer(answer) = &reply.answered { Some(&answer.refused) } else { None };
+        let delayed = reply.completes.values().filter_map(|completion| completion.error.as_ref());
+        refused.into_iter().flat_map(BTreeMap::values).chain(delayed).map(ToString::to_string).collect()
     }
 }

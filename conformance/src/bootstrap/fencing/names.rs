@@ -21,11 +21,13 @@ pub(super) struct Names {
     order: Vec<Identity>,
     pub(super) topics: BTreeMap<TopicPartition, Partition>,
     /// Maps each target assignment epoch in the trace to the broker's. The broker's are higher if our extra member
-    /// (`AUXILIARY`) joined or left.
+    /// (`AUXILIARY`) joined or left. In a classic group, these are the generations.
     target_epochs: BTreeMap<i32, i32>,
     /// The broker's value for each epoch that a member received. Before Kafka 4.2, it can lie between two target
     /// assignment epochs.
     member_epochs: BTreeMap<(MemberName, Epoch), i32>,
+    /// The ids that the broker gave to the members of a classic group.
+    pub(super) given_ids: BTreeMap<MemberName, StrBytes>,
 }
 
 /// A partition on the broker.
@@ -37,11 +39,19 @@ pub(super) struct Location {
 
 impl Names {
     pub(super) fn new(group: String, order: Vec<Identity>, topics: BTreeMap<TopicPartition, Partition>) -> Self {
-        Self { group, order, topics, target_epochs: BTreeMap::new(), member_epochs: BTreeMap::new() }
+        Self {
+            group,
+            order,
+            topics,
+            target_epochs: BTreeMap::new(),
+            member_epochs: BTreeMap::new(),
+            given_ids: BTreeMap::new(),
+        }
     }
 
     pub(super) fn member(&self, name: &MemberName) -> StrBytes {
-        self.ranked(&Identity::Dynamic(name.clone()), name.as_str())
+        let given = self.given_ids.get(name).cloned();
+        given.unwrap_or_else(|| self.ranked(&Identity::Dynamic(name.clone()), name.as_str()))
     }
 
     pub(super) fn instance(&self, name: Option<&InstanceName>) -> Option<StrBytes> {
@@ -109,6 +119,14 @@ impl Names {
     pub(super) fn broker_epoch(&self, member: &MemberName, epoch: Epoch) -> i32 {
         let received = self.member_epochs.get(&(member.clone(), epoch)).copied();
         received.unwrap_or_else(|| translate(epoch.0, self.target_epochs.iter()))
+    }
+
+    /// Translates the generation in a `JoinGroup` response. A broker's generations may start anywhere and skip numbers.
+    pub(super) fn receive_generation(&mut self, on_broker: i32, predicted: Option<Epoch>) -> Epoch {
+        if let Some(Epoch(in_trace)) = predicted.filter(|epoch| !self.target_epochs.contains_key(&epoch.0)) {
+            self.add_target(in_trace, on_broker);
+        }
+        Epoch(translate(on_broker, self.target_epochs.iter().map(|(trace, broker)| (broker, trace))))
     }
 
     pub(super) fn receive_epoch(&mut self, member: &MemberName, on_broker: i32) -> Epoch {

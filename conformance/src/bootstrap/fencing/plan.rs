@@ -9,10 +9,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, TopicName, TopicPartition};
+use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, ProducerName, TopicName, TopicPartition};
 use fencepost_fixtures::open::fencing::{Fencing, Heartbeat, Operation, Timer};
 use fencepost_fixtures::trace::Behaviour;
 
+use super::classic::Timeouts;
 use crate::targets::Place;
 
 pub(super) type Partitions = BTreeSet<TopicPartition>;
@@ -34,6 +35,9 @@ pub(crate) struct Plan {
     pub(super) ends_at: Option<Place>,
     /// The first heartbeat whose scripted target leaves a member a partition of a topic that it has unsubscribed from.
     pub(crate) keeps_unsubscribed_at: Option<Place>,
+    /// For a classic group, the timeouts that its members ask for, and the trace's producers.
+    pub(super) timeouts: Timeouts,
+    pub(super) producers: BTreeSet<ProducerName>,
 }
 
 /// A heartbeat that computes a target assignment.
@@ -57,6 +61,14 @@ pub(super) struct Rebalance {
 impl Plan {
     /// Plans the longest possible prefix of the trace.
     pub(crate) fn new(behaviour: &Behaviour<Fencing>) -> Self {
+        if !behaviour.configure.group_type.is_consumer() {
+            let operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
+            let producers = operations.clone().filter_map(|operation| match operation {
+                Operation::TxnCommit(commit) => Some(commit.producer.clone()),
+                _ => None,
+            });
+            return Self { producers: producers.collect(), timeouts: Timeouts::new(operations), ..Self::default() };
+        }
         let setup = (1..).zip(&behaviour.setup).map(|(number, operation)| (Place::within(0, number), operation));
         let accepted = (1..).zip(&behaviour.steps).filter(|(_, step)| step.error.is_none());
         let mut group = Group { topics: behaviour.configure.topics.keys().cloned().collect(), ..Group::default() };
@@ -117,6 +129,7 @@ fn solve(mut rebalances: Vec<(Place, Rebalance)>) -> Option<Plan> {
         rebalances: rebalances.into_iter().collect(),
         ends_at: None,
         keeps_unsubscribed_at,
+        ..Plan::default()
     })
 }
 

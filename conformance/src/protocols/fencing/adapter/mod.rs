@@ -9,7 +9,7 @@ mod transactions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::names::{BrokerName, MessageName, TopicName};
+use fencepost_fixtures::names::{BrokerName, MemberName, MessageName, TopicName};
 use fencepost_fixtures::open::fencing::{
     ClassicRequest, Completion, Configure, Fencing, Operation, Replication, State,
 };
@@ -125,6 +125,12 @@ impl System {
             waiting: BTreeMap::new(),
             classic: None,
         }
+    }
+
+    /// The members of the classic group.
+    pub(crate) fn classic_members(&self) -> BTreeSet<MemberName> {
+        let group = self.coordinator.classic_group(&GROUP.into());
+        group.iter().flat_map(|group| group.members().keys()).filter_map(|id| id.as_str().parse().ok()).collect()
     }
 
     fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {

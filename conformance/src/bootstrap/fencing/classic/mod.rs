@@ -1,0 +1,232 @@
+//! Plays the members of a classic group (docs/format-version-1.md).
+//!
+//! A client cannot see that a broker has decided to delay a response. The reference therefore runs the same inputs
+//! alongside, and predicts which requests wait and when they end. The reported responses are always the broker's.
+
+mod requests;
+mod time;
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use fencepost_fixtures::names::{Epoch, MemberName, MessageName};
+use fencepost_fixtures::open::fencing::{Answer, ClassicRequest, Completion, Configure, Fencing, JoinGroup, Operation};
+use kafka_protocol::messages::SyncGroupRequest;
+use kafka_protocol::protocol::StrBytes;
+
+use super::names::Names;
+use crate::bootstrap::client::error::{Error, Result, compared};
+use crate::protocols::adapter::Adapter as _;
+use crate::protocols::fencing::adapter::System;
+use crate::targets::{Answered, Reply, Settings};
+pub(super) use requests::Link;
+use requests::{Delayed, Response};
+pub(super) use time::Timeouts;
+
+pub(super) struct Members {
+    link: Link,
+    timeouts: Timeouts,
+    reference: System,
+    /// The members that have an id and are still in the group.
+    live: BTreeMap<MemberName, Member>,
+    waiting: BTreeMap<MessageName, Waiting>,
+    /// The broker's generation and leader, from the last `JoinGroup` response.
+    generation: i32,
+    leader: StrBytes,
+    /// The group's running rebalance or sync timer started after this time.
+    phase_since: Instant,
+    joins: u32,
+}
+
+struct Member {
+    id: StrBytes,
+    instance: Option<StrBytes>,
+    /// The broker restarted the member's session after this time.
+    seen: Instant,
+}
+
+struct Waiting {
+    member: MemberName,
+    instance: Option<StrBytes>,
+    request: Request,
+}
+
+impl Waiting {
+    fn is_finished(&self) -> bool {
+        matches!(&self.request, Request::Sent(sent) if sent.is_finished())
+    }
+}
+
+enum Request {
+    Sent(Delayed),
+    /// The broker's leader is a follower in the trace. Its `SyncGroup` would end the wait, so it is sent later.
+    Held(Box<SyncGroupRequest>),
+}
+
+impl Members {
+    pub(super) fn new(link: Link, timeouts: Timeouts, configure: &Configure) -> Result<Self> {
+        let started = System::start(configure, Settings::default());
+        Ok(Self {
+            link,
+            timeouts,
+            reference: started.map_err(|error| Error::Unsupported(error.to_string()))?.0,
+            live: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            generation: -1,
+            leader: StrBytes::default(),
+            phase_since: Instant::now(),
+            joins: 0,
+        })
+    }
+
+    /// True if [`Self::step`] handles the operation.
+    pub(super) fn handles(operation: &Operation) -> bool {
+        !matches!(
+            operation,
+            Operation::Commit(_) | Operation::TxnCommit(_) | Operation::EndTransaction(_) | Operation::Fetch(_)
+        )
+    }
+
+    pub(super) fn step(&mut self, names: &mut Names, operation: &Operation) -> Result<Reply<Fencing>> {
+        let predicted = self.reference.setup(operation).map_err(|fault| Error::Unsupported(fault.to_string()))?;
+        let waits = matches!(predicted.answered, Answered::Nothing);
+        let mut reply = Reply::new(Answered::Nothing);
+        match operation {
+            Operation::JoinGroup(join) if waits => self.join_and_wait(names, join)?,
+            Operation::JoinGroup(join) => {
+                let request = self.join(names, join)?;
+                reply.answered = self.finish(names, request, generation_of(&predicted.answered))?;
+            }
+            Operation::SyncGroup(sync) => {
+                let request = self.sync(names, sync, &predicted.answered)?;
+                if waits {
+                    self.wait(sync.id.as_ref(), request)?;
+                } else {
+                    reply.answered = self.finish(names, request, None)?;
+                }
+            }
+            Operation::ClassicHeartbeat(request) => {
+                let (member, instance) = (names.member(&request.member), names.instance(request.instance.as_ref()));
+                compared(self.link.heartbeat(
+                    member,
+                    instance,
+                    names.broker_epoch(&request.member, request.generation),
+                )?)?;
+                reply.answered = Answered::Answer(Answer::default());
+            }
+            Operation::LeaveGroup(leave) => {
+                compared(self.link.leave(names.member(&leave.member), names.instance(leave.instance.as_ref()))?)?;
+                reply.answered = Answered::Answer(Answer::default());
+            }
+            Operation::Expire(expire) => self.expire(expire, !predicted.completes.is_empty())?,
+            _ => unreachable!("the reference rejects other operations in a classic group"),
+        }
+        for (name, completion) in predicted.completes {
+            let request = self.waiting.remove(&name).expect("the reference completes only waiting requests");
+            let (answer, error) = match self.finish(names, request, completion.answer.and_then(|it| it.generation))? {
+                Answered::Answer(answer) => (Some(answer), None),
+                Answered::Error(error) => (None, Some(error.parse().map_err(|_| Error::Response(error))?)),
+                Answered::Nothing | Answered::Skipped(_) => continue,
+            };
+            reply.completes.insert(name, Completion { answer, error });
+        }
+        // A removed member stops its heartbeats. Kafka never responds to its waiting `SyncGroup`.
+        let members = self.reference.classic_members();
+        self.live.retain(|name, _| members.contains(name));
+        self.waiting.retain(|_, waiting| members.contains(&waiting.member));
+        Ok(reply)
+    }
+
+    fn join(&mut self, names: &Names, join: &JoinGroup) -> Result<Waiting> {
+        self.joins += 1;
+        let (session, rebalance) = (self.timeouts.session(&join.member), self.timeouts.rebalance);
+        let sent = self.link.join(names, join, self.joins, session, rebalance)?;
+        let instance = names.instance(join.instance.as_ref());
+        Ok(Waiting { member: join.member.clone(), instance, request: Request::Sent(sent) })
+    }
+
+    fn join_and_wait(&mut self, names: &Names, join: &JoinGroup) -> Result<()> {
+        let before = (!names.given_ids.contains_key(&join.member)).then(|| self.link.member_ids()).transpose()?;
+        let request = self.join(names, join)?;
+        self.wait(join.id.as_ref(), request)?;
+        if let Some(before) = before {
+            self.await_new_member(before.as_ref())?;
+        }
+        self.await_rebalance()
+    }
+
+    fn sync(&mut self, names: &Names, sync: &ClassicRequest, predicted: &Answered<Fencing>) -> Result<Waiting> {
+        let members: Vec<_> = self.live.values().map(|member| member.id.clone()).collect();
+        let request = self.link.sync_request(names, sync, &members)?;
+        let is_leader = request.member_id == self.leader;
+        if !is_leader && sync.assignment.is_some() && matches!(predicted, Answered::Answer(_)) {
+            let instance = self.live.values().find(|it| it.id == self.leader).and_then(|it| it.instance.clone());
+            let of_leader = request.clone().with_member_id(self.leader.clone()).with_group_instance_id(instance);
+            // If this fails, the member's own request fails too, and is compared.
+            let request = Request::Sent(self.link.sync(of_leader)?);
+            self.await_response(Waiting { member: sync.member.clone(), instance: None, request })?;
+        }
+        let instance = request.group_instance_id.clone();
+        let request = if is_leader && matches!(predicted, Answered::Nothing) {
+            Request::Held(Box::new(request))
+        } else {
+            Request::Sent(self.link.sync(request)?)
+        };
+        Ok(Waiting { member: sync.member.clone(), instance, request })
+    }
+
+    fn wait(&mut self, name: Option<&MessageName>, request: Waiting) -> Result<()> {
+        let name = name.filter(|name| !self.waiting.contains_key(*name)).cloned();
+        self.waiting
+            .insert(name.ok_or_else(|| Error::unsupported("a request that waits needs its own `id`"))?, request);
+        Ok(())
+    }
+
+    /// Waits for a response. `predicted` is the trace's number for the generation that a join should return.
+    fn finish(
+        &mut self,
+        names: &mut Names,
+        mut waiting: Waiting,
+        predicted: Option<Epoch>,
+    ) -> Result<Answered<Fencing>> {
+        if let Request::Held(request) = &waiting.request {
+            waiting.request = Request::Sent(self.link.sync(SyncGroupRequest::clone(request))?);
+        }
+        let (member, instance) = (waiting.member.clone(), waiting.instance.clone());
+        let Some((response, at)) = self.await_response(waiting)? else { return Ok(Answered::Nothing) };
+        self.live.entry(member.clone()).and_modify(|member| member.seen = at);
+        if let Err(Error::Response(error)) = compared(response.error_code()) {
+            return Ok(Answered::Error(error));
+        }
+        Ok(Answered::Answer(match response {
+            Response::Join(joined) => {
+                if joined.generation_id != self.generation {
+                    self.phase_since = at;
+                }
+                (self.generation, self.leader) = (joined.generation_id, joined.leader);
+                self.link.has_joined(joined.member_id.clone(), instance.clone());
+                names.given_ids.insert(member.clone(), joined.member_id.clone());
+                self.live.insert(member, Member { id: joined.member_id, instance, seen: at });
+                Answer { generation: Some(names.receive_generation(self.generation, predicted)), ..Answer::default() }
+            }
+            Response::Sync(synced) => {
+                Answer { assigned: Some(Some(requests::assigned(names, synced.assignment)?)), ..Answer::default() }
+            }
+        }))
+    }
+}
+
+fn generation_of(answered: &Answered<Fencing>) -> Option<Epoch> {
+    if let Answered::Answer(answer) = answered { answer.generation } else { None }
+}
+
+/// Empties the group, so that it can be deleted.
+impl Drop for Members {
+    fn drop(&mut self) {
+        let waiting = std::mem::take(&mut self.waiting).into_values().filter_map(|waiting| match waiting.request {
+            Request::Sent(sent) => Some((sent, waiting.instance)),
+            Request::Held(_) => None,
+        });
+        self.link.remove_all(waiting.collect());
+    }
+}

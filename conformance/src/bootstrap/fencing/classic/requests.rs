@@ -1,0 +1,264 @@
+//! The requests of a classic group's members. They carry real subscriptions and assignments, which some brokers read.
+
+use std::collections::BTreeSet;
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
+use fencepost_fixtures::names::TopicPartition;
+use fencepost_fixtures::open::fencing::{ClassicRequest, JoinGroup};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::join_group_request::JoinGroupRequestProtocol;
+use kafka_protocol::messages::leave_group_request::MemberIdentity;
+use kafka_protocol::messages::sync_group_request::SyncGroupRequestAssignment;
+use kafka_protocol::messages::{
+    ConsumerProtocolAssignment, ConsumerProtocolSubscription, DescribeGroupsRequest, GroupId, HeartbeatRequest,
+    JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, SyncGroupRequest, SyncGroupResponse,
+    consumer_protocol_assignment, consumer_protocol_subscription,
+};
+use kafka_protocol::protocol::{Encodable, StrBytes};
+
+use crate::bootstrap::client::error::{Error, Result, check, optional, single};
+use crate::bootstrap::client::response::Exchange;
+use crate::bootstrap::client::{Address, Client, text};
+use crate::bootstrap::fencing::names::Names;
+use crate::codec;
+
+const PROTOCOL_TYPE: &str = "consumer";
+const ASSIGNOR: &str = "fencepost";
+/// The first version of the consumer protocol in which a subscription lists the owned partitions.
+const CONSUMER_PROTOCOL: i16 = 1;
+/// The first version of `JoinGroup` that has an instance id. For the other three requests it is `STATIC_SINCE`.
+const STATIC_JOIN_SINCE: i16 = 5;
+const STATIC_SINCE: i16 = 3;
+const SYNC_NAMES_PROTOCOL_SINCE: i16 = 5;
+/// Longer than any wait in a trace.
+const DELAYED_TIMEOUT: Duration = Duration::from_secs(300);
+/// Longer than Kafka's default `group.initial.rebalance.delay.ms`.
+const CLEAN_UP_WAIT: Duration = Duration::from_secs(4);
+
+/// A group's coordinator.
+pub(crate) struct Link {
+    pub(super) client: Client,
+    coordinator: Address,
+    group: GroupId,
+    /// Every member id that the broker has given out, with its instance id.
+    joined: BTreeSet<(StrBytes, Option<StrBytes>)>,
+}
+
+pub(super) enum Response {
+    Join(JoinGroupResponse),
+    Sync(SyncGroupResponse),
+}
+
+impl Response {
+    pub(super) fn error_code(&self) -> i16 {
+        match self {
+            Self::Join(response) => response.error_code,
+            Self::Sync(response) => response.error_code,
+        }
+    }
+}
+
+/// A request that waits for its response on its own thread and connection.
+pub(super) struct Delayed(JoinHandle<(Result<Response>, Instant, Option<Exchange>)>);
+
+impl Delayed {
+    pub(super) fn is_finished(&self) -> bool {
+        self.0.is_finished()
+    }
+
+    pub(super) fn into_response(self) -> Result<(Response, Instant)> {
+        let (response, at, exchange) = self.0.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+        Exchange::adopt(exchange);
+        Ok((response?, at))
+    }
+}
+
+impl Link {
+    pub(crate) fn new(client: &Client, coordinator: &str, group: &str) -> Result<Self> {
+        client.require::<JoinGroupRequest>(1..=9)?;
+        Ok(Self { client: client.clone(), coordinator: coordinator.to_owned(), group: text(group), joined: [].into() })
+    }
+
+    fn delayed(&self, send: impl FnOnce(&Client, &str) -> Result<Response> + Send + 'static) -> Delayed {
+        // After Ctrl-C, the clean-up still needs the member id in the response.
+        let (client, coordinator) =
+            (self.client.uninterruptible().with_timeout(DELAYED_TIMEOUT), self.coordinator.clone());
+        Delayed(thread::spawn(move || (send(&client, &coordinator), Instant::now(), Exchange::last())))
+    }
+
+    /// `number` is the user data, which makes each subscription a new one.
+    pub(super) fn join(
+        &self,
+        names: &Names,
+        join: &JoinGroup,
+        number: u32,
+        session: Duration,
+        rebalance: Duration,
+    ) -> Result<Delayed> {
+        let version =
+            self.client.require::<JoinGroupRequest>(if join.instance.is_some() { STATIC_JOIN_SINCE } else { 1 }..=9)?;
+        let is_subscribed = |partition: &TopicPartition| {
+            join.topics.as_ref().is_none_or(|topics| topics.iter().any(|topic| topic.as_str() == partition.topic))
+        };
+        let topics = names.topics.iter().filter(|(partition, _)| is_subscribed(partition));
+        let owned = join.owned.iter().map(|partition| {
+            consumer_protocol_subscription::TopicPartition::default()
+                .with_topic(names.locate(partition).topic)
+                .with_partitions(names.indexes(partition))
+        });
+        let subscription = ConsumerProtocolSubscription::default()
+            .with_topics(topics.map(|(_, partition)| text(&partition.topic)).collect())
+            .with_user_data(Some(Bytes::copy_from_slice(&number.to_be_bytes())))
+            .with_owned_partitions(owned.collect());
+        let protocol =
+            JoinGroupRequestProtocol::default().with_name(text(ASSIGNOR)).with_metadata(embed(&subscription)?);
+        let milliseconds = |timeout: Duration| timeout.as_millis().try_into().unwrap_or(i32::MAX);
+        let request = JoinGroupRequest::default()
+            .with_group_id(self.group.clone())
+            .with_session_timeout_ms(milliseconds(session))
+            .with_rebalance_timeout_ms(milliseconds(rebalance))
+            .with_member_id(names.given_ids.get(&join.member).cloned().unwrap_or_default())
+            .with_group_instance_id(names.instance(join.instance.as_ref()))
+            .with_protocol_type(text(PROTOCOL_TYPE))
+            .with_protocols(vec![protocol]);
+        Ok(self.delayed(move |client, coordinator| {
+            let mut response = client.send(coordinator, &request, version..=version)?;
+            if response.error_code == ResponseError::MemberIdRequired.code() {
+                response = client.send(coordinator, &request.with_member_id(response.member_id), version..=version)?;
+            }
+            if response.error_code == ResponseError::InvalidSessionTimeout.code() {
+                return Err(Error::Unsupported(format!("the broker rejects a session timeout of {session:?}")));
+            }
+            Ok(Response::Join(response))
+        }))
+    }
+
+    pub(super) fn has_joined(&mut self, member_id: StrBytes, instance: Option<StrBytes>) {
+        self.joined.insert((member_id, instance));
+    }
+
+    pub(super) fn sync_request(
+        &self,
+        names: &Names,
+        sync: &ClassicRequest,
+        members: &[StrBytes],
+    ) -> Result<SyncGroupRequest> {
+        // Like a real leader, send an assignment for every member, even an empty one.
+        let members = members.iter().filter(|_| sync.assignment.is_some());
+        let assignments = members.map(|member_id| {
+            let shares = sync.assignment.iter().flatten().filter(|(name, _)| names.member(name) == *member_id);
+            let partitions = shares.flat_map(|(_, partitions)| partitions).map(|partition| {
+                consumer_protocol_assignment::TopicPartition::default()
+                    .with_topic(names.locate(partition).topic)
+                    .with_partitions(names.indexes(partition))
+            });
+            let assignment =
+                embed(&ConsumerProtocolAssignment::default().with_assigned_partitions(partitions.collect()))?;
+            Ok(SyncGroupRequestAssignment::default().with_member_id(member_id.clone()).with_assignment(assignment))
+        });
+        Ok(SyncGroupRequest::default()
+            .with_group_id(self.group.clone())
+            .with_generation_id(names.broker_epoch(&sync.member, sync.generation))
+            .with_member_id(names.member(&sync.member))
+            .with_group_instance_id(names.instance(sync.instance.as_ref()))
+            .with_assignments(assignments.collect::<Result<_>>()?))
+    }
+
+    pub(super) fn sync(&self, mut request: SyncGroupRequest) -> Result<Delayed> {
+        let version = self.client.require::<SyncGroupRequest>(oldest(request.group_instance_id.as_ref())..=5)?;
+        if version >= SYNC_NAMES_PROTOCOL_SINCE {
+            (request.protocol_type, request.protocol_name) = (Some(text(PROTOCOL_TYPE)), Some(text(ASSIGNOR)));
+        }
+        Ok(self.delayed(move |client, to| client.send(to, &request, version..=version).map(Response::Sync)))
+    }
+
+    /// Returns the error code.
+    pub(super) fn heartbeat(&self, member_id: StrBytes, instance: Option<StrBytes>, generation: i32) -> Result<i16> {
+        let versions = oldest(instance.as_ref())..=4;
+        let request = HeartbeatRequest::default()
+            .with_group_id(self.group.clone())
+            .with_generation_id(generation)
+            .with_member_id(member_id)
+            .with_group_instance_id(instance);
+        Ok(self.client.send(&self.coordinator, &request, versions)?.error_code)
+    }
+
+    /// Returns the error code of the request, or else that of the member.
+    pub(super) fn leave(&self, member_id: StrBytes, instance: Option<StrBytes>) -> Result<i16> {
+        let version = self.client.require::<LeaveGroupRequest>(oldest(instance.as_ref())..=5)?;
+        let request = LeaveGroupRequest::default().with_group_id(self.group.clone());
+        let request = if version < STATIC_SINCE {
+            request.with_member_id(member_id)
+        } else {
+            request.with_members(vec![
+                MemberIdentity::default().with_member_id(member_id).with_group_instance_id(instance),
+            ])
+        };
+        let response = self.client.send(&self.coordinator, &request, version..=version)?;
+        let mut codes = std::iter::once(response.error_code).chain(response.members.iter().map(|it| it.error_code));
+        Ok(codes.find(|code| *code != 0).unwrap_or(0))
+    }
+
+    /// Returns `None` if the broker does not describe the group.
+    pub(super) fn member_ids(&self) -> Result<Option<BTreeSet<StrBytes>>> {
+        let request = DescribeGroupsRequest::default().with_groups(vec![self.group.clone()]);
+        optional(self.client.send(&self.coordinator, &request, 0..=5).and_then(|response| {
+            let group = single(response.groups)?;
+            check(group.error_code).map(|()| group.members.into_iter().map(|member| member.member_id).collect())
+        }))
+    }
+
+    /// Removes every member. If that fails, the group cannot be deleted, which the run reports.
+    pub(super) fn remove_all(&mut self, mut waiting: Vec<(Delayed, Option<StrBytes>)>) {
+        self.client = self.client.uninterruptible();
+        let start = Instant::now();
+        loop {
+            while let Some((member_id, instance)) = self.joined.pop_first() {
+                let instance = instance.filter(|_| self.client.require::<LeaveGroupRequest>(STATIC_SINCE..=5).is_ok());
+                if self.leave(member_id, instance).is_err() {
+                    return;
+                }
+            }
+            if waiting.is_empty() || start.elapsed() > CLEAN_UP_WAIT {
+                return;
+            }
+            // Once the others have left, a waiting join returns the id of its new member.
+            thread::sleep(Duration::from_millis(10));
+            for (sent, instance) in waiting.extract_if(.., |(sent, _)| sent.is_finished()) {
+                if let Ok((Response::Join(joined), _)) = sent.into_response()
+                    && joined.error_code == 0
+                {
+                    self.has_joined(joined.member_id, instance);
+                }
+            }
+        }
+    }
+}
+
+fn oldest(instance: Option<&StrBytes>) -> i16 {
+    if instance.is_some() { STATIC_SINCE } else { 0 }
+}
+
+/// Encodes a message of the consumer protocol after its version.
+fn embed(message: &impl Encodable) -> Result<Bytes> {
+    let mut bytes = BytesMut::new();
+    bytes.put_i16(CONSUMER_PROTOCOL);
+    message.encode(&mut bytes, CONSUMER_PROTOCOL).map_err(|error| Error::Unsupported(error.to_string()))?;
+    Ok(bytes.freeze())
+}
+
+/// The trace's partitions in an assignment.
+pub(super) fn assigned(names: &Names, mut bytes: Bytes) -> Result<BTreeSet<TopicPartition>> {
+    // A member that the leader left out gets no bytes.
+    if bytes.try_get_i16().is_err() {
+        return Ok(BTreeSet::new());
+    }
+    let assignment: ConsumerProtocolAssignment = codec::decode(&mut bytes, 0).map_err(Error::malformed)?;
+    let partitions = assignment.assigned_partitions.iter().map(|topic| {
+        let found = names.topics.iter().find(|(_, partition)| partition.topic == topic.topic.as_str());
+        found.map(|(partition, _)| partition.clone()).ok_or_else(|| Error::malformed("an unknown topic is assigned"))
+    });
+    partitions.collect()
+}

@@ -1,0 +1,194 @@
+//! Real time in a classic group. The members send heartbeats while the trace waits, and the broker's own timers expire.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::names::{MemberName, MessageName};
+use fencepost_fixtures::open::fencing::{Expire, Operation, Timer};
+use kafka_protocol::ResponseError;
+use kafka_protocol::protocol::StrBytes;
+
+use super::requests::Response;
+use super::{Members, Request, Waiting};
+use crate::bootstrap::client::error::{Error, Result, until};
+
+/// Kafka's default `group.min.session.timeout.ms`.
+const SHORT_SESSION: Duration = Duration::from_secs(6);
+/// Some brokers wait almost this long in each join phase, even if every member has joined.
+const SESSION: Duration = Duration::from_secs(10);
+const SHORT_REBALANCE: Duration = Duration::from_secs(6);
+const REBALANCE: Duration = Duration::from_secs(60);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// How long after its timeout a timer may fire.
+const GRACE: Duration = Duration::from_secs(10);
+/// How much earlier than our clock suggests the broker may have started a timer.
+const MARGIN: Duration = Duration::from_secs(1);
+/// How long to look for a sign that the broker has received a request. Not every broker gives one.
+const ARRIVAL_LIMIT: Duration = Duration::from_secs(3);
+const ARRIVAL_PAUSE: Duration = Duration::from_millis(500);
+/// The `id` of the request whose response is due.
+const AWAITED: &str = "fencepost-awaited";
+
+/// The timeouts that the members ask for. They are short only if the trace lets them expire.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Timeouts {
+    expiring: BTreeSet<MemberName>,
+    pub(super) rebalance: Duration,
+}
+
+impl Timeouts {
+    pub(crate) fn new<'a>(operations: impl Iterator<Item = &'a Operation>) -> Self {
+        let (mut expiring, mut has_group_timer) = (BTreeSet::new(), false);
+        for operation in operations {
+            if let Operation::Expire(expire) = operation {
+                expiring.extend(expire.member.clone());
+                has_group_timer |= expire.member.is_none();
+            }
+        }
+        // The group's timers also run while the trace waits for sessions to expire.
+        let sessions: Duration = expiring.iter().map(|_| SHORT_SESSION + MARGIN * 2).sum();
+        Self { expiring, rebalance: sessions + if has_group_timer { SHORT_REBALANCE } else { REBALANCE } }
+    }
+
+    pub(super) fn session(&self, member: &MemberName) -> Duration {
+        if self.expiring.contains(member) { SHORT_SESSION } else { SESSION }
+    }
+}
+
+/// True if the member waits for a response. It then sends no heartbeats, and its session cannot expire.
+fn is_waiting(all: &BTreeMap<MessageName, Waiting>, member: &MemberName) -> bool {
+    all.values().any(|waiting| waiting.member == *member && matches!(waiting.request, Request::Sent(_)))
+}
+
+impl Members {
+    /// Call this before each step.
+    pub(crate) fn prepare(&mut self) -> Result<()> {
+        self.check_timers()?;
+        self.heartbeats(HEARTBEAT_INTERVAL)?;
+        if self.waiting.values().any(Waiting::is_finished) {
+            return Err(Error::unsupported(
+                "the broker responds at once to a JoinGroup or SyncGroup that Kafka delays",
+            ));
+        }
+        Ok(())
+    }
+
+    /// Fails with an error that restarts the trace if a timer may have expired on its own.
+    pub(crate) fn check_timers(&self) -> Result<()> {
+        let is_late = |since: Instant, timeout: Duration| since.elapsed() + MARGIN > timeout;
+        let mut idle = self.live.iter().filter(|(name, _)| !is_waiting(&self.waiting, name));
+        let is_slow = idle.any(|(name, member)| is_late(member.seen, self.timeouts.session(name)))
+            || !self.live.is_empty() && is_late(self.phase_since, self.timeouts.rebalance);
+        until(!is_slow, "a trace runs faster than its group's timeouts")
+    }
+
+    /// Sends a heartbeat for each member that has been silent for `interval`, and returns the error codes.
+    fn heartbeats(&mut self, interval: Duration) -> Result<Vec<i16>> {
+        let mut codes = Vec::new();
+        for (name, member) in &mut self.live {
+            if member.seen.elapsed() >= interval && !is_waiting(&self.waiting, name) {
+                let now = Instant::now();
+                let code = self.link.heartbeat(member.id.clone(), member.instance.clone(), self.generation)?;
+                // A late heartbeat does not undo an expiry, so `check_timers` must still see the gap.
+                let is_late = member.seen.elapsed() > self.timeouts.session(name);
+                if !is_late || code != ResponseError::UnknownMemberId.code() {
+                    member.seen = now;
+                }
+                codes.push(code);
+            }
+        }
+        Ok(codes)
+    }
+
+    /// Keeps the members alive until `condition` holds. Returns false after `limit`.
+    fn poll(&mut self, limit: Duration, mut condition: impl FnMut(&mut Self) -> Result<bool>) -> Result<bool> {
+        let (start, mut pause) = (Instant::now(), Duration::from_millis(1));
+        while !condition(self)? {
+            if start.elapsed() > limit {
+                return Ok(false);
+            }
+            self.heartbeats(HEARTBEAT_INTERVAL)?;
+            self.link.client.wait(pause)?;
+            pause = POLL_INTERVAL.min(pause * 2);
+        }
+        Ok(true)
+    }
+
+    fn pause(&mut self, duration: Duration) -> Result<()> {
+        self.poll(duration, |_| Ok(false)).map(drop)
+    }
+
+    /// Returns the response and the time at which it arrived, or `None` if it is overdue.
+    pub(super) fn await_response(&mut self, request: Waiting) -> Result<Option<(Response, Instant)>> {
+        // While the request is in the table, its member sends no heartbeats and the clean-up can find it.
+        let name: MessageName = AWAITED.parse().expect("a valid name");
+        self.waiting.insert(name.clone(), request);
+        let limit = SESSION + self.link.client.request_timeout();
+        if !self.poll(limit, |members| Ok(members.waiting[&name].is_finished()))? {
+            return Ok(None);
+        }
+        let Some(Request::Sent(sent)) = self.waiting.remove(&name).map(|waiting| waiting.request) else {
+            unreachable!("only a request that was sent can finish")
+        };
+        sent.into_response().map(Some)
+    }
+
+    /// Waits until the broker has added a member. `before` is `None` if the broker does not list members.
+    pub(super) fn await_new_member(&mut self, before: Option<&BTreeSet<StrBytes>>) -> Result<()> {
+        match before {
+            Some(_) => self.poll(ARRIVAL_LIMIT, |members| Ok(members.link.member_ids()?.as_ref() != before)).map(drop),
+            None => self.pause(ARRIVAL_PAUSE),
+        }
+    }
+
+    /// Waits until no heartbeat succeeds, which shows that a join phase is running.
+    pub(super) fn await_rebalance(&mut self) -> Result<()> {
+        self.await_heartbeats(ARRIVAL_LIMIT, 0)
+    }
+
+    /// Waits until no heartbeat gets the error code `outdated`.
+    fn await_heartbeats(&mut self, limit: Duration, outdated: i16) -> Result<()> {
+        self.poll(limit, |members| Ok(!members.heartbeats(Duration::ZERO)?.contains(&outdated))).map(drop)
+    }
+
+    /// Waits for one of the broker's timers. `releases_requests` is true if responses will show that it has expired.
+    pub(super) fn expire(&mut self, expire: &Expire, releases_requests: bool) -> Result<()> {
+        let remaining = self.reference.classic_members();
+        let removes = self.live.keys().any(|name| !remaining.contains(name));
+        if let Some(name) = &expire.member {
+            // The timer of a waiting or unknown member has no effect.
+            return if remaining.contains(name) { Ok(()) } else { self.await_session_expiry(name) };
+        }
+        if !removes && !releases_requests {
+            return Ok(());
+        }
+        if self.waiting.values().any(|waiting| matches!(waiting.request, Request::Held(_))) {
+            return Err(Error::unsupported("the broker chose another leader than the trace"));
+        }
+        let outdated = if expire.timer == Timer::Sync { 0 } else { ResponseError::RebalanceInProgress.code() };
+        let since = self.phase_since;
+        self.pause(self.timeouts.rebalance.saturating_sub(since.elapsed() + MARGIN))?;
+        self.await_heartbeats(self.timeouts.rebalance + GRACE, outdated)?;
+        self.phase_since = Instant::now();
+        Ok(())
+    }
+
+    fn await_session_expiry(&mut self, name: &MemberName) -> Result<()> {
+        let Some(member) = self.live.remove(name) else { return Ok(()) };
+        self.pause(SHORT_SESSION.saturating_sub(member.seen.elapsed()))?;
+        if self.link.member_ids()?.is_none() {
+            // A heartbeat could restart the session, so send none until the timer is overdue.
+            self.pause(MARGIN * 2)?;
+        }
+        let is_gone = self.poll(GRACE, |members| match members.link.member_ids()? {
+            Some(ids) => Ok(!ids.contains(&member.id)),
+            None => {
+                let code = members.link.heartbeat(member.id.clone(), member.instance.clone(), i32::MAX)?;
+                Ok(code == ResponseError::UnknownMemberId.code())
+            }
+        })?;
+        let stays = || Error::Response("(the member is still in the group after its session timeout)".to_owned());
+        is_gone.then_some(()).ok_or_else(stays)
+    }
+}
