@@ -157,7 +157,8 @@ impl Cluster {
     fn fencing(&self, header: Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
         let has_consumer_protocol = lock(&self.pool).has_consumer_protocol();
         lower_versions(&mut behaviour, &self.namespace.client, has_consumer_protocol);
-        let plan = Plan::new(&behaviour);
+        let mut plan = Plan::new(&behaviour);
+        plan.decisive = header.decisive;
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
         let start = |configure: &_, _| Group::start(&self.namespace, &self.pool, &plan, configure);
         let mut annotated = target::replay(&self.namespace, &self.hello, None, &trace, &start);

@@ -33,7 +33,7 @@ impl Group {
         responses.map(|(_, result)| result.map(joined)).collect()
     }
 
-    fn join_classic(&mut self, join: Join) -> Vec<Result<Joined, ErrorCode>> {
+    fn send_join(&mut self, join: Join) -> Vec<Result<Joined, ErrorCode>> {
         self.coordinator.classic_join(&g(), join);
         self.join_responses()
     }
@@ -41,7 +41,7 @@ impl Group {
     /// A stable group of generation 1, whose only member is `a`.
     fn stable(rules: Rules, join: Join) -> Self {
         let mut group = Self::new(rules);
-        group.join_classic(join);
+        group.send_join(join);
         group.coordinator.classic_sync(&g(), Sync { member_id: "a".into(), generation: Epoch(1), ..Sync::default() });
         group.coordinator.take_classic_responses();
         assert_eq!(group.classic_state(), (Phase::Stable, 1));
@@ -69,10 +69,10 @@ fn stable(rules: Rules) -> Group {
 fn a_dynamic_member_gets_its_id_first_and_the_join_phase_waits_for_it() {
     let mut group = stable(Rules::default());
     let b = Join { api_version: 4, ..first("b", &["range"]) };
-    assert_eq!(group.join_classic(b.clone()), [Err(ErrorCode::MemberIdRequired)]);
+    assert_eq!(group.send_join(b.clone()), [Err(ErrorCode::MemberIdRequired)]);
     assert_eq!(group.classic_state(), (Phase::Stable, 1));
-    assert_eq!(group.join_classic(again(first("a", &["range"]))), []);
-    assert_eq!(group.join_classic(again(b)).len(), 2);
+    assert_eq!(group.send_join(again(first("a", &["range"]))), []);
+    assert_eq!(group.send_join(again(b)).len(), 2);
     assert_eq!(group.classic_state(), (Phase::CompletingRebalance, 2));
 }
 
@@ -80,21 +80,21 @@ fn a_dynamic_member_gets_its_id_first_and_the_join_phase_waits_for_it() {
 fn the_group_selects_a_shared_protocol_and_sends_the_subscriptions_to_the_leader() {
     let a = first("a", &["sticky", "range"]);
     let mut group = Group::stable(Rules::default(), a.clone());
-    assert_eq!(group.join_classic(first("c", &["other"])), [Err(ErrorCode::InconsistentGroupProtocol)]);
-    group.join_classic(first("b", &["range"]));
-    let [Ok(a), Ok(b)] = &group.join_classic(again(a))[..] else { panic!("two responses") };
+    assert_eq!(group.send_join(first("c", &["other"])), [Err(ErrorCode::InconsistentGroupProtocol)]);
+    group.send_join(first("b", &["range"]));
+    let [Ok(a), Ok(b)] = &group.send_join(again(a))[..] else { panic!("two responses") };
     assert_eq!((a.protocol_name.as_str(), b.leader.as_str(), b.members.len()), ("range", "a", 0));
     assert_eq!(a.members.iter().map(|it| &it.metadata[..]).collect::<Vec<_>>(), [b"a", b"b"]);
     // A repeated join starts no rebalance.
-    assert_eq!(group.join_classic(again(first("b", &["range"]))), [Ok(b.clone())]);
+    assert_eq!(group.send_join(again(first("b", &["range"]))), [Ok(b.clone())]);
 }
 
 #[test]
 fn a_restarted_static_leader_computes_no_assignment() {
     let mut group = Group::stable(Rules::default(), of_instance("a"));
-    let [Ok(old_client)] = &group.join_classic(of_instance("b"))[..] else { panic!("one response") };
+    let [Ok(old_client)] = &group.send_join(of_instance("b"))[..] else { panic!("one response") };
     assert_eq!((old_client.leader.as_str(), old_client.skip_assignment), ("a", false));
-    let responses = group.join_classic(Join { api_version: 9, ..of_instance("c") });
+    let responses = group.send_join(Join { api_version: 9, ..of_instance("c") });
     let [Ok(new_client)] = &responses[..] else { panic!("one response") };
     assert_eq!((new_client.leader.as_str(), new_client.skip_assignment), ("c", true));
     assert_eq!(group.classic_state(), (Phase::Stable, 1));
@@ -104,8 +104,8 @@ fn a_restarted_static_leader_computes_no_assignment() {
 fn each_new_member_extends_the_initial_delay() {
     let mut group = Group::new(Rules::default());
     group.coordinator.set_initial_rebalance_delay(3_000);
-    assert_eq!(group.join_classic(first("a", &["range"])), []);
-    assert_eq!(group.join_classic(first("b", &["range"])), []);
+    assert_eq!(group.send_join(first("a", &["range"])), []);
+    assert_eq!(group.send_join(first("b", &["range"])), []);
     group.coordinator.advance(6_000);
     assert_eq!(group.join_responses(), []);
     group.coordinator.advance(6_001);
@@ -130,17 +130,17 @@ pub(crate) fn claim(mutation: Mutation) -> Option<fn(Rules) -> bool> {
         Mutation::ClassicAnonymousCommit => |rules| stable(rules).classic_commit("", None, -1).is_err(),
         Mutation::ClassicInstanceNotChecked => |rules| {
             let mut group = Group::stable(rules, of_instance("a"));
-            group.join_classic(of_instance("b"));
+            group.send_join(of_instance("b"));
             group.classic_commit("a", Some("i"), 1) == Err(ErrorCode::FencedInstanceId)
         },
         Mutation::ClassicCommitWhileCompleting => |rules| {
             let mut group = Group::new(rules);
-            group.join_classic(first("a", &["range"]));
+            group.send_join(first("a", &["range"]));
             group.classic_commit("a", None, 1) == Err(ErrorCode::RebalanceInProgress)
         },
         Mutation::ClassicCommitRefusedWhilePreparing => |rules| {
             let mut group = stable(rules);
-            group.join_classic(first("b", &["range"]));
+            group.send_join(first("b", &["range"]));
             group.classic_commit("a", None, 1).is_ok()
         },
         Mutation::ClassicTransactionNotChecked => |rules| {

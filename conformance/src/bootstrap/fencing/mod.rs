@@ -225,6 +225,7 @@ impl Session<Fencing> for Group<'_> {
         };
         if let Some(members) = &mut self.classic {
             members.prepare()?;
+            members.is_decisive = Some(input.at.step) == self.plan.decisive;
             self.resources.groups = vec![self.names.group.clone()];
             let result = if classic::Members::handles(operation) {
                 members.step(&mut self.names, operation)

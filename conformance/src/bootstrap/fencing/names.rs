@@ -121,12 +121,12 @@ impl Names {
         received.unwrap_or_else(|| translate(epoch.0, self.target_epochs.iter()))
     }
 
-    /// Translates the generation in a `JoinGroup` response. A broker's generations may start anywhere and skip numbers.
-    pub(super) fn receive_generation(&mut self, on_broker: i32, predicted: Option<Epoch>) -> Epoch {
-        if let Some(Epoch(in_trace)) = predicted.filter(|epoch| !self.target_epochs.contains_key(&epoch.0)) {
-            self.add_target(in_trace, on_broker);
+    /// Lets a generation of the trace stand for one of the broker, which may start anywhere and skip numbers. With
+    /// `may_move`, the broker may also have rebalanced where the trace keeps its generation.
+    pub(super) fn add_generation(&mut self, in_trace: Epoch, on_broker: i32, may_move: bool) {
+        if may_move || !self.target_epochs.contains_key(&in_trace.0) {
+            self.add_target(in_trace.0, on_broker);
         }
-        Epoch(translate(on_broker, self.target_epochs.iter().map(|(trace, broker)| (broker, trace))))
     }
 
     pub(super) fn receive_epoch(&mut self, member: &MemberName, on_broker: i32) -> Epoch {

@@ -38,6 +38,7 @@ pub(crate) struct Plan {
     /// For a classic group, the timeouts that its members ask for, and the trace's producers.
     pub(super) timeouts: Timeouts,
     pub(super) producers: BTreeSet<ProducerName>,
+    pub(crate) decisive: Option<usize>,
 }
 
 /// A heartbeat that computes a target assignment.

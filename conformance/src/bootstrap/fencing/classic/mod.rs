@@ -36,6 +36,8 @@ pub(super) struct Members {
     /// The group's running rebalance or sync timer started after this time.
     phase_since: Instant,
     joins: u32,
+    /// True during the step that the trace tests.
+    pub(super) is_decisive: bool,
 }
 
 struct Member {
@@ -76,6 +78,7 @@ impl Members {
             leader: StrBytes::default(),
             phase_since: Instant::now(),
             joins: 0,
+            is_decisive: false,
         })
     }
 
@@ -204,10 +207,14 @@ impl Members {
                     self.phase_since = at;
                 }
                 (self.generation, self.leader) = (joined.generation_id, joined.leader);
+                if let Some(predicted) = predicted {
+                    names.add_generation(predicted, self.generation, !self.is_decisive);
+                }
+                let generation = names.receive_epoch(&member, self.generation);
                 self.link.has_joined(joined.member_id.clone(), instance.clone());
                 names.given_ids.insert(member.clone(), joined.member_id.clone());
                 self.live.insert(member, Member { id: joined.member_id, instance, seen: at });
-                Answer { generation: Some(names.receive_generation(self.generation, predicted)), ..Answer::default() }
+                Answer { generation: Some(generation), ..Answer::default() }
             }
             Response::Sync(synced) => {
                 Answer { assigned: Some(Some(requests::assigned(names, synced.assignment)?)), ..Answer::default() }

@@ -16,7 +16,7 @@ use kafka_protocol::messages::{
     JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, SyncGroupRequest, SyncGroupResponse,
     consumer_protocol_assignment, consumer_protocol_subscription,
 };
-use kafka_protocol::protocol::{Encodable, StrBytes};
+use kafka_protocol::protocol::{Encodable, Request, StrBytes};
 
 use crate::bootstrap::client::error::{Error, Result, check, optional, single};
 use crate::bootstrap::client::response::Exchange;
@@ -31,6 +31,7 @@ const CONSUMER_PROTOCOL: i16 = 1;
 /// The first version of `JoinGroup` that has an instance id. For the other three requests it is `STATIC_SINCE`.
 const STATIC_JOIN_SINCE: i16 = 5;
 const STATIC_SINCE: i16 = 3;
+const STATIC_DESCRIBE_SINCE: i16 = 4;
 const SYNC_NAMES_PROTOCOL_SINCE: i16 = 5;
 /// Longer than any wait in a trace.
 const DELAYED_TIMEOUT: Duration = Duration::from_secs(300);
@@ -81,6 +82,13 @@ impl Link {
         Ok(Self { client: client.clone(), coordinator: coordinator.to_owned(), group: text(group), joined: [].into() })
     }
 
+    /// Chooses a version from `oldest`. No trace needs one above `enough`, and some brokers offer newer versions that
+    /// they cannot parse.
+    fn version<R: Request>(&self, oldest: i16, enough: i16) -> Result<i16> {
+        let newest = R::VERSIONS.max;
+        self.client.require::<R>(oldest..=enough).or_else(|_| self.client.require::<R>(oldest..=newest))
+    }
+
     fn delayed(&self, send: impl FnOnce(&Client, &str) -> Result<Response> + Send + 'static) -> Delayed {
         // After Ctrl-C, the clean-up still needs the member id in the response.
         let (client, coordinator) =
@@ -97,8 +105,8 @@ impl Link {
         session: Duration,
         rebalance: Duration,
     ) -> Result<Delayed> {
-        let version =
-            self.client.require::<JoinGroupRequest>(if join.instance.is_some() { STATIC_JOIN_SINCE } else { 1 }..=9)?;
+        let oldest = if join.instance.is_some() { STATIC_JOIN_SINCE } else { 1 };
+        let version = self.version::<JoinGroupRequest>(oldest, STATIC_JOIN_SINCE)?;
         let is_subscribed = |partition: &TopicPartition| {
             join.topics.as_ref().is_none_or(|topics| topics.iter().any(|topic| topic.as_str() == partition.topic))
         };
@@ -167,7 +175,7 @@ impl Link {
     }
 
     pub(super) fn sync(&self, mut request: SyncGroupRequest) -> Result<Delayed> {
-        let version = self.client.require::<SyncGroupRequest>(oldest(request.group_instance_id.as_ref())..=5)?;
+        let version = self.version::<SyncGroupRequest>(oldest(request.group_instance_id.as_ref()), STATIC_SINCE)?;
         if version >= SYNC_NAMES_PROTOCOL_SINCE {
             (request.protocol_type, request.protocol_name) = (Some(text(PROTOCOL_TYPE)), Some(text(ASSIGNOR)));
         }
@@ -176,18 +184,19 @@ impl Link {
 
     /// Returns the error code.
     pub(super) fn heartbeat(&self, member_id: StrBytes, instance: Option<StrBytes>, generation: i32) -> Result<i16> {
-        let versions = oldest(instance.as_ref())..=4;
+        let version = self.version::<HeartbeatRequest>(oldest(instance.as_ref()), STATIC_SINCE)?;
         let request = HeartbeatRequest::default()
             .with_group_id(self.group.clone())
             .with_generation_id(generation)
             .with_member_id(member_id)
             .with_group_instance_id(instance);
-        Ok(self.client.send(&self.coordinator, &request, versions)?.error_code)
+        Ok(self.client.send(&self.coordinator, &request, version..=version)?.error_code)
     }
 
     /// Returns the error code of the request, or else that of the member.
     pub(super) fn leave(&self, member_id: StrBytes, instance: Option<StrBytes>) -> Result<i16> {
-        let version = self.client.require::<LeaveGroupRequest>(oldest(instance.as_ref())..=5)?;
+        let oldest = oldest(instance.as_ref());
+        let version = self.version::<LeaveGroupRequest>(oldest, oldest.max(1))?;
         let request = LeaveGroupRequest::default().with_group_id(self.group.clone());
         let request = if version < STATIC_SINCE {
             request.with_member_id(member_id)
@@ -204,8 +213,8 @@ impl Link {
     /// Returns `None` if the broker does not describe the group.
     pub(super) fn member_ids(&self) -> Result<Option<BTreeSet<StrBytes>>> {
         let request = DescribeGroupsRequest::default().with_groups(vec![self.group.clone()]);
-        optional(self.client.send(&self.coordinator, &request, 0..=5).and_then(|response| {
-            let group = single(response.groups)?;
+        optional(self.version::<DescribeGroupsRequest>(0, STATIC_DESCRIBE_SINCE).and_then(|version| {
+            let group = single(self.client.send(&self.coordinator, &request, version..=version)?.groups)?;
             check(group.error_code).map(|()| group.members.into_iter().map(|member| member.member_id).collect())
         }))
     }
