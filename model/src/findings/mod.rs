@@ -66,7 +66,10 @@ impl Finding {
 
     /// All findings, most harmful first. Unlike [`FINDINGS`], they include those that no model shows.
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
-        FINDINGS.iter().chain(table::UNMODELLED)
+        FINDINGS.iter().flat_map(|modelled| {
+            let next = table::UNMODELLED.iter().filter(|(after, _)| *after == modelled.name);
+            [modelled].into_iter().chain(next.map(|(_, finding)| finding))
+        })
     }
 
     /// Its position in [`Self::all`].

@@ -496,23 +496,55 @@ pub static FINDINGS: &[Finding] = &[
     },
 ];
 
-/// The findings that only Kafka's classes show.
-pub(super) static UNMODELLED: &[Finding] = &[Finding {
-    name: "look-up-by-time-after-an-empty-segment",
-    alias: None,
-    title: "A lookup by timestamp stops at a segment with no readable records",
-    impact: "offsetsForTimes finds nothing although matching records exist",
-    configuration: "",
-    smaller_configuration: None,
-    properties: &[],
-    path: "",
-    notes: Notes {
-        protocol: "compaction",
-        needs: "",
-        conditions: "A topic is compacted, or DeleteRecords has moved its log start.",
-        cause: "UnifiedLog#searchOffsetInLocalLog searches only the first segment whose largest timestamp is at \
+/// The findings that no model shows, each with the modelled finding that precedes it by harm.
+pub(super) static UNMODELLED: &[(&str, Finding)] = &[
+    (
+        "reopened-transaction",
+        Finding {
+            name: "early-auto-commit",
+            alias: None,
+            title: "The Java consumer auto-commits records that the application has not processed",
+            impact: "A crash of the application skips a batch",
+            configuration: "",
+            smaller_configuration: None,
+            properties: &[],
+            path: "",
+            notes: Notes {
+                protocol: "fencing",
+                needs: "group.protocol=consumer",
+                conditions: "The Java consumer has group.protocol=consumer and auto-commit. The client's release matters, not the \
+                broker's.",
+                cause: "AsyncKafkaConsumer#poll advances the position before the background thread has started a due auto-commit.",
+                workaround: Some("Use group.protocol=classic, or turn auto-commit off and commit after each batch."),
+                fix: "Make poll wait until the auto-commit has read the positions.",
+                related: &["KAFKA-18641"],
+                classes: &[],
+                cluster: &["4.2.2", "4.3.1", "4.4.0"],
+                demo: Some("early-auto-commit"),
+                ..USUAL
+            },
+        },
+    ),
+    (
+        "overdue-log-waits",
+        Finding {
+            name: "look-up-by-time-after-an-empty-segment",
+            alias: None,
+            title: "A lookup by timestamp stops at a segment with no readable records",
+            impact: "offsetsForTimes finds nothing although matching records exist",
+            configuration: "",
+            smaller_configuration: None,
+            properties: &[],
+            path: "",
+            notes: Notes {
+                protocol: "compaction",
+                needs: "",
+                conditions: "A topic is compacted, or DeleteRecords has moved its log start.",
+                cause: "UnifiedLog#searchOffsetInLocalLog searches only the first segment whose largest timestamp is at \
                 least the requested time. It does not continue if that segment has no readable record.",
-        fix: "Continue with the next segment when the search finds nothing.",
-        ..USUAL
-    },
-}];
+                fix: "Continue with the next segment when the search finds nothing.",
+                ..USUAL
+            },
+        },
+    ),
+];

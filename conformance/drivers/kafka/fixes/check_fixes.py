@@ -32,6 +32,7 @@ class Scope:
 
 SCOPES = {
     "checkpoint-above-a-truncation": Scope("compaction", "repaired-n8"),
+    "early-auto-commit": Scope("consumer"),
     "early-stamp": Scope("compaction", "repaired-n1", "missed-deletion"),
     # No variant: `assignment-epoch-owned` has the error codes of 4.4, and the skip in `fuzz_agrees` misses that.
     "late-commit": Scope("fencing", demo="zombie-commit"),

@@ -16,7 +16,8 @@ import kafka.tools.StorageTool;
 
 /**
  * The Kafka build that the brokers run. By default it is this module's own. The system property
- * {@code fencepost.broker.classpath} selects another one, which runs in separate processes. The clients stay the same.
+ * {@code fencepost.broker.classpath} selects another one, which runs in separate processes. The clients in this JVM stay
+ * the same.
  */
 public final class BrokerJars {
     private static final String OTHER = System.getProperty("fencepost.broker.classpath");
@@ -31,9 +32,24 @@ public final class BrokerJars {
 
     /** Returns the command that runs one of Kafka's programs. */
     public static List<String> command(String... mainClassAndArguments) {
+        return java(CLASSPATH, "info", mainClassAndArguments);
+    }
+
+    /** Returns the command that runs one of our programs with the clients of the brokers' build. */
+    public static List<String> client(Class<?> mainClass, String... arguments) {
+        // Our own class path already has a logger, and SLF4J warns about a second one.
+        List<String> entries = new ArrayList<>(List.of(CLASSPATH.split(File.pathSeparator)));
+        entries.removeIf(entry -> entry.contains("slf4j-simple"));
+        entries.add(System.getProperty("java.class.path"));
+        List<String> command = java(String.join(File.pathSeparator, entries), "error", mainClass.getName());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private static List<String> java(String classPath, String logLevel, String... mainClassAndArguments) {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-cp", CLASSPATH));
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=" + logLevel, "-cp", classPath));
         command.addAll(List.of(mainClassAndArguments));
         return command;
     }
