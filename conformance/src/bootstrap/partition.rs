@@ -65,6 +65,12 @@ impl Reader {
 }
 
 impl Partition {
+    /// A partition of a topic that does not exist.
+    pub(super) fn absent(client: &Client, topic: String) -> Self {
+        let (client, broker) = (client.clone(), client.bootstrap().to_owned());
+        Self { client, topic, topic_id: Uuid::nil(), count_in_topic: 1, broker, leader_epoch: -1, replicas: Vec::new() }
+    }
+
     /// Finds the leader. Fails with a retriable error until the leader serves the partition.
     pub(super) fn locate(client: &Client, topic: &str) -> Result<Self> {
         let cluster = client.metadata(client.bootstrap(), Some(topic))?;

@@ -270,6 +270,15 @@ mod tests {
     }
 
     #[test]
+    fn an_accepted_commit_is_worse_than_another_error_code() {
+        let other_error = Mismatch::Error { expected: Some("STALE".to_owned()), got: Some("FENCED".to_owned()) };
+        let other_error = Cause::new::<Fencing>(&json!({ "commit": {} }), other_error).severity();
+        let accepted = |operation| of(operation, Err("STALE"), json!({})).severity();
+        assert_eq!(accepted("commit"), accepted("txn_commit"));
+        assert!(accepted("commit") < accepted("heartbeat") && accepted("heartbeat") < other_error);
+    }
+
+    #[test]
     fn a_cause_depends_only_on_the_fields_that_differ() {
         let answer =
             |epoch: i32, assigned: Option<&str>| json!({ "epoch": epoch, "assigned": assigned.map(|one| [one]) });

@@ -102,7 +102,7 @@ impl Connection {
             R::KEY,
             version,
             |id| codec::encode_request(request, version, id),
-            |frame, id| codec::decode_response::<R>(frame, version, id),
+            |frame, id| codec::decode_response::<R>(without_null_assignment(R::KEY, version, frame), version, id),
         )
     }
 
@@ -159,6 +159,14 @@ impl Connection {
         }
         Fault::new(kind, message).into()
     }
+}
+
+/// Some brokers send null instead of an empty assignment in a `SyncGroup` response, and librdkafka accepts that.
+fn without_null_assignment(key: i16, version: i16, frame: Bytes) -> Bytes {
+    // The correlation id, the throttle time and the error code precede the assignment.
+    let start = if version == 0 { 6 } else { 10 };
+    let is_null = key == ApiKey::SyncGroup as i16 && frame.get(start..) == Some(&[0xff; 4]);
+    if is_null { [&frame[..start], &[0; 4]].concat().into() } else { frame }
 }
 
 /// True for the requests with which a client starts to use a cluster.

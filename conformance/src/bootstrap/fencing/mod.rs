@@ -13,6 +13,7 @@ use std::sync::{Arc, Mutex, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
+use fencepost_fixtures::open::KafkaError;
 use fencepost_fixtures::open::fencing::{
     Answer, Configure, Fencing, Operation, Timer, TransactionProtocol, TransactionResult,
 };
@@ -20,6 +21,7 @@ use fencepost_fixtures::trace::{Body, Trace};
 
 use super::client::error::{Error, Result};
 use super::client::{Address, Client};
+use super::partition::Partition;
 use super::resources::{Namespace, Resources};
 use super::target::Session;
 use crate::replay::replayer::Verdict;
@@ -62,6 +64,8 @@ pub(super) struct Group<'a> {
     transaction_protocol: Option<TransactionProtocol>,
     /// True once a commit has carried a leader epoch.
     has_leader_epochs: bool,
+    /// The reason, if the trace's topics could not be created.
+    lacks_topics: Option<Error>,
 }
 
 impl<'a> Group<'a> {
@@ -83,8 +87,18 @@ impl<'a> Group<'a> {
         if let Err(fault @ Error::Fault(_)) = profile {
             return Err(fault);
         }
-        let (group, topics) = lock(pool).take(partitions.len())?;
-        let client = namespace.client.clone();
+        let (client, taken, mut lacks_topics) = (namespace.client.clone(), lock(pool).take(partitions.len()), None);
+        let (group, topics) = match taken {
+            // A classic group's coordinator assigns nothing, and some accept commits for any topic.
+            Err(reason @ Error::Unsupported(_)) if !configure.group_type.is_consumer() => {
+                lacks_topics = Some(reason);
+                (
+                    namespace.new_name(),
+                    partitions.iter().map(|_| Partition::absent(&client, namespace.new_name())).collect(),
+                )
+            }
+            taken => taken?,
+        };
         let mut resources = Resources::new(namespace);
         let coordinator = client.await_coordinator(&group, topics.first().map_or(&group, |first| &first.topic))?;
         let mut classic = None;
@@ -112,6 +126,7 @@ impl<'a> Group<'a> {
             transaction_protocol: configure.transaction_protocol,
             sessions_since: Instant::now(),
             has_leader_epochs: false,
+            lacks_topics,
         })
     }
 
@@ -235,7 +250,15 @@ impl Session<Fencing> for Group<'_> {
             if !matches!(result, Err(Error::Fault(_))) {
                 self.classic.iter().try_for_each(classic::Members::check_timers)?;
             }
-            return result;
+            let is_unknown = |error: &KafkaError| *error == KafkaError::UnknownTopicOrPartition;
+            return match (&result, &self.lacks_topics) {
+                (Ok(Reply { answered: Answered::Answer(it), .. }), Some(reason))
+                    if it.refused.values().any(is_unknown) =>
+                {
+                    Err(reason.clone())
+                }
+                _ => result,
+            };
         }
         let result = self.apply(operation, input);
         let may_have_expired = self.session_timeout().is_some_and(|timeout| self.sessions_since.elapsed() > timeout);

@@ -217,9 +217,11 @@ impl Group<'_> {
                     continue;
                 }
                 let metadata_bytes = result.metadata.unwrap_or_default().len().try_into().map_err(Error::malformed)?;
+                // Most classic traces fetch only to see that a commit was stored. Others test the leader epoch.
+                let is_compared = self.has_leader_epochs || self.classic.is_none();
                 let offset = Offset {
                     offset: result.committed_offset,
-                    leader_epoch: result.committed_leader_epoch,
+                    leader_epoch: if is_compared { result.committed_leader_epoch } else { -1 },
                     metadata_bytes,
                 };
                 offsets.insert(partition, (offset.offset != -1).then_some(offset));
@@ -245,6 +247,10 @@ fn split(codes: Codes) -> Result<(Partitions, BTreeMap<TopicPartition, KafkaErro
     for (partition, code) in codes {
         match trace_error(code)? {
             None => accepted.extend([partition]),
+            // The run's partitions never change their leader, so a real consumer could not have read this epoch.
+            Some(KafkaError::UnknownLeaderEpoch) => {
+                return Err(Error::unsupported("the broker compares a committed leader epoch with the partition's"));
+            }
             Some(error) if all_alike && !PARTITION_ERRORS.contains(&error) => {
                 return Err(Error::Response(error.to_string()));
             }

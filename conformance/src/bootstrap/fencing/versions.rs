@@ -21,15 +21,15 @@ pub(crate) fn lower_versions(behaviour: &mut Behaviour<Fencing>, client: &Client
     let has_members = operations.any(|operation| matches!(operation, Operation::Heartbeat(_)));
     let default_txn_version = default_txn_commit_version(behaviour.configure.transaction_protocol);
     let has_protocol_2 = client.has_transaction_protocol_2().unwrap_or(true);
-    // If no version fits, the step keeps the default, and the session reports what is missing.
+    // If no version fits, the session reports what is missing.
     let lower = |operation: &mut Operation| match operation {
         // A member of a consumer group must use version 9.
         Operation::Commit(commit) if commit.version.is_none() && !(has_members && has_consumer_protocol) => {
             let oldest = if commit.instance.is_some() { 7 } else { oldest_for(&commit.offsets, 6, 2) };
             // A classic coordinator may offer version 9 without its new errors.
             let newest = if has_consumer_protocol { COMMIT_VERSION } else { COMMIT_VERSION - 1 };
-            let version = client.require::<OffsetCommitRequest>(oldest..=newest).ok();
-            commit.version = version.filter(|version| *version < COMMIT_VERSION);
+            let version = client.require::<OffsetCommitRequest>(oldest..=newest).unwrap_or(oldest);
+            commit.version = Some(version).filter(|version| *version < COMMIT_VERSION);
             commit.version
         }
         Operation::TxnCommit(commit) if commit.version.is_none() => {

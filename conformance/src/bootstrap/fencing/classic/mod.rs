@@ -161,21 +161,34 @@ impl Members {
     fn sync(&mut self, names: &Names, sync: &ClassicRequest, predicted: &Answered<Fencing>) -> Result<Waiting> {
         let members: Vec<_> = self.live.values().map(|member| member.id.clone()).collect();
         let request = self.link.sync_request(names, sync, &members)?;
-        let is_leader = request.member_id == self.leader;
-        if !is_leader && sync.assignment.is_some() && matches!(predicted, Answered::Answer(_)) {
-            let instance = self.live.values().find(|it| it.id == self.leader).and_then(|it| it.instance.clone());
-            let of_leader = request.clone().with_member_id(self.leader.clone()).with_group_instance_id(instance);
-            // If this fails, the member's own request fails too, and is compared.
-            let request = Request::Sent(self.link.sync(of_leader)?);
-            self.await_response(Waiting { member: sync.member.clone(), instance: None, request })?;
+        let (is_leader, waits) = (request.member_id == self.leader, matches!(predicted, Answered::Nothing));
+        let (member, instance) = (sync.member.clone(), request.group_instance_id.clone());
+        if is_leader && waits {
+            return Ok(Waiting { member, instance, request: Request::Held(Box::new(request)) });
         }
-        let instance = request.group_instance_id.clone();
-        let request = if is_leader && matches!(predicted, Answered::Nothing) {
-            Request::Held(Box::new(request))
-        } else {
-            Request::Sent(self.link.sync(request)?)
-        };
-        Ok(Waiting { member: sync.member.clone(), instance, request })
+        let sent = self.link.sync(request.clone())?;
+        let needs_leader = !is_leader && sync.assignment.is_some() && matches!(predicted, Answered::Answer(_));
+        if waits || needs_leader {
+            self.await_follower()?;
+        }
+        if needs_leader {
+            self.assign_as_leader(request)?;
+        }
+        Ok(Waiting { member, instance, request: Request::Sent(sent) })
+    }
+
+    /// Sends another member's assignment in the name of the broker's leader.
+    fn assign_as_leader(&mut self, request: SyncGroupRequest) -> Result<()> {
+        let Some((name, leader)) = self.live.iter().find(|(_, member)| member.id == self.leader) else { return Ok(()) };
+        let (member, instance) = (name.clone(), leader.instance.clone());
+        let request = request.with_member_id(leader.id.clone()).with_group_instance_id(instance.clone());
+        let request = Request::Sent(self.link.sync(request)?);
+        match self.waiting.values_mut().find(|waiting| waiting.member == member) {
+            Some(held) => held.request = request,
+            // If this fails, the other member's request fails too, and is compared.
+            None => drop(self.await_response(Waiting { member, instance, request })?),
+        }
+        Ok(())
     }
 
     fn wait(&mut self, name: Option<&MessageName>, request: Waiting) -> Result<()> {
@@ -211,7 +224,7 @@ impl Members {
                     names.add_generation(predicted, self.generation, !self.is_decisive);
                 }
                 let generation = names.receive_epoch(&member, self.generation);
-                self.link.has_joined(joined.member_id.clone(), instance.clone());
+                self.link.joined.insert(joined.member_id.clone());
                 names.given_ids.insert(member.clone(), joined.member_id.clone());
                 self.live.insert(member, Member { id: joined.member_id, instance, seen: at });
                 Answer { generation: Some(generation), ..Answer::default() }
@@ -231,7 +244,7 @@ fn generation_of(answered: &Answered<Fencing>) -> Option<Epoch> {
 impl Drop for Members {
     fn drop(&mut self) {
         let waiting = std::mem::take(&mut self.waiting).into_values().filter_map(|waiting| match waiting.request {
-            Request::Sent(sent) => Some((sent, waiting.instance)),
+            Request::Sent(sent) => Some(sent),
             Request::Held(_) => None,
         });
         self.link.remove_all(waiting.collect());

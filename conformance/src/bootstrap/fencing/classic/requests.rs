@@ -18,7 +18,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::{Encodable, Request, StrBytes};
 
-use crate::bootstrap::client::error::{Error, Result, check, optional, single};
+use crate::bootstrap::client::error::{Error, Result, single};
 use crate::bootstrap::client::response::Exchange;
 use crate::bootstrap::client::{Address, Client, text};
 use crate::bootstrap::fencing::names::Names;
@@ -43,8 +43,8 @@ pub(crate) struct Link {
     pub(super) client: Client,
     coordinator: Address,
     group: GroupId,
-    /// Every member id that the broker has given out, with its instance id.
-    joined: BTreeSet<(StrBytes, Option<StrBytes>)>,
+    /// Every member id that the broker has given out.
+    pub(super) joined: BTreeSet<StrBytes>,
 }
 
 pub(super) enum Response {
@@ -143,10 +143,6 @@ impl Link {
         }))
     }
 
-    pub(super) fn has_joined(&mut self, member_id: StrBytes, instance: Option<StrBytes>) {
-        self.joined.insert((member_id, instance));
-    }
-
     pub(super) fn sync_request(
         &self,
         names: &Names,
@@ -213,33 +209,31 @@ impl Link {
     /// Returns `None` if the broker does not describe the group.
     pub(super) fn member_ids(&self) -> Result<Option<BTreeSet<StrBytes>>> {
         let request = DescribeGroupsRequest::default().with_groups(vec![self.group.clone()]);
-        optional(self.version::<DescribeGroupsRequest>(0, STATIC_DESCRIBE_SINCE).and_then(|version| {
-            let group = single(self.client.send(&self.coordinator, &request, version..=version)?.groups)?;
-            check(group.error_code).map(|()| group.members.into_iter().map(|member| member.member_id).collect())
-        }))
+        let described = self
+            .version::<DescribeGroupsRequest>(0, STATIC_DESCRIBE_SINCE)
+            .and_then(|version| single(self.client.send(&self.coordinator, &request, version..=version)?.groups));
+        // No trace is about this request, so even an invalid response is ignored.
+        self.client.check_cancelled()?;
+        let group = described.ok().filter(|group| group.error_code == 0);
+        Ok(group.map(|group| group.members.into_iter().map(|member| member.member_id).collect()))
     }
 
     /// Removes every member. If that fails, the group cannot be deleted, which the run reports.
-    pub(super) fn remove_all(&mut self, mut waiting: Vec<(Delayed, Option<StrBytes>)>) {
+    pub(super) fn remove_all(&mut self, mut waiting: Vec<Delayed>) {
         self.client = self.client.uninterruptible();
         let start = Instant::now();
         loop {
-            while let Some((member_id, instance)) = self.joined.pop_first() {
-                let instance = instance.filter(|_| self.client.require::<LeaveGroupRequest>(STATIC_SINCE..=5).is_ok());
-                if self.leave(member_id, instance).is_err() {
-                    return;
-                }
-            }
-            if waiting.is_empty() || start.elapsed() > CLEAN_UP_WAIT {
+            let is_reachable = std::mem::take(&mut self.joined).into_iter().all(|id| self.leave(id, None).is_ok());
+            if !is_reachable || waiting.is_empty() || start.elapsed() > CLEAN_UP_WAIT {
                 return;
             }
             // Once the others have left, a waiting join returns the id of its new member.
             thread::sleep(Duration::from_millis(10));
-            for (sent, instance) in waiting.extract_if(.., |(sent, _)| sent.is_finished()) {
+            for sent in waiting.extract_if(.., |sent| sent.is_finished()) {
                 if let Ok((Response::Join(joined), _)) = sent.into_response()
                     && joined.error_code == 0
                 {
-                    self.has_joined(joined.member_id, instance);
+                    self.joined.insert(joined.member_id);
                 }
             }
         }

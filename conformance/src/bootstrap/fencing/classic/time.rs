@@ -142,6 +142,11 @@ impl Members {
         }
     }
 
+    /// Gives a follower's `SyncGroup` time to arrive. Some brokers reject one that comes after the leader's.
+    pub(super) fn await_follower(&mut self) -> Result<()> {
+        self.pause(ARRIVAL_PAUSE)
+    }
+
     /// Waits until no heartbeat succeeds, which shows that a join phase is running.
     pub(super) fn await_rebalance(&mut self) -> Result<()> {
         self.await_heartbeats(ARRIVAL_LIMIT, 0)

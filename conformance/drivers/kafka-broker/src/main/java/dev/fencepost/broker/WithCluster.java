@@ -31,6 +31,7 @@ public final class WithCluster {
             "log.cleaner.backoff.ms", "100",
             "group.consumer.min.session.timeout.ms", "20000",
             "group.consumer.session.timeout.ms", "20000",
+            "group.initial.rebalance.delay.ms", "0",
             "replica.fetch.backoff.ms", "50",
             "replica.fetch.wait.max.ms", "100");
 
