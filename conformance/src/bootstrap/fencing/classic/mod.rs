@@ -166,8 +166,9 @@ impl Members {
         if is_leader && waits {
             return Ok(Waiting { member, instance, request: Request::Held(Box::new(request)) });
         }
-        let sent = self.link.sync(request.clone())?;
         let needs_leader = !is_leader && sync.assignment.is_some() && matches!(predicted, Answered::Answer(_));
+        let own = if needs_leader { request.clone().with_assignments(Vec::new()) } else { request.clone() };
+        let sent = self.link.sync(own)?;
         if waits || needs_leader {
             self.await_follower()?;
         }

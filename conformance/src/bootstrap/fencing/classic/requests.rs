@@ -18,7 +18,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::{Encodable, Request, StrBytes};
 
-use crate::bootstrap::client::error::{Error, Result, single};
+use crate::bootstrap::client::error::{Error, Result, single, until};
 use crate::bootstrap::client::response::Exchange;
 use crate::bootstrap::client::{Address, Client, text};
 use crate::bootstrap::fencing::names::Names;
@@ -132,9 +132,15 @@ impl Link {
             .with_protocol_type(text(PROTOCOL_TYPE))
             .with_protocols(vec![protocol]);
         Ok(self.delayed(move |client, coordinator| {
-            let mut response = client.send(coordinator, &request, version..=version)?;
+            let send = |request: &JoinGroupRequest| client.send(coordinator, request, version..=version);
+            let mut response = send(&request)?;
             if response.error_code == ResponseError::MemberIdRequired.code() {
-                response = client.send(coordinator, &request.with_member_id(response.member_id), version..=version)?;
+                response = send(&request.with_member_id(response.member_id))?;
+                // The broker forgets an unused id after the session timeout, or if it deletes the empty group.
+                until(
+                    response.error_code != ResponseError::UnknownMemberId.code(),
+                    "the broker knows a new member id",
+                )?;
             }
             if response.error_code == ResponseError::InvalidSessionTimeout.code() {
                 return Err(Error::Unsupported(format!("the broker rejects a session timeout of {session:?}")));

@@ -25,7 +25,7 @@ const GRACE: Duration = Duration::from_secs(10);
 /// How much earlier than our clock suggests the broker may have started a timer.
 const MARGIN: Duration = Duration::from_secs(1);
 /// How long to look for a sign that the broker has received a request. Not every broker gives one.
-const ARRIVAL_LIMIT: Duration = Duration::from_secs(3);
+const ARRIVAL_LIMIT: Duration = Duration::from_secs(15);
 const ARRIVAL_PAUSE: Duration = Duration::from_millis(500);
 /// The `id` of the request whose response is due.
 const AWAITED: &str = "fencepost-awaited";
@@ -137,7 +137,7 @@ impl Members {
     /// Waits until the broker has added a member. `before` is `None` if the broker does not list members.
     pub(super) fn await_new_member(&mut self, before: Option<&BTreeSet<StrBytes>>) -> Result<()> {
         match before {
-            Some(_) => self.poll(ARRIVAL_LIMIT, |members| Ok(members.link.member_ids()?.as_ref() != before)).map(drop),
+            Some(_) => self.await_arrival(|members| Ok(members.link.member_ids()?.as_ref() != before)),
             None => self.pause(ARRIVAL_PAUSE),
         }
     }
@@ -149,12 +149,13 @@ impl Members {
 
     /// Waits until no heartbeat succeeds, which shows that a join phase is running.
     pub(super) fn await_rebalance(&mut self) -> Result<()> {
-        self.await_heartbeats(ARRIVAL_LIMIT, 0)
+        self.await_arrival(|members| Ok(!members.heartbeats(Duration::ZERO)?.contains(&0)))
     }
 
-    /// Waits until no heartbeat gets the error code `outdated`.
-    fn await_heartbeats(&mut self, limit: Duration, outdated: i16) -> Result<()> {
-        self.poll(limit, |members| Ok(!members.heartbeats(Duration::ZERO)?.contains(&outdated))).map(drop)
+    fn await_arrival(&mut self, mut has_arrived: impl FnMut(&mut Self) -> Result<bool>) -> Result<()> {
+        let condition =
+            |members: &mut Self| Ok(members.waiting.values().any(Waiting::is_finished) || has_arrived(members)?);
+        self.poll(ARRIVAL_LIMIT, condition).map(drop)
     }
 
     /// Waits for one of the broker's timers. `releases_requests` is true if responses will show that it has expired.
@@ -174,7 +175,9 @@ impl Members {
         let outdated = if expire.timer == Timer::Sync { 0 } else { ResponseError::RebalanceInProgress.code() };
         let since = self.phase_since;
         self.pause(self.timeouts.rebalance.saturating_sub(since.elapsed() + MARGIN))?;
-        self.await_heartbeats(self.timeouts.rebalance + GRACE, outdated)?;
+        self.poll(self.timeouts.rebalance + GRACE, |members| {
+            Ok(!members.heartbeats(Duration::ZERO)?.contains(&outdated))
+        })?;
         self.phase_since = Instant::now();
         Ok(())
     }
