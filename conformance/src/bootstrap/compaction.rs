@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
-    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, LookUp, Operation, Read, State,
+    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
     TransactionResult, Verification,
 };
 use fencepost_fixtures::trace::Behaviour;
@@ -22,7 +22,7 @@ use kafka_protocol::messages::produce_response::PartitionProduceResponse;
 use super::admin::Replicas;
 use super::cleaner::{Cleaner, SEGMENT_MS};
 use super::client::error::{Error, Result, compared, until};
-use super::partition::{Partition, Reader, consume, now_ms, record_name};
+use super::partition::{MAX_TIMESTAMP, Partition, Reader, consume, now_ms, record_name};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
 use crate::targets::{Action, Answered, Input, Reply};
@@ -231,9 +231,10 @@ impl<'a> CompactedTopic<'a> {
         Ok(Answer { records: Some(records), ..Answer::default() })
     }
 
-    fn look_up(&self, look_up: &LookUp) -> Result<Answered<Compaction>> {
-        let reader = Reader { read_committed: look_up.isolation == Isolation::ReadCommitted, ..Reader::PLAIN };
-        let timestamp = look_up.timestamp_ms.saturating_add(self.clock_offset_ms).max(0);
+    /// Without a timestamp, looks for the largest one.
+    fn look_up(&self, timestamp_ms: Option<i64>, isolation: Isolation) -> Result<Answered<Compaction>> {
+        let reader = Reader { read_committed: isolation == Isolation::ReadCommitted, ..Reader::PLAIN };
+        let timestamp = timestamp_ms.map_or(MAX_TIMESTAMP, |time| time.saturating_add(self.clock_offset_ms).max(0));
         let found = self.partition.list_offset(timestamp, reader)?;
         compared(found.error_code)?;
         if found.offset < 0 {
@@ -289,7 +290,8 @@ impl Session<Compaction> for CompactedTopic<'_> {
             Operation::Append(append) => self.append(append).map(Answered::Answer),
             Operation::EndTransaction(end) => self.end_transaction(end).map(Answered::Answer),
             Operation::Read(read) if read.batches.is_none() => self.read(read).map(Answered::Answer),
-            Operation::LookUp(look_up) => self.look_up(look_up),
+            Operation::LookUp(look_up) => self.look_up(Some(look_up.timestamp_ms), look_up.isolation),
+            Operation::LookUpMaxTimestamp(isolation) => self.look_up(None, *isolation),
             Operation::Clean(_) => self.clean().map(nothing),
             Operation::ClockMs(to_ms) => self.advance_clock(*to_ms).map(nothing),
             // `clean` rolls the segment, and `acks=all` keeps the high watermark at the log end.

@@ -45,9 +45,10 @@ use fencing::{Group, Plan, Pool, excuse_rebalance, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 
-const FEATURES: [Feature; 12] = [
+const FEATURES: [Feature; 13] = [
     Feature::ClassicGroups,
     Feature::IsolatedLookUp,
+    Feature::MaxTimestampLookUp,
     Feature::LateCommits,
     Feature::RequestValidation,
     Feature::Targets,

@@ -26,6 +26,7 @@ use super::producer::Producer;
 
 pub(super) const LATEST: i64 = -1;
 pub(super) const EARLIEST: i64 = -2;
+pub(super) const MAX_TIMESTAMP: i64 = -3;
 pub(super) const CONSUMER_ID: BrokerId = BrokerId(-1);
 // The defaults of Kafka's consumer.
 const FETCH_MAX_BYTES: i32 = 50 << 20;
@@ -242,8 +243,8 @@ impl Partition {
             .with_topics(vec![
                 ListOffsetsTopic::default().with_name(text(&self.topic)).with_partitions(vec![partition]),
             ]);
-        // Version 2 adds the isolation level.
-        let oldest = if reader.read_committed { 2 } else { 1 };
+        // Version 2 adds the isolation level, and version 7 the largest timestamp.
+        let oldest = if timestamp == MAX_TIMESTAMP { 7 } else { 1 + i16::from(reader.read_committed) };
         single(single(self.client.send(&self.broker, &request, oldest..=7)?.topics)?.partitions)
     }
 }

@@ -32,6 +32,8 @@ released::extend_feature! {
     ControllerEvents,
     /// A lookup by timestamp can have an isolation level.
     IsolatedLookUp,
+    /// A lookup can ask for the record with the largest timestamp.
+    MaxTimestampLookUp,
     /// The group can be a classic group, whose leader assigns the partitions.
     ClassicGroups,
 }

@@ -48,7 +48,7 @@ pub fn list_offset(
         }
         OffsetSpec::Latest if may_go_back => Err(ErrorCode::OffsetNotAvailable),
         OffsetSpec::Latest => Ok(ListedOffset { offset: last_fetchable, epoch: Some(leader_epoch) }),
-        OffsetSpec::Timestamp(timestamp) => match log.offset_for_timestamp(timestamp)? {
+        OffsetSpec::Timestamp(timestamp) => match log.search_by_timestamp(timestamp)? {
             Some(found) if found.offset < last_fetchable => {
                 Ok(ListedOffset { offset: found.offset, epoch: epochs.epoch_for_offset(found.offset) })
             }

@@ -1,6 +1,8 @@
 //! Looks up an offset by timestamp (`ListOffsets`; Kafka's `UnifiedLog#fetchOffsetByTimestamp`,
 //! `LogSegment#findOffsetByTimestamp`).
 
+use std::cmp::Reverse;
+
 use super::log::Log;
 use super::log_error::LogError;
 use super::names::{Millis, Offset};
@@ -22,6 +24,11 @@ impl Log {
     /// Kafka searches only the first segment whose largest timestamp is late enough (`UnifiedLog#searchOffsetInLocalLog`). It
     /// finds nothing if that segment is empty or its matches are below the log start. The fixed variant searches on.
     pub fn offset_for_timestamp(&self, timestamp: Millis) -> Result<Option<FoundByTime>, LogError> {
+        Ok(self.search_by_timestamp(timestamp)?.filter(|found| found.offset < self.high_watermark()))
+    }
+
+    /// Like [`Self::offset_for_timestamp`], but searches up to the log end, as a replica's request does.
+    pub(crate) fn search_by_timestamp(&self, timestamp: Millis) -> Result<Option<FoundByTime>, LogError> {
         let fs = &**self.fs();
         for segment in self.segments() {
             if segment.largest_timestamp(fs)? < timestamp {
@@ -42,12 +49,38 @@ impl Log {
                 let found =
                     records.iter().find(|record| record.timestamp >= timestamp && record.offset >= self.log_start());
                 if let Some(record) = found {
-                    let found = FoundByTime { offset: record.offset, timestamp: record.timestamp };
-                    return Ok((found.offset < self.high_watermark()).then_some(found));
+                    return Ok(Some(FoundByTime { offset: record.offset, timestamp: record.timestamp }));
                 }
             }
             if !self.rules.is_fixed() {
                 break;
+            }
+        }
+        Ok(None)
+    }
+
+    /// Finds the first record with the log's largest timestamp (KIP-734). Returns `None` if that record is not below the
+    /// high watermark.
+    ///
+    /// Like Kafka, this ignores the log start offset, and finds nothing if compaction has emptied the record's batch.
+    #[doc(hidden)]
+    pub fn offset_of_max_timestamp(&self) -> Result<Option<FoundByTime>, LogError> {
+        let fs = &**self.fs();
+        let candidates = self.segments().filter_map(|segment| Some((segment.load_largest()?, segment)));
+        let Some((largest, segment)) = candidates.min_by_key(|(largest, _)| Reverse(largest.timestamp)) else {
+            return Ok(None);
+        };
+        let path = segment.path(FileKind::Log);
+        for batch in segment.batches(fs, segment.offset_index().lookup(largest.offset)) {
+            let batch = batch?;
+            let view = batch.view(&path)?;
+            if view.max_timestamp() == largest.timestamp {
+                let records = view
+                    .records()
+                    .map_err(|error| LogError::corrupt(&path, batch.position + error.position as u64, error.fault))?;
+                let first = records.iter().find(|record| record.timestamp == largest.timestamp);
+                let visible = first.filter(|record| record.offset < self.high_watermark());
+                return Ok(visible.map(|record| FoundByTime { offset: record.offset, timestamp: record.timestamp }));
             }
         }
         Ok(None)

@@ -54,6 +54,7 @@ impl Playable for Compaction {
             Operation::DeleteRecords(_) | Operation::DeleteSegments(_) => &[(true, Feature::SegmentDeletion)],
             Operation::ExpireProducers(_) => &[(true, Feature::ProducerExpiration)],
             Operation::LookUp(_) => &[(true, Feature::IsolatedLookUp)],
+            Operation::LookUpMaxTimestamp(_) => &[(true, Feature::MaxTimestampLookUp)],
             Operation::LookUpMs(_) => &[(true, Feature::TimeLookUp)],
             Operation::Alter(alter) => &[(alter.max_message_bytes.is_some(), Feature::MaxMessageBytes)],
             Operation::Roll(_)
@@ -144,7 +145,9 @@ impl Playable for Compaction {
             Operation::AppendBytes(_) => Some("client".to_owned()),
             Operation::EndTransaction(end) => Some(end.producer.to_string()),
             Operation::StartVerification(start) => Some(start.producer.to_string()),
-            Operation::Read(_) | Operation::LookUpMs(_) | Operation::LookUp(_) => Some("consumer".to_owned()),
+            Operation::Read(_) | Operation::LookUpMs(_) | Operation::LookUp(_) | Operation::LookUpMaxTimestamp(_) => {
+                Some("consumer".to_owned())
+            }
             Operation::Clean(_)
             | Operation::StartRound(_)
             | Operation::BuildMap(_)

@@ -145,6 +145,9 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::LookUp(look_up) => {
             format!("offset lookup for timestamp {}, {}", look_up.timestamp_ms, word(&look_up.isolation))
         }
+        Operation::LookUpMaxTimestamp(isolation) => {
+            format!("offset lookup for the largest timestamp, {}", word(isolation))
+        }
         Operation::LookUpMs(timestamp) => format!("offset lookup for timestamp {timestamp}"),
     }
 }

@@ -321,11 +321,15 @@ impl Replica {
         Ok(Some(Answer { records: Some(all), next: Some(position.0), ..Answer::default() }))
     }
 
-    pub(super) fn look_up(&mut self, timestamp: i64, isolation: Isolation) -> Done {
+    /// Without a timestamp, looks for the largest one.
+    pub(super) fn look_up(&mut self, timestamp: Option<i64>, isolation: Isolation) -> Done {
         let log = self.partition()?.log();
         let is_visible = |offset| isolation == Isolation::ReadUncommitted || offset < log.last_stable_offset();
-        let found = log.offset_for_timestamp(Millis(timestamp))?.filter(|found| is_visible(found.offset));
-        Ok(found.map(|found| Answer {
+        let found = match timestamp {
+            Some(timestamp) => log.offset_for_timestamp(Millis(timestamp))?,
+            None => log.offset_of_max_timestamp()?,
+        };
+        Ok(found.filter(|found| is_visible(found.offset)).map(|found| Answer {
             first: Some(found.offset.0),
             timestamp_ms: Some(found.timestamp.0),
             ..Answer::default()

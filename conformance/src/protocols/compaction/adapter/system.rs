@@ -109,8 +109,9 @@ impl System {
             Operation::StartRound(_) => return replica.start_round(),
             Operation::BuildMap(_) => return replica.build_map(),
             Operation::Read(read) => return replica.read(read),
-            Operation::LookUpMs(timestamp) => return replica.look_up(*timestamp, Isolation::ReadUncommitted),
-            Operation::LookUp(look_up) => return replica.look_up(look_up.timestamp_ms, look_up.isolation),
+            Operation::LookUpMs(timestamp) => return replica.look_up(Some(*timestamp), Isolation::ReadUncommitted),
+            Operation::LookUp(look_up) => return replica.look_up(Some(look_up.timestamp_ms), look_up.isolation),
+            Operation::LookUpMaxTimestamp(isolation) => return replica.look_up(None, *isolation),
             Operation::CleanGroup(_) => {
                 replica.group()?;
             }

@@ -19,6 +19,7 @@ import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.UnexpectedAppendOffsetException;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
@@ -163,8 +164,9 @@ public final class CompactionTrace implements Trace {
             case "look_up_ms":
                 return lookUp(body.asLong(), log.highWatermark(), log);
             case "look_up":
-                boolean isCommitted = body.path("isolation").asText().equals("read_committed");
-                return lookUp(body.path("timestamp_ms").asLong(), isCommitted ? log.lastStableOffset() : log.highWatermark(), log);
+                return lookUp(body.path("timestamp_ms").asLong(), readLimit(body.path("isolation"), log), log);
+            case "look_up_max_timestamp":
+                return lookUp(ListOffsetsRequest.MAX_TIMESTAMP, readLimit(body, log), log);
             default:
                 throw new Skipped("this driver has no operation `" + name + "`");
         }
@@ -307,6 +309,10 @@ public final class CompactionTrace implements Trace {
             .filter(found -> found.offset < bound)
             .map(found -> answer(answer().put("first", found.offset).put("timestamp_ms", found.timestamp)))
             .orElse(Outcome.NOTHING);
+    }
+
+    private static long readLimit(JsonNode isolation, UnifiedLog log) {
+        return isolation.asText().equals("read_committed") ? log.lastStableOffset() : log.highWatermark();
     }
 
     /** The newest that the log knows: in the protocol {@code compaction} nobody is elected. */

@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import kafka.server.*;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
@@ -191,12 +190,14 @@ final class ServedRequests {
      * @return null where it worked
      */
     Reply deleteRecords(long offset) {
-        try {
-            broker.replicas().getPartitionOrException(Topic.PARTITION).deleteRecordsOnLeader(offset);
-            return null;
-        } catch (ApiException refused) {
-            return Reply.ofThrown(refused);
-        }
+        Pending<Errors> pending = new Pending<>(late -> { });
+        broker.replicas().deleteRecords(FOREVER_MS, CollectionConverters.asScala(Map.of(Topic.PARTITION, (Object) offset)),
+            results -> {
+                pending.answer(Errors.forCode(results.head()._2().errorCode()));
+                return BoxedUnit.UNIT;
+            }, false);
+        Errors error = pending.takeOrWait();
+        return error == null || error == Errors.NONE ? null : Reply.of(error);
     }
 
     /** @param replica who asks; -1 for a client */
