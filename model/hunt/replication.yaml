@@ -21,6 +21,7 @@ faults:
   ISR shrinks: [shrinks=1, shrinks=2]
   crashes of A: ["crashes=1,0,0,0:unfences=1", "crashes=1,0,0,0:unfences=1:lossy=A"]
   crashes of B: ["crashes=0,1,0,0:unfences=1", "crashes=0,1,0,0:unfences=1:lossy=B"]
+  a broker that stays down: ["crashes=0,1,0,0:restarts=false:fenced=A,B,C,D:fences=1"]
   controlled shutdowns: [shutdowns=1]
   request timeouts: [fails=1]
   fetch timeouts: [expires=true]
@@ -31,4 +32,4 @@ off:
   unclean: unclean elections
   damages: damaged epoch checkpoints
   old_formats: old message formats
-fixed: [offsets, restarts, flushed, batch]
+fixed: [offsets, flushed, batch]
