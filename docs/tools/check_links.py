@@ -68,7 +68,7 @@ def link_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
 def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     """Find names that are neither a trace, a configuration, nor a group of them."""
     known: set[str] = set()
-    for folder in (ROOT / "fixtures/generated", ROOT / "fixtures/written", ROOT / "fixtures/written-v1"):
+    for folder in (ROOT / "fixtures" / home for home in ("generated", "generated-v1", "written", "written-v1")):
         known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
     for matrix in ROOT.glob("model/matrix/*.yaml"):
         known.update(re.findall(r"[a-z]+/[a-z0-9/.+-]+", read(matrix)))

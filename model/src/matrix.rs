@@ -113,8 +113,11 @@ impl Matrix {
     /// Completes a matrix from an earlier release with the built-in rows of the configurations that were added since.
     pub(crate) fn with_later_rows<'a>(mut self, protocol: &str, configurations: impl Iterator<Item = &'a str>) -> Self {
         let is_later = |name: &&str| self.row(name).is_none() && !RELEASED.lines().any(|released| released == *name);
-        let later: Vec<_> = configurations.filter(is_later).collect();
-        if !self.rows.is_empty() && !later.is_empty() {
+        let configurations: Vec<_> = configurations.collect();
+        let later: Vec<_> = configurations.iter().copied().filter(is_later).collect();
+        // A protocol that was added since has no file at all.
+        let is_new = later.len() == configurations.len();
+        if (is_new || !self.rows.is_empty()) && !later.is_empty() {
             let rows = Self::embedded(protocol).rows.into_iter();
             self.rows.extend(rows.filter(|row| later.contains(&row.configuration.as_str())));
         }

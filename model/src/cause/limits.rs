@@ -15,6 +15,7 @@ pub(super) fn known_limit(
         "compaction" => include_str!("../../causes/compaction.txt"),
         "replication" => include_str!("../../causes/replication.txt"),
         "consumer" => include_str!("../../causes/consumer.txt"),
+        "classic" => include_str!("../../causes/classic.txt"),
         _ => "",
     };
     let mut cause = "";

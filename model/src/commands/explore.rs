@@ -120,7 +120,7 @@ fn select(
     let Selection { subject, path, property } = match &args.trace {
         Some(file) => {
             let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
-            Selection::of_trace(file, &show::read(file)?, configuration.as_deref(), registry)?
+            Selection::of_trace(file, &show::read_any(file)?, configuration.as_deref(), registry)?
         }
         None if name.is_empty() && overrides.is_empty() => {
             return Err(CliError::Usage("name a configuration, or a file with --trace"));

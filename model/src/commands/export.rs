@@ -8,14 +8,15 @@ use super::limits::{LimitArgs, Watchdog, threads};
 use super::{CliError, checkout, print};
 use crate::export;
 use crate::export::verify::{Prove, verify};
-use crate::registry::Registry;
+use crate::registry::{Registry, matches};
 
 /// Arguments of `export`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
-  fencepost-model export --directory traces                            # write all traces
+  fencepost-model export --directory traces                            # write all traces of format version 0
   fencepost-model export --directory traces 'consumer/lost-suffix/*'   # write some and remove none
+  fencepost-model export --directory traces 'fencing/classic-group/*'  # these have format version 1
   fencepost-model export --directory traces 'consumer/lost-suffix/*' --check --prove-all")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ExportArgs {
@@ -51,8 +52,9 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<u8, CliError
     };
     // An export to another directory must not change the checkout.
     let resolved = directory.canonicalize().unwrap_or_else(|_| directory.clone());
+    let is_checkout = generated.as_ref() == Some(&resolved);
     let default_goals = match root {
-        Some(root) if generated == Some(resolved) => root.join("model/goals"),
+        Some(root) if is_checkout => root.join("model/goals"),
         _ => directory.clone(),
     };
     let options = export::Options {
@@ -63,12 +65,27 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<u8, CliError
         limits: args.limits.limits(),
     };
     let _watchdog = Watchdog::start(&options.limits, |_| {});
-    let report = if args.check {
-        let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
-        verify(registry, &options, prove)?
-    } else {
-        export::export(registry, &options)?
+    let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
+    let run = |registry, options: &export::Options| {
+        if args.check { verify(registry, options, prove) } else { export::export(registry, options) }
     };
+    // Released readers reject traces of format version 1. So the checkout keeps them in their own folder, and any other
+    // directory gets them only for a glob that selects nothing else.
+    let open = registry.with_open_goals();
+    let selects = |registry: &Registry, glob: &str| {
+        registry.protocols.iter().flat_map(|entry| &entry.goals).any(|goal| matches(glob, goal.id.as_str()))
+    };
+    let globs = |keep: &dyn Fn(&str) -> bool| args.globs.iter().filter(|glob| keep(glob)).cloned().collect::<Vec<_>>();
+    let old_globs = globs(&|glob| selects(registry, glob) || !selects(&open, glob));
+    let new_globs = globs(&|glob| selects(&open, glob) && (is_checkout || !selects(registry, glob)));
+    let mut report = export::Report::default();
+    if args.globs.is_empty() || !old_globs.is_empty() {
+        report = run(registry, &export::Options { globs: old_globs, ..options.clone() })?;
+    }
+    if !report.cut && (!new_globs.is_empty() || is_checkout && args.globs.is_empty() && !open.protocols.is_empty()) {
+        let directory = if is_checkout { resolved.with_file_name("generated-v1") } else { options.directory.clone() };
+        report.add(run(&open, &export::Options { globs: new_globs, directory, ..options.clone() })?);
+    }
     print(report.text(args.check))?;
     Ok(report.exit_code())
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
-use fencepost_fixtures::{Document, corpus};
+use fencepost_fixtures::open::{Document, corpus};
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
@@ -73,7 +73,7 @@ impl Selection {
         configuration: Option<&str>,
         registry: &Registry,
     ) -> Result<Self, CliError> {
-        let source = show::source(file, document)?;
+        let source = show::source_of(file, document.header())?;
         let subject = registry
             .resolve(configuration.unwrap_or(&source.configuration))
             .map_err(|error| CliError::in_file(file, error))?;
@@ -91,10 +91,10 @@ pub(super) fn stored(
 ) -> Result<Option<Document>, CliError> {
     let file = Path::new(name);
     let is_file = file.exists() && !file.is_dir() || file.extension().is_some_and(|end| end == "yaml" || end == "yml");
-    let document = match name.parse() {
+    let document = match name {
         _ if registry.resolve(name).is_ok() && (!is_file || registry.finding(name).is_none()) => None,
-        _ if is_file => Some(show::read(file)?),
-        id => id.ok().and_then(|id| corpus::find(&id)).map(|fixture| fixture.document),
+        _ if is_file => Some(show::read_any(file)?),
+        id => corpus::find(id),
     };
     if document.is_some() && !overrides.is_empty() {
         return Err(CliError::Usage(

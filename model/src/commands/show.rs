@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use clap::{Args, ValueEnum};
-use fencepost_fixtures::reader;
 
 use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
@@ -99,7 +98,7 @@ impl Arguments {
         if self.format == Output::Yaml
             && let Some(document) = selection::stored(name, violates, &self.overrides, registry)?
         {
-            print(reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?)?;
+            print(document.to_yaml().map_err(|error| CliError::Yaml(error.message))?)?;
             return Ok(0);
         }
         let search = Search::start(&self.limits);

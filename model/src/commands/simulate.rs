@@ -4,7 +4,6 @@ use std::io::Write;
 
 use clap::Args;
 use fencepost_fixtures::program::ignore_closed_pipe;
-use fencepost_fixtures::reader;
 
 use super::CliError;
 use super::overrides::{Overrides, optional_with_file};
@@ -51,8 +50,8 @@ pub(super) fn run(args: &SimulateArgs, registry: &Registry) -> Result<u8, CliErr
     let subject = registry.resolve(&args.config)?;
     let mut out = std::io::BufWriter::new(std::io::stdout().lock());
     for number in 0..args.count {
-        let document = subject.simulated(args.seed, number, args.depth as usize)?;
-        let text = reader::to_yaml(&document).map_err(|error| CliError::Yaml(error.message))?;
+        let document = subject.any_simulated(args.seed, number, args.depth as usize)?;
+        let text = document.to_yaml().map_err(|error| CliError::Yaml(error.message))?;
         let separator = if number > 0 { "---\n" } else { "" };
         let written = write!(out, "{separator}{text}");
         if written.is_err() {

@@ -8,8 +8,8 @@ use std::borrow::Cow;
 use std::fmt;
 use std::hash::Hash;
 
-use fencepost_fixtures::trace::TraceId;
-use fencepost_fixtures::{Document, KafkaError};
+use fencepost_fixtures::trace::{Header, TraceId};
+use fencepost_fixtures::{Document, KafkaError, open};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
@@ -313,6 +313,13 @@ pub trait Exported: Catalogue {
     fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let _ = (goal, world, walk);
         Err(format!("the protocol {} does not export traces", Self::NAME))
+    }
+    /// Replaces [`Self::trace`], [`Self::twin`] and [`Self::behaviour`] if the traces need format version 1. The origin in
+    /// `header` says which is wanted. The protocol sets the variant, the mutant, `holds_for` and the decisive step.
+    #[doc(hidden)]
+    fn open_trace(header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<open::Document> {
+        let _ = (header, world, walk);
+        None
     }
     /// Returns the name of the variant that has all known bug fixes, and this configuration with that variant's rules.
     fn fixed(&self) -> Option<(&'static str, Self)> {

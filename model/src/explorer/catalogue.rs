@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
+use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::Origin;
-use fencepost_fixtures::{Document, corpus, reader, variants};
+use fencepost_fixtures::variants;
 use serde::Serialize;
 
 use crate::cause::Lab;
@@ -63,7 +64,8 @@ pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
     for entry in &registry.protocols {
         let matrix = Matrix::embedded(entry.name);
         let findings = FINDINGS.iter().map(|one| (one.name, one.title, one.configuration, one.properties[0], &[][..]));
-        let goals = entry.goals.iter().filter_map(|goal| {
+        let open_goals = entry.open_goals();
+        let goals = entry.goals.iter().chain(&open_goals).filter_map(|goal| {
             let Aim::Violation(id) = goal.aim else { return None };
             let is_finding = FINDINGS
                 .iter()
@@ -149,7 +151,7 @@ impl Counterexample {
     }
 
     fn stored(&self) -> Option<Document> {
-        Some(corpus::find(&self.name.parse().ok()?)?.document)
+        corpus::find(&self.name)
     }
 
     /// Returns the counterexample's stored path. A protocol from another crate has no stored paths, so this searches
@@ -174,7 +176,7 @@ impl Counterexample {
     /// The trace that `show NAME --format yaml` prints.
     pub(crate) fn yaml(&self, path: &Indices) -> Result<String, RenderError> {
         match self.stored() {
-            Some(document) => reader::to_yaml(&document).map_err(|error| RenderError::Trace(error.message)),
+            Some(document) => document.to_yaml().map_err(|error| RenderError::Trace(error.message)),
             None => show::yaml(self.subject.as_ref(), path, self.property_id),
         }
     }

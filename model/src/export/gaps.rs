@@ -4,16 +4,20 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use fencepost_fixtures::{Document, reader};
+use fencepost_fixtures::open::{self, Document};
 
 use crate::registry::Registry;
 
-use super::{Made, files};
+use super::{Generated, Made, files};
 
 /// Returns one line for each label that no generated trace reaches, and for each error that appears in neither a
 /// generated nor a written trace.
 #[must_use]
 pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String> {
+    of_any(registry, &made.iter().map(Generated::from).collect::<Vec<_>>(), directory)
+}
+
+pub(super) fn of_any(registry: &Registry, made: &[Generated], directory: &Path) -> Vec<String> {
     let mut lines = Vec::new();
     // Skip protocols that export no traces, because all their coverage labels would be reported as missing.
     let exported = || registry.protocols.iter().filter(|entry| !entry.goals.is_empty());
@@ -44,7 +48,7 @@ pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String>
     // The traces that are not generated are in the sibling directory `written`.
     let written = directory.parent().map(|parent| parent.join("written")).unwrap_or_default();
     for path in files(&written).unwrap_or_default() {
-        if let Some(document) = fs::read_to_string(path).ok().and_then(|text| reader::document(&text).ok()) {
+        if let Some(document) = fs::read_to_string(path).ok().and_then(|text| open::document(&text).ok()) {
             collect(&document, &mut errors);
         }
     }
@@ -59,7 +63,7 @@ pub fn gaps(registry: &Registry, made: &[Made], directory: &Path) -> Vec<String>
 
 /// Adds the errors that a trace names. The writer puts each key on a line of its own.
 fn collect(document: &Document, errors: &mut BTreeSet<String>) {
-    let text = reader::to_yaml(document).expect("a trace can be written");
+    let text = document.to_yaml().expect("a trace can be written");
     let names = text.lines().filter_map(|line| line.trim_start_matches([' ', '-']).strip_prefix("error: "));
     errors.extend(names.map(str::to_owned));
 }

@@ -22,9 +22,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use fencepost_fixtures::open::{self, Released as _};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 use fencepost_fixtures::trace::TraceId;
-use fencepost_fixtures::{Document, reader, yaml};
+use fencepost_fixtures::{Document, yaml};
 use serde::{Deserialize, Serialize};
 
 use self::directory::{at, files, update};
@@ -154,6 +155,18 @@ impl Report {
         } else {
             u8::from(!self.faults.is_empty())
         }
+    }
+
+    /// Adds the result of another export.
+    pub(crate) fn add(&mut self, other: Self) {
+        self.changes.extend(other.changes);
+        self.faults.extend(other.faults);
+        self.broken.extend(other.broken);
+        self.gaps.extend(other.gaps);
+        self.traces += other.traces;
+        self.contained += other.contained;
+        self.proved += other.proved;
+        self.cut |= other.cut;
     }
 
     /// Formats the report. `checked` selects the wording of `export --check`.
@@ -311,8 +324,8 @@ fn folder(directory: &Path, entry: &Entry) -> PathBuf {
     directory.join(first.unwrap_or(entry.name))
 }
 
-fn to_yaml(document: &Document) -> Result<String, ExportError> {
-    reader::to_yaml(document).map_err(|error| ExportError::Syntax {
+fn to_yaml(document: &open::Document) -> Result<String, ExportError> {
+    document.to_yaml().map_err(|error| ExportError::Syntax {
         path: PathBuf::from(document.header().id.as_str()),
         message: error.message,
     })
@@ -326,7 +339,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
     let mut directory = open(registry, options)?;
     let mut report = Report::default();
     let mut output = Output::default();
-    for entry in &registry.protocols {
+    for entry in exporting(registry) {
         export_protocol(entry, options, &mut output, &mut report)?;
         if report.cut || options.limits.reached(0).is_some() {
             return Ok(Report { cut: true, ..Report::default() });
@@ -345,7 +358,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
     // Remove obsolete files only after a complete, successful export. Otherwise a trace that failed to regenerate would
     // look obsolete.
     if options.globs.is_empty() && report.faults.is_empty() {
-        for entry in &registry.protocols {
+        for entry in exporting(registry) {
             for path in
                 files(&folder(&options.directory, entry))?.iter().filter(|path| !output.traces.contains_key(*path))
             {
@@ -354,7 +367,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
             }
         }
         directory.save_manifest()?;
-        report.gaps = gaps::gaps(registry, &output.made, &options.directory);
+        report.gaps = gaps::of_any(registry, &output.made, &options.directory);
     }
     Ok(report)
 }
@@ -362,7 +375,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
 /// Checks every output path before the searches start.
 fn open<'a>(registry: &Registry, options: &'a Options) -> Result<OutputFolder<'a>, ExportError> {
     let directory = OutputFolder::open(&options.directory)?;
-    for entry in &registry.protocols {
+    for entry in exporting(registry) {
         for (goal, _) in chosen(entry, &options.globs)? {
             for id in std::iter::once(&goal.id).chain(&goal.twin) {
                 directory.check(&file(&options.directory, id))?;
@@ -383,7 +396,7 @@ fn open<'a>(registry: &Registry, options: &'a Options) -> Result<OutputFolder<'a
 struct Output {
     traces: BTreeMap<PathBuf, String>,
     goal_records: BTreeMap<PathBuf, String>,
-    made: Vec<Made>,
+    made: Vec<Generated>,
 }
 
 /// A generated trace and its source in the model.
@@ -394,6 +407,23 @@ pub struct Made {
     /// The configuration and path that produced the trace. `None` for a twin, which repeats a counterexample's inputs
     /// with the bug fixed.
     pub from: Option<(Arc<dyn Subject>, Indices)>,
+}
+
+/// Like [`Made`], for any format version.
+struct Generated {
+    document: open::Document,
+    from: Option<(Arc<dyn Subject>, Indices)>,
+}
+
+impl From<&Made> for Generated {
+    fn from(made: &Made) -> Self {
+        Self { document: made.document.widen(), from: made.from.clone() }
+    }
+}
+
+/// The protocols whose traces are listed in their entries. Those of format version 1 need a registry of their own.
+fn exporting(registry: &Registry) -> impl Iterator<Item = &Entry> {
+    registry.protocols.iter().filter(|entry| entry.open_goals().is_empty())
 }
 
 fn export_protocol(
@@ -422,9 +452,9 @@ fn export_protocol(
             report.contained += 1;
             continue;
         }
-        let mut documents = vec![(subject.trace(goal, path), Some((Arc::clone(subject), path.clone())))];
+        let mut documents = vec![(subject.any_trace(goal, path), Some((Arc::clone(subject), path.clone())))];
         if goal.twin.is_some() {
-            documents.push((subject.twin(goal, path), None));
+            documents.push((subject.any_twin(goal, path), None));
         }
         for (document, from) in documents {
             match document {
@@ -432,7 +462,7 @@ fn export_protocol(
                     let path = file(&options.directory, &document.header().id);
                     let text = to_yaml(&document)?;
                     // Parse the text back, so that no invalid trace is written.
-                    match reader::document(&text) {
+                    match open::document(&text) {
                         Ok(read) if read == document => {}
                         Ok(_) => report.faults.push(format!("{}: it does not read back as it was written", goal.id)),
                         Err(error) => {
@@ -441,7 +471,7 @@ fn export_protocol(
                         }
                     }
                     output.traces.insert(path, text);
-                    output.made.push(Made { document, from });
+                    output.made.push(Generated { document, from });
                     report.traces += 1;
                 }
                 Err(error) => report.faults.push(format!("{}: {error}", goal.id)),

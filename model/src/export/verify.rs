@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use fencepost_fixtures::reader;
+use fencepost_fixtures::open;
 
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Aim, Goal, Tier};
@@ -13,8 +13,8 @@ use crate::registry::{Entry, Registry, Subject};
 use crate::render::show::{self, Source};
 
 use super::{
-    Chosen, Contained, ExportError, Made, Options, Report, chosen, contained, file, files, folder, gaps, known,
-    seek_all, to_yaml,
+    Chosen, Contained, ExportError, Generated, Options, Report, chosen, contained, exporting, file, files, folder,
+    gaps, known, seek_all, to_yaml,
 };
 
 /// Selects the configurations that are searched again, to prove that their stored paths are the shortest.
@@ -32,14 +32,14 @@ pub fn verify(registry: &Registry, options: &Options, prove: Prove) -> Result<Re
     known(registry, &options.globs)?;
     let mut report = Report::default();
     let mut all = Vec::new();
-    for entry in &registry.protocols {
+    for entry in exporting(registry) {
         all.extend(verify_protocol(entry, options, prove, &mut report)?);
     }
     if report.traces == 0 && report.faults.is_empty() && report.broken.is_empty() {
         report.faults.push("there is no trace to check, so nothing was checked".to_owned());
     }
     if options.globs.is_empty() {
-        report.gaps = gaps::gaps(registry, &all, &options.directory);
+        report.gaps = gaps::of_any(registry, &all, &options.directory);
     }
     Ok(report)
 }
@@ -49,7 +49,7 @@ fn verify_protocol(
     options: &Options,
     prove: Prove,
     report: &mut Report,
-) -> Result<Vec<Made>, ExportError> {
+) -> Result<Vec<Generated>, ExportError> {
     let goals = chosen(entry, &options.globs)?;
     let recorded = Contained::read(options, entry.name)?.contained;
     let mut made = Vec::new();
@@ -116,7 +116,7 @@ fn stored_source(path: &Path, report: &mut Report) -> Option<Source> {
         report.faults.push(format!("{}: a goal makes it, and it is not there", path.display()));
         return None;
     }
-    let source = show::read(path).and_then(|document| show::source(path, &document));
+    let source = show::read_any(path).and_then(|document| show::source_of(path, document.header()));
     source.map_err(|error| report.broken.push(error.to_string())).ok()
 }
 
@@ -128,7 +128,7 @@ fn render_again(
     path: &Indices,
     options: &Options,
     report: &mut Report,
-) -> Result<Option<Vec<Made>>, ExportError> {
+) -> Result<Option<Vec<Generated>>, ExportError> {
     match subject.met_at(&goal.aim, path) {
         Ok(Some(steps)) if steps == path.steps() => {}
         Ok(Some(steps)) => {
@@ -144,9 +144,9 @@ fn render_again(
             return Ok(None);
         }
     }
-    let mut documents = vec![(subject.trace(goal, path), Some((Arc::clone(subject), path.clone())))];
+    let mut documents = vec![(subject.any_trace(goal, path), Some((Arc::clone(subject), path.clone())))];
     if goal.twin.is_some() {
-        documents.push((subject.twin(goal, path), None));
+        documents.push((subject.any_twin(goal, path), None));
     }
     let mut made = Vec::new();
     for (document, from) in documents {
@@ -155,7 +155,7 @@ fn render_again(
                 report.traces += 1;
                 let stored = file(&options.directory, &document.header().id);
                 compare(&stored, &to_yaml(&document)?, report);
-                made.push(Made { document, from });
+                made.push(Generated { document, from });
             }
             Err(error) => report.faults.push(format!("{}: {error}", goal.id)),
         }
@@ -182,7 +182,7 @@ fn compare(path: &Path, expected: &str, report: &mut Report) {
         return;
     }
     // An invalid file has a different exit code from an outdated trace.
-    if let Err(error) = reader::document(&stored) {
+    if let Err(error) = open::document(&stored) {
         report.broken.push(format!("{}: {error}", path.display()));
         return;
     }

@@ -10,8 +10,9 @@
 //! | `export` | which paths become traces, and how |
 //! | `display` | states and steps as text and pictures |
 //!
-//! [`tla`] ports the public TLA+ modules and shares no rules with the actors.
+//! `classic` is small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
+pub(crate) mod classic;
 pub mod compaction;
 pub mod consumer;
 mod exporter;

@@ -5,7 +5,8 @@ use std::fmt::Debug;
 use std::str::FromStr;
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
-use fencepost_fixtures::trace::{Step, Vocabulary};
+use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::trace::Step;
 
 use crate::engine::world::Envelope;
 
@@ -15,7 +16,7 @@ pub(super) fn parsed<T: FromStr<Err = String>>(name: &str) -> T {
 }
 
 /// A step that has no expectations yet.
-pub(super) fn bare_step<V: Vocabulary>(at: Option<BrokerName>, operation: V::Operation) -> Step<V> {
+pub(super) fn bare_step<V: Terms>(at: Option<BrokerName>, operation: V::Operation) -> Step<V> {
     let (sends, completes) = (BTreeMap::new(), BTreeMap::new());
     Step { at, operation, answer: None, error: None, sends, completes, state: None, refuse: Vec::new(), note: None }
 }

@@ -17,6 +17,7 @@ use crate::engine::limits::{Limits, Silent};
 use crate::engine::protocol::{Configuration, Walks};
 use crate::engine::survey::StateSpace;
 use crate::engine::walks;
+use crate::protocols::classic::Classic;
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
 use crate::protocols::{compaction::Compaction, consumer::Consumer, fencing::Fencing, replication::Replication};
@@ -35,6 +36,7 @@ static CHECKS: LazyLock<Vec<Check>> = LazyLock::new(|| {
         checks::<Consumer>(StateSpace::cached),
         checks::<Tla<tla::variants::Replication>>(StateSpace::single),
         checks::<Tla<AsyncIsr>>(StateSpace::single),
+        checks::<Classic>(StateSpace::cached),
     ];
     protocols.into_iter().flatten().collect()
 });

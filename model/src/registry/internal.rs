@@ -2,15 +2,18 @@
 
 use std::sync::Arc;
 
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::Header;
+
 use super::Subject;
 use super::custom::{self, Custom, Question, QuestionError};
 use super::typed::Typed;
 use crate::engine::limits::Limits;
-use crate::engine::path::Indices;
+use crate::engine::path::{Indices, PathError, walk};
 use crate::engine::protocol::{Configuration, Exported, Tier};
 use crate::engine::repeat::Repetition;
 use crate::engine::script::Script;
-use crate::engine::simulate::Random;
+use crate::engine::simulate::{Random, random_path};
 use crate::engine::story::Story;
 use crate::engine::swarm::{self, Sample};
 use crate::engine::world::World;
@@ -29,6 +32,10 @@ pub(crate) trait Internal {
     fn repeated(&self, script: &Script) -> Story;
     /// See [`swarm::sample`].
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample;
+    /// See [`random_path`].
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
+    /// See [`Exported::open_trace`].
+    fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError>;
     /// Changes the bounds of a protocol from another crate.
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
 }
@@ -65,6 +72,15 @@ impl<P: Exported> Internal for Typed<P> {
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample {
         swarm::sample(&self.world(), start, random, steps, limits)
+    }
+
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
+        random_path(&self.0.protocol, seed, number, depth)
+    }
+
+    fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError> {
+        let world = self.world();
+        Ok(P::open_trace(header, &world, &walk(&world, path)?))
     }
 
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {

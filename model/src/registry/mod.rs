@@ -8,6 +8,7 @@ pub(crate) mod names;
 pub(crate) mod shipped;
 mod shorthand;
 mod subject;
+mod traces;
 mod typed;
 
 use std::sync::Arc;
@@ -38,6 +39,12 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// The goals whose traces have format version 1.
+    pub(crate) fn open_goals(&self) -> Vec<Goal> {
+        let shipped = shipped::Shipped::named(self.name).filter(|_| self.goals.is_empty());
+        shipped.map(|shipped| (shipped.open_goals)()).unwrap_or_default()
+    }
+
     /// Returns the configuration with this full name.
     #[must_use]
     pub fn subject(&self, name: &str) -> Option<&Arc<dyn Subject>> {
@@ -85,6 +92,12 @@ impl Registry {
             unreached: P::unreached,
         });
         self
+    }
+
+    /// The protocols whose traces have format version 1, with the goals of those traces.
+    pub(crate) fn with_open_goals(&self) -> Self {
+        let open = |entry: &Entry| Entry { subjects: entry.subjects.clone(), goals: entry.open_goals(), ..*entry };
+        Self { protocols: self.protocols.iter().map(open).filter(|entry| !entry.goals.is_empty()).collect() }
     }
 
     /// Iterates over the configurations of all protocols.

@@ -2,7 +2,9 @@
 
 use super::Registry;
 use super::custom::{self, Custom, Question, QuestionError};
+use crate::engine::protocol::Goal;
 use crate::engine::survey::StateSpace;
+use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
 use crate::protocols::fencing::Fencing;
@@ -17,6 +19,7 @@ pub(crate) struct Shipped {
     pub(crate) matrix: &'static str,
     /// The list of traces that `export` omits because they are a prefix of another trace, as YAML.
     pub(crate) goals: &'static str,
+    pub(crate) open_goals: fn() -> Vec<Goal>,
     pub(crate) fixed: &'static str,
     pub(crate) variants: fn() -> Vec<Variant>,
     /// Returns the name and summary of each of the protocol's mutants (planted bugs).
@@ -31,6 +34,7 @@ macro_rules! shipped {
             name: $name,
             matrix: include_str!(concat!("../../matrix/", $name, ".yaml")),
             goals: include_str!(concat!("../../goals/", $name, ".yaml")),
+            open_goals: <$protocol>::open_goals,
             fixed: <$protocol>::FIXED,
             variants: <$protocol>::variants,
             mutants: || <$protocol>::mutants().into_iter().skip(1).map(|(_, name, summary)| (name, summary)).collect(),
@@ -48,6 +52,7 @@ pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("consumer", Consumer, StateSpace::cached),
     shipped!("tla-parity", Tla<tla::variants::Replication>, StateSpace::single),
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
+    shipped!("classic", Classic, StateSpace::cached),
 ];
 
 impl Shipped {

@@ -7,10 +7,20 @@ use super::custom::QuestionError;
 use super::names::Name;
 use super::shipped::Shipped;
 use super::{GENERAL, Registry, UnknownName, matches};
+use crate::engine::protocol::Protocol as _;
 use crate::findings::Finding;
+use crate::protocols::classic::Classic;
+use crate::protocols::tunable::{Tunable, Variant};
 
 /// The variant with this name, or the one that behaves like this release.
 pub(crate) fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
+    // Classic groups have no table in the trace format. Each release that a table lists has the same rules for them.
+    if protocol == Classic::NAME {
+        return Protocol::ALL.into_iter().find_map(|other| variants::resolve(other, name)).and_then(|variant| {
+            let is_listed = |own: &Variant| variant.kafka.iter().any(|release| own.kafka.contains(release));
+            Some(Classic::variants().into_iter().find(is_listed)?.name)
+        });
+    }
     let protocol = Protocol::ALL.into_iter().find(|known| known.name() == protocol)?;
     variants::resolve(protocol, name).map(|variant| variant.name)
 }

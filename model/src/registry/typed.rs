@@ -9,8 +9,8 @@ use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
 use super::internal::Handle;
-use super::names::trace_id_prefix;
 use super::subject::{Property, RenderError, Subject};
+use super::traces::origin;
 use crate::engine::condition::ConditionScope;
 use crate::engine::distributed;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
@@ -174,16 +174,9 @@ impl<P: Exported> Subject for Typed<P> {
     fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
         let (world, states) = self.walked(path)?;
         let mut document = P::trace(goal, &world, &states).map_err(RenderError::Trace)?;
-        let configuration = self.0.name.clone();
-        let path = path.to_string();
         let header = document.header_mut();
         header.twin.clone_from(&goal.twin);
-        header.origin = match &goal.aim {
-            Aim::Violation(property) => {
-                Origin::Counterexample { property: (*property).to_owned(), configuration, path }
-            }
-            Aim::Label(labels) => Origin::Coverage { goal: labels.join(" + "), configuration, path },
-        };
+        header.origin = origin(goal, &self.0.name, path);
         document.header_mut().holds_for = P::holds_for(&document);
         Ok(document)
     }
@@ -198,8 +191,7 @@ impl<P: Exported> Subject for Typed<P> {
     fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {
         let path = random_path(&self.0.protocol, seed, number, depth);
         let (world, states) = self.walked(&path)?;
-        let name = trace_id_prefix(&self.0.name);
-        let id = format!("{name}/seed-{seed}/behaviour-{number}").parse().map_err(RenderError::Trace)?;
+        let id = (self as &dyn Subject).behaviour_id(seed, number)?;
         let mut document = P::behaviour(id, &self.0.name, seed, number, &world, &states).map_err(RenderError::Trace)?;
         document.header_mut().origin =
             Origin::Simulation { configuration: self.0.name.clone(), seed, behaviour: number, path: path.to_string() };

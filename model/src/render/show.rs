@@ -4,8 +4,9 @@ use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::Document;
 use fencepost_fixtures::error::ReadError;
-use fencepost_fixtures::reader::{self, Reader};
-use fencepost_fixtures::trace::Origin;
+use fencepost_fixtures::open::{self, OPEN_SCHEMA_VERSION};
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::trace::{Header, Origin};
 
 use super::steps::{self, Detail};
 use crate::engine::path::{Indices, PathError};
@@ -81,11 +82,20 @@ pub enum StoredError {
 
 /// Reads a file that must contain exactly one trace.
 pub fn read(path: &Path) -> Result<Document, StoredError> {
+    read_up_to(path, fencepost_fixtures::SCHEMA_VERSION).map(|fixture| fixture.into_released().document)
+}
+
+/// Like [`read`], for any format version.
+pub(crate) fn read_any(path: &Path) -> Result<open::Document, StoredError> {
+    read_up_to(path, OPEN_SCHEMA_VERSION).map(|fixture| fixture.document)
+}
+
+fn read_up_to(path: &Path, newest: u32) -> Result<open::Fixture, StoredError> {
     let mut reader = Reader::new();
     let mut stream = reader.file(path)?;
     // The reader returns an error for an empty file, so only a second trace reaches the last arm.
-    match (stream.next().transpose()?, stream.next()) {
-        (Some(fixture), None) => Ok(fixture.document),
+    match (stream.next_up_to(newest).transpose()?, stream.next_up_to(newest)) {
+        (Some(fixture), None) => Ok(fixture),
         _ => Err(StoredError::Several { path: path.to_owned() }),
     }
 }
@@ -104,8 +114,12 @@ pub struct Source {
 
 /// Extracts the configuration and path from a trace's header. `file` is used only in error messages.
 pub fn source(file: &Path, document: &Document) -> Result<Source, StoredError> {
+    source_of(file, document.header())
+}
+
+pub(crate) fn source_of(file: &Path, header: &Header) -> Result<Source, StoredError> {
     let no_path = |what| StoredError::NoPath { path: file.to_owned(), what };
-    let (configuration, path, property) = match &document.header().origin {
+    let (configuration, path, property) = match &header.origin {
         Origin::Counterexample { configuration, path, property } => (configuration, path, Some(property.clone())),
         Origin::Coverage { configuration, path, .. } | Origin::Simulation { configuration, path, .. } => {
             (configuration, path, None)
@@ -161,6 +175,5 @@ pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<Str
         rests_on: Vec::new(),
         twin: None,
     };
-    let document = subject.trace(&goal, path)?;
-    reader::to_yaml(&document).map_err(|error| RenderError::Trace(error.message))
+    subject.any_trace(&goal, path)?.to_yaml().map_err(|error| RenderError::Trace(error.message))
 }

@@ -1,0 +1,168 @@
+//! Connects the actors of a classic group to the checker.
+
+use std::fmt;
+
+use strum::VariantNames;
+
+use super::consumer::Consumer;
+use super::coordinator::Input;
+use super::labels::Label;
+use super::message::{Commit, MemberId, Msg, Timer};
+use super::properties::{self, commit_in, group};
+use super::{Classic, Node, State, display};
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::survey::{Hints, Reads, Scope};
+use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use crate::protocols::fencing::partitions::Partitions;
+
+/// The coordinator's input in this step, if it takes the step.
+pub(super) fn input_of(action: &ActionOf<Classic>) -> Option<Input> {
+    match *action {
+        Action::Deliver(Envelope { msg: Msg::Request(request), .. }) => Some(Input::Request(request)),
+        Action::Timeout(_, Timer::Coordinator(event)) => Some(Input::Event(event)),
+        _ => None,
+    }
+}
+
+impl Protocol for Classic {
+    type Msg = Msg;
+    type Timer = Timer;
+    type ActorState = State;
+    type Actor = Node;
+    type Actors = Vec<State>;
+
+    const NAME: &'static str = "classic";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+
+    fn actors(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    fn pack(&self, states: Vec<State>) -> Vec<State> {
+        states
+    }
+
+    fn actor_state(&self, actors: &Vec<State>, id: u8) -> State {
+        actors[usize::from(id)].clone()
+    }
+
+    fn set_actor_state(&self, actors: &mut Vec<State>, id: u8, state: State) {
+        actors[usize::from(id)] = state;
+    }
+
+    fn timers(&self, actors: &Vec<State>, id: u8, each: &mut dyn FnMut(Timer)) {
+        match &actors[usize::from(id)] {
+            State::Coordinator(group) => group.events(&self.setting, &mut |event| each(Timer::Coordinator(event))),
+            State::Consumer(consumer) => consumer.choices(&self.setting, &mut |choice| each(Timer::Consumer(choice))),
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        let bounds = &self.setting.bounds;
+        let faults = [
+            (bounds.joins, "joins"),
+            (bounds.leaves, "members leaving"),
+            (bounds.restarts, "member restarts"),
+            (bounds.sessions, "session timeouts"),
+            (bounds.rebalances, "rebalance timeouts"),
+            (bounds.standalone_commits, "commits from outside the group"),
+        ];
+        faults.into_iter().filter(|(budget, _)| *budget == 0).map(|(_, fault)| fault).collect()
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        input_of(action)
+            .map_or(0, |input| properties::step_violations(&self.setting, group(before), input, group(after)))
+    }
+
+    /// Every action has a budget, so every run ends.
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        let mut is_busy = !state.network.is_empty();
+        for node in &world.protocol.nodes {
+            world.protocol.timers(&state.actors, node.index, &mut |_| is_busy = true);
+        }
+        !is_busy
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        Label::VARIANTS
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        let labels = input_of(action).map(|input| group(before).clone().handle(&self.setting, input).labels);
+        let mut indices: Vec<_> = labels.into_iter().flatten().map(|label| label as u16).collect();
+        indices.sort_unstable();
+        indices.dedup();
+        indices
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::action(self, action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> String {
+        let outcome = display::outcome(self, before, action).map(|outcome| format!("; {outcome}"));
+        self.describe_action(action) + &outcome.unwrap_or_default()
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        match id.checked_sub(1) {
+            None => "coordinator".to_owned(),
+            Some(consumer) if consumer == self.setting.bounds.members => "standalone".to_owned(),
+            Some(consumer) => MemberId::new(consumer, 0).to_string(),
+        }
+    }
+
+    fn describe_message(&self, msg: &Msg) -> String {
+        display::message(*msg)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm(walk, property)
+    }
+}
+
+/// What the properties read of a consumer or of the network.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) enum View {
+    Holding(Option<MemberId>, Option<u8>, Partitions),
+    Commits(Vec<Commit>),
+}
+
+impl Reads for Classic {
+    type View = View;
+
+    fn timers_read(&self, _: u8) -> Option<u8> {
+        None
+    }
+
+    fn step_reads(&self, _: &ActionOf<Self>) -> Scope {
+        Scope::Own
+    }
+
+    fn actor_view(&self, state: &State) -> Option<View> {
+        let State::Consumer(Consumer { member, generation, owned, .. }) = *state else { return None };
+        Some(View::Holding(member, generation, owned))
+    }
+
+    fn network_view(&self, network: &[Envelope<Msg>]) -> Option<View> {
+        Some(View::Commits(network.iter().filter_map(|envelope| commit_in(envelope.msg)).collect()))
+    }
+
+    fn hints(&self) -> Hints<Self> {
+        Hints { network_views_combine: true, ..Hints::default() }
+    }
+}

@@ -1,0 +1,222 @@
+//! States, steps and violations as text and pictures.
+
+use std::fmt;
+
+use super::Classic;
+use super::checker::input_of;
+use super::consumer::{Consumer, Status};
+use super::coordinator::{Coordinator, Input, Phase};
+use super::message::{Assignment, Choice, Commit, Event, MemberId, Msg, Request, Response, Timer};
+use super::properties::{commit_in, commit_of, consumers, double_owners, group};
+use super::setting::Bounds;
+use crate::engine::protocol::{Protocol, Walk};
+use crate::engine::scene::{Harm, Scene, last_step, when};
+use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::protocols::fencing::partitions::Partitions;
+
+const OFFSETS: &str = "offsets";
+
+fn words(partitions: Partitions) -> String {
+    Bounds { partitions: 3, ..Bounds::IDLE }.topics().words(partitions)
+}
+
+fn owners(assignment: Assignment) -> String {
+    let owned = (0..).zip(assignment.0).filter_map(|(partition, owner)| Some((partition, owner?)));
+    let parts: Vec<_> =
+        owned.map(|(partition, owner)| format!("{} to {owner}", words(Partitions::one(partition)))).collect();
+    if parts.is_empty() { "nothing".to_owned() } else { parts.join(", ") }
+}
+
+fn kind(commit: &Commit) -> &'static str {
+    if commit.transactional { "transactional commit" } else { "commit" }
+}
+
+fn origin(commit: &Commit) -> String {
+    let named = |(member, generation)| format!("member {member}, generation {generation}");
+    commit.identity.map_or_else(|| "no member id".to_owned(), named)
+}
+
+pub(super) fn message(msg: Msg) -> String {
+    match msg {
+        Msg::Request(Request::Join { member, is_new: true, .. }) => format!("first join as {member}"),
+        Msg::Request(Request::Join { member, owned, .. }) => format!("rejoin as {member}, owning {}", words(owned)),
+        Msg::Request(Request::Sync { generation, assignment: None, .. }) => format!("sync, generation {generation}"),
+        Msg::Request(Request::Sync { generation, assignment: Some(assignment), .. }) => {
+            format!("sync, generation {generation}: {}", owners(assignment))
+        }
+        Msg::Request(Request::Heartbeat { generation, .. }) => format!("heartbeat, generation {generation}"),
+        Msg::Request(Request::Leave { member }) => format!("leave as {member}"),
+        Msg::Request(Request::Commit(commit)) => {
+            format!("{} of {} for {} ({})", kind(&commit), commit.offset, words(commit.partitions), origin(&commit))
+        }
+        Msg::Request(Request::Fetch { partitions, require_stable, .. }) => {
+            format!("{}offset fetch for {}", if require_stable { "stable " } else { "" }, words(partitions))
+        }
+        Msg::Response(_, Response::Joined { generation, roster }) => {
+            format!("joined generation {generation}{}", roster.map_or("", |_| " as leader"))
+        }
+        Msg::Response(_, Response::Synced(assigned)) => format!("assigned {}", words(assigned)),
+        Msg::Response(_, Response::Alive) => "heartbeat accepted".to_owned(),
+        Msg::Response(_, Response::Rejected(error)) => error.to_string(),
+    }
+}
+
+pub(super) fn action(protocol: &Classic, action: &ActionOf<Classic>) -> String {
+    let name = |id| protocol.actor_name(id);
+    match *action {
+        Action::Deliver(sent) => format!("{} receives from {}: {}", name(sent.dst), name(sent.src), message(sent.msg)),
+        Action::Drop(_) => unreachable!("the network loses no message"),
+        Action::Timeout(_, Timer::Coordinator(event)) => match event {
+            Event::SessionTimeout(member) => format!("the session of member {member} times out"),
+            Event::RebalanceTimeout => "the rebalance times out".to_owned(),
+            Event::Marker { offset, commit } => {
+                format!("the transaction with offset {offset} {}", if commit { "commits" } else { "aborts" })
+            }
+        },
+        Action::Timeout(id, Timer::Consumer(choice)) => {
+            let what = match choice {
+                Choice::Join => "sends JoinGroup",
+                Choice::Assign(assignment) => &format!("assigns {}", owners(assignment)),
+                Choice::Heartbeat => "sends a heartbeat",
+                Choice::Commit { transactional: false } => "sends a commit",
+                Choice::Commit { transactional: true } => "sends a transactional commit",
+                Choice::Fetch => "fetches its offsets",
+                Choice::Leave => "leaves",
+                Choice::Restart => "restarts",
+            };
+            format!("{} {what}", name(id))
+        }
+    }
+}
+
+/// The coordinator's decision on a commit or an offset fetch. The model sends no response to those.
+pub(super) fn outcome(protocol: &Classic, before: &WorldState<Classic>, action: &ActionOf<Classic>) -> Option<String> {
+    let input = input_of(action)?;
+    let effects = group(before).clone().handle(&protocol.setting, input);
+    match (input, effects.error) {
+        (Input::Request(Request::Commit(_)), None) => Some("the commit is accepted".to_owned()),
+        (Input::Request(Request::Commit(_)), Some(error)) => Some(format!("the commit is rejected with {error}")),
+        _ if effects.unstable.is_empty() => None,
+        _ => Some(format!("the fetch fails for {} with UNSTABLE_OFFSET_COMMIT", words(effects.unstable))),
+    }
+}
+
+fn client(consumer: &Consumer) -> String {
+    let status = match consumer.status {
+        Status::Idle => "",
+        Status::Waiting => ", waiting",
+        Status::Leading(_) => ", choosing the assignment",
+        Status::Fenced => return "fenced".to_owned(),
+        Status::Standalone => return "outside the group".to_owned(),
+    };
+    let member = consumer.member.map_or_else(|| "no member id".to_owned(), |member| format!("member {member}"));
+    let generation = consumer.generation.map(|generation| format!(", generation {generation}")).unwrap_or_default();
+    format!("{member}{generation}{status}")
+}
+
+fn members(group: &Coordinator) -> String {
+    let waiting = if group.phase == Phase::PreparingRebalance { " (rejoined)" } else { " (awaits sync)" };
+    let all: Vec<_> = group
+        .members
+        .iter()
+        .map(|member| format!("{}{}", member.id, if member.waits { waiting } else { "" }))
+        .collect();
+    if all.is_empty() { "none".to_owned() } else { all.join(", ") }
+}
+
+pub(super) fn state(state: &WorldState<Classic>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let group @ Coordinator { generation, phase, assignment, offsets, .. } = group(state);
+    writeln!(formatter, "group: generation {generation}, {phase:?}, members {}", members(group))?;
+    writeln!(formatter, "assigned: {}", owners(*assignment))?;
+    for (partition, offset) in (0..).zip(offsets.committed).filter_map(|(at, offset)| Some((at, offset?))) {
+        writeln!(formatter, "committed: {offset} for {}", words(Partitions::one(partition)))?;
+    }
+    for commit in offsets.pending.iter().map(|pending| pending.commit) {
+        writeln!(formatter, "in an open transaction: {} for {}", commit.offset, words(commit.partitions))?;
+    }
+    for consumer in consumers(state) {
+        writeln!(formatter, "{}: {}, holds {}", client_row(consumer.index), client(consumer), words(consumer.owned))?;
+    }
+    state.network.iter().try_for_each(|envelope| writeln!(formatter, "in flight: {}", message(envelope.msg)))
+}
+
+fn client_row(consumer: u8) -> String {
+    format!("client {}", char::from(b'a' + consumer))
+}
+
+pub(super) fn scene(protocol: &Classic, walk: &Walk<Classic>) -> Scene {
+    let (state, count) = (&walk[walk.len() - 1].0, protocol.setting.bounds.partitions);
+    let group = group(state);
+    let mut scene = Scene::new((0..count).map(|partition| words(Partitions::one(partition))));
+    let row = scene.add_row("group");
+    row.fact("generation", group.generation)
+        .fact("state", format!("{:?}", group.phase))
+        .fact("members", members(group));
+    for (partition, owner) in (0..count).filter_map(|partition| Some((partition, group.assignment.owner(partition)?))) {
+        row.add_cell(partition, 1, format!("assigned to {owner}"), Vec::new());
+    }
+    for consumer in consumers(state).filter(|consumer| consumer.status != Status::Standalone) {
+        let row = scene.add_row(client_row(consumer.index));
+        row.fact("member id", consumer.member.map_or_else(|| "none".to_owned(), |member| member.to_string()));
+        row.fact("generation", consumer.generation.map_or_else(|| "none".to_owned(), |number| number.to_string()));
+        row.fact_if(consumer.status == Status::Fenced, "state", "fenced");
+        row.removal = Some("released");
+        consumer.owned.iter().for_each(|partition| row.add_cell(partition, 0, "holds", Vec::new()));
+    }
+    let row = scene.add_row(OFFSETS);
+    for (partition, offset) in (0..count).zip(group.offsets.committed) {
+        let pending = group.offsets.pending.iter().filter(|pending| pending.commit.partitions.contains(partition));
+        let notes = pending.map(|pending| format!("{} in an open txn", pending.commit.offset)).collect();
+        let text = offset.map_or_else(|| "none committed".to_owned(), |offset| format!("offset {offset}"));
+        row.add_cell(partition, 2, text, notes);
+    }
+    for commit in state.network.iter().filter_map(|envelope| commit_in(envelope.msg)) {
+        let row = scene.add_row(format!("commit of {}", commit.offset));
+        commit.partitions.iter().for_each(|partition| row.add_cell(partition, 3, "in flight", vec![origin(&commit)]));
+    }
+    if let Some(outcome) = last_step(walk).and_then(|(before, action, _)| outcome(protocol, before, action)) {
+        scene.note(outcome);
+    }
+    scene
+}
+
+pub(super) fn harm(walk: &Walk<Classic>, property: &str) -> Option<Harm> {
+    let (before, action, after) = last_step(walk)?;
+    if property == "S1" {
+        let (one, other, shared) = double_owners(after)?;
+        let text =
+            format!("Members {one} and {other} both hold {} in generation {}.", words(shared), group(after).generation);
+        let mark = |harm: Harm, id: MemberId| {
+            shared.iter().fold(harm, |harm, partition| harm.mark(client_row(id.consumer()), partition, "held twice"))
+        };
+        return Some([one, other].into_iter().fold(Harm::new(text), mark));
+    }
+    let (old, input) = (group(before), input_of(action)?);
+    let Some(commit) = commit_of(old, input) else {
+        let taken = |id, reported| reported & group(after).assignment.owned_by(|owner| owner != id);
+        let member = old.members.iter().find(|member| !taken(member.id, member.reported).is_empty())?;
+        let partitions = words(taken(member.id, member.reported));
+        return Some(Harm::new(format!("The leader reassigned {partitions}, which member {} still holds.", member.id)));
+    };
+    let foreign =
+        old.foreign(&commit).iter().next().and_then(|at| Some((words(Partitions::one(at)), old.assignment.owner(at)?)));
+    let result = match (property, foreign, commit.identity) {
+        ("S3", Some((partition, owner)), _) => format!("was accepted, but {partition} belongs to member {owner}"),
+        ("S4", ..) => "was rejected, although the member owns the partitions in that generation".to_owned(),
+        ("S7", _, Some((_, generation))) if generation < old.generation => {
+            format!("was accepted in generation {}", old.generation)
+        }
+        ("S7", ..) => "was accepted before that generation had an assignment".to_owned(),
+        ("S9", Some((partition, owner)), _) => {
+            format!("took effect after member {owner} had fetched the offset of {partition}")
+        }
+        ("S11", _, Some((member, _))) => {
+            format!("was accepted, but the member was removed {}", when(walk, |state| !group(state).has(member)))
+        }
+        ("S12", ..) => "replaced a later commit".to_owned(),
+        _ => return None,
+    };
+    let harm = Harm::new(format!("The {} of offset {} ({}) {result}.", kind(&commit), commit.offset, origin(&commit)));
+    let label = if property == "S4" { "not updated" } else { "wrong commit" };
+    Some(commit.partitions.iter().fold(harm, |harm, partition| harm.mark(OFFSETS, partition, label)))
+}

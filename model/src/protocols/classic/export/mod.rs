@@ -1,0 +1,55 @@
+//! Exports paths as fencing traces of format version 1. Each input to the coordinator becomes a step.
+
+mod goals;
+mod steps;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::variants;
+
+pub(super) use self::goals::goals;
+use super::Classic;
+use super::checker::input_of;
+use super::configurations::{KAFKA, KAFKA_RULES};
+use super::setting::{Mutant, Setting};
+use crate::engine::protocol::{Exported, Walk};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{ActionOf, World};
+
+/// The reference's name for a mutant of the coordinator.
+fn name_in_traces(mutant: Mutant) -> Option<String> {
+    match mutant {
+        Mutant::None | Mutant::RevocationSkipped => None,
+        // Both kinds of group share the code for offsets.
+        Mutant::UnstableOffsetAnswered | Mutant::MarkerWins => Some(mutant.to_string()),
+        _ => Some(format!("classic-{mutant}")),
+    }
+}
+
+impl Exported for Classic {
+    fn errors() -> &'static [fencepost_fixtures::KafkaError] {
+        &[]
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((KAFKA, Self::new(Setting { rules: KAFKA_RULES, mutant: Mutant::None, ..self.setting })))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        same_kind(one, other) && input_of(one).map(steps::kind) == input_of(other).map(steps::kind)
+    }
+
+    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        let inputs: Vec<_> = walk.iter().filter_map(|(_, action)| input_of(action.as_ref()?)).collect();
+        let correct = Setting { mutant: Mutant::None, ..world.protocol.setting };
+        let setting = if matches!(header.origin, Origin::Twin { .. }) { correct } else { world.protocol.setting };
+        let (behaviour, decisive) = steps::behaviour(&setting, &inputs);
+        // All fencing variants have the same classic group.
+        if behaviour == steps::behaviour(&correct, &inputs).0 {
+            header.holds_for = variants::of(Protocol::Fencing).map(|variant| variant.name.to_owned()).collect();
+        }
+        (header.variant, header.mutant) = (KAFKA.to_owned(), name_in_traces(setting.mutant));
+        header.decisive = Some(decisive);
+        Some(Document::Fencing(Trace { header, body: Body::Behaviour(behaviour) }))
+    }
+}

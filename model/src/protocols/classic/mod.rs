@@ -1,0 +1,120 @@
+//! Generation fencing: the rules by which the coordinator of a classic group accepts or rejects offset commits
+//! (`docs/classic-groups.md`).
+//!
+//! 1. **Join.** When the group changes, the coordinator waits until every member has sent `JoinGroup`
+//!    (`PreparingRebalance`). Then it raises the *generation*.
+//! 2. **Sync.** One member, the leader, sends the assignment in its `SyncGroup` request (`CompletingRebalance`). Each member
+//!    receives its part in the response to its own `SyncGroup` request (`Stable`).
+//! 3. **Commit.** The coordinator does not read the assignment. It accepts a commit from any member that has the current
+//!    generation. That is safe only if a partition never changes its owner within one generation.
+//!
+//! An *eager* member releases all its partitions before it joins. A *cooperative* member keeps them and reports them, and the
+//! leader assigns a partition only if no other member reports it (KIP-429).
+//!
+//! Read [`message`], [`coordinator`], [`offsets`] and [`consumer`] first, then [`properties`].
+
+#![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
+
+mod checker;
+mod configurations;
+mod consumer;
+mod coordinator;
+mod display;
+mod export;
+mod labels;
+mod message;
+mod offsets;
+mod properties;
+mod setting;
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use stateright::actor::{Actor, Id, Out};
+
+use self::consumer::Consumer;
+use self::coordinator::{Coordinator, Input};
+use self::message::{Msg, Timer};
+use self::setting::Setting;
+use crate::engine::world::to;
+
+/// The coordinator's index among the actors. Consumer `n` has the index `n + 1`.
+const COORDINATOR: u8 = 0;
+
+/// The model of a classic group for one configuration.
+#[derive(Clone, Debug)]
+pub(crate) struct Classic {
+    setting: Setting,
+    nodes: Vec<Node>,
+}
+
+impl Classic {
+    fn new(setting: Setting) -> Self {
+        let consumers = setting.bounds.members + u8::from(setting.bounds.standalone_commits > 0);
+        Self { setting, nodes: (0..=consumers).map(|index| Node { index, setting }).collect() }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Node {
+    index: u8,
+    setting: Setting,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) enum State {
+    Coordinator(Coordinator),
+    Consumer(Consumer),
+}
+
+impl Node {
+    fn coordinate(&self, coordinator: &mut Coordinator, input: Input, out: &mut Out<Self>) {
+        for (member, response) in coordinator.handle(&self.setting, input).responses {
+            out.send(to(member.consumer() + 1), Msg::Response(member, response));
+        }
+    }
+}
+
+impl Actor for Node {
+    type Msg = Msg;
+    type Timer = Timer;
+    type State = State;
+    type Random = ();
+    type Storage = ();
+
+    fn on_start(&self, _: Id, _: &Option<()>, _: &mut Out<Self>) -> State {
+        let coordinator = Coordinator::formed(&self.setting);
+        match self.index.checked_sub(1) {
+            None => State::Coordinator(coordinator),
+            Some(index) => State::Consumer(Consumer::new(&self.setting, index, &coordinator)),
+        }
+    }
+
+    fn on_msg(&self, _: Id, state: &mut Cow<'_, State>, _: Id, msg: Msg, out: &mut Out<Self>) {
+        match (state.to_mut(), msg) {
+            (State::Coordinator(coordinator), Msg::Request(request)) => {
+                self.coordinate(coordinator, Input::Request(request), out);
+            }
+            (State::Consumer(consumer), Msg::Response(member, response)) => {
+                if let Some(request) = consumer.receive(member, response) {
+                    out.send(to(COORDINATOR), Msg::Request(request));
+                }
+            }
+            _ => unreachable!("{msg:?} is never sent to actor {}", self.index),
+        }
+    }
+
+    fn on_timeout(&self, _: Id, state: &mut Cow<'_, State>, timer: &Timer, out: &mut Out<Self>) {
+        match (state.to_mut(), *timer) {
+            (State::Coordinator(coordinator), Timer::Coordinator(event)) => {
+                self.coordinate(coordinator, Input::Event(event), out);
+            }
+            (State::Consumer(consumer), Timer::Consumer(choice)) => {
+                if let Some(request) = consumer.act(&self.setting, choice) {
+                    out.send(to(COORDINATOR), Msg::Request(request));
+                }
+            }
+            _ => unreachable!("{timer:?} is never set at actor {}", self.index),
+        }
+    }
+}
