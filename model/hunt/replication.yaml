@@ -32,4 +32,4 @@ off:
   unclean: unclean elections
   damages: damaged epoch checkpoints
   old_formats: old message formats
-fixed: [offsets, flushed, batch]
+fixed: [offsets, flushed, batch, split_fetches]

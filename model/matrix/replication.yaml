@@ -975,6 +975,13 @@ rows:
   - P3'
   - P6a
   - P7b
+- configuration: replication/proposal-kept/skipped-epoch-during-a-fetch
+  unique: 7116509
+  generated: 41090325
+  fails: {}
+  vacuous:
+  - P7a
+  - P7c
 labels_beyond_smoke:
 - '2.5 row 4: another epoch, ask again'
 - 1.4 recovery finds epochs in the records

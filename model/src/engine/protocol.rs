@@ -241,6 +241,14 @@ pub struct Configuration<P> {
     pub protocol: P,
 }
 
+impl<P> Configuration<P> {
+    /// The same configuration with another model.
+    pub(crate) fn map<Q>(self, convert: impl FnOnce(P) -> Q) -> Configuration<Q> {
+        let Self { name, tier, reason, walks, protocol } = self;
+        Configuration { name, tier, reason, walks, protocol: convert(protocol) }
+    }
+}
+
 /// The parameters of a sample by random walks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

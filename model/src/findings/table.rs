@@ -190,8 +190,8 @@ pub static FINDINGS: &[Finding] = &[
                 ConsumerGroup#validateOffsetCommit accepts any commit with the current member epoch, without \
                 checking who owns the partition.",
             workaround: Some("Commit on the thread that polls, and wait for the result before the next poll."),
-            fix: "Check ownership even when the commit has the current member epoch. This also rejects commits that \
-                Kafka has always accepted, so it probably needs a KIP.",
+            fix: "Check ownership even when the commit has the current member epoch. It is enough to do so while that \
+                epoch is below the target assignment's, so nothing changes in a stable group.",
             related: &["KAFKA-19974"],
             classes: &["4.2.1", "4.3.1", "4.4.0"],
             cluster: &["4.4.0"],

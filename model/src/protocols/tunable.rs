@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::keys::Key;
-use crate::engine::protocol::{Exported, Goal};
+use crate::engine::protocol::{Configuration, Exported, Goal};
 
 pub(crate) trait Tunable: Exported {
     type Bounds;
@@ -36,6 +36,10 @@ pub(crate) trait Tunable: Exported {
         };
         let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
         variants::of(protocol.expect("the protocol has traces")).map(convert).collect()
+    }
+    /// The configurations whose bounds a name can select.
+    fn templates() -> Vec<Configuration<Self>> {
+        Self::configurations()
     }
     /// Like `Catalogue::goals`, for traces of format version 1. Released programs expect only version 0 there.
     fn open_goals() -> Vec<Goal> {

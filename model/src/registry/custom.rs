@@ -16,6 +16,7 @@ use super::{Entry, Registry, Subject, UnknownName};
 use crate::engine::keys::{About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
+use crate::protocols::replication::{Replication, SplitFetch};
 use crate::protocols::tunable::{Tunable, Variant};
 
 /// A configuration's name with changes. A later value replaces an earlier one.
@@ -154,9 +155,20 @@ pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace
     Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules })
 }
 
+/// Like [`build`]. The key `split_fetches` selects another model.
+pub(super) fn build_replication(question: &Question) -> Result<Custom, QuestionError> {
+    let Custom { subject, protocol, bounds, rules } = configure::<Replication>(question)?;
+    let subject: Arc<dyn Subject> = if subject.protocol.splits_fetches() {
+        Arc::new(Typed(subject.map(SplitFetch::around), StateSpace::cached))
+    } else {
+        Arc::new(Typed(subject, StateSpace::cached))
+    };
+    Ok(Custom { subject, protocol, bounds, rules })
+}
+
 pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
     let mut name = Name::of(&question.base);
-    let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::configurations());
+    let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::templates());
     let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
     let variant = find_variant::<P>(&variants, name.variant)?;
     name.variant = variant.name;

@@ -8,7 +8,7 @@ use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
 use crate::protocols::fencing::Fencing;
-use crate::protocols::replication::Replication;
+use crate::protocols::replication::{Replication, SplitFetch};
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::{Tunable, Variant};
 
@@ -48,7 +48,11 @@ macro_rules! shipped {
 pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("fencing", Fencing, StateSpace::cached),
     shipped!("compaction", Compaction, Compaction::state_space),
-    shipped!("replication", Replication, StateSpace::cached),
+    Shipped {
+        register: |registry| registry.with_cached::<Replication>().with_more_configurations::<SplitFetch>(),
+        customize: custom::build_replication,
+        ..shipped!("replication", Replication, StateSpace::cached)
+    },
     shipped!("consumer", Consumer, StateSpace::cached),
     shipped!("tla-parity", Tla<tla::variants::Replication>, StateSpace::single),
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),

@@ -46,3 +46,45 @@ fn an_added_bound_without_effect_is_refused() {
         expect(&folder, &format!("check compaction/kafka-4.4/truncation --set {key}"), 2, &[problem]);
     }
 }
+
+#[test]
+fn a_split_fetch_refutes_the_reset_and_accepts_the_replacement() {
+    let folder = Folder::new();
+    let reset = "replication/fixed/skipped-epoch --rule follower_state=reset";
+    expect(&folder, &format!("check {reset}"), 0, &[]);
+    let show = format!("show {reset} --set split_fetches=true --violates isr-has-committed");
+    expect(&folder, &show, 0, &["fails in 14 steps", "B still counts C at offset 1"]);
+    expect(&folder, &format!("{show} --format yaml"), 2, &["has no traces"]);
+    expect(&folder, "check replication/fixed/skipped-epoch --set split_fetches=true", 0, &[]);
+}
+
+/// The path is too long for a search in a test. C truncates and fetches again while B still holds its old fetch.
+#[test]
+fn a_discarded_follower_state_expands_the_isr_unless_the_leader_checks_it() {
+    const BOUNDS: &str = "skipped-epoch:split_fetches=true:fails=0,0,1:chosen=1:fences=0:fenced=none:start.isr=A,B";
+    const PATH: &str = "0/1/1/0/1/0/1/4/1/0/0/2/0/0/5/3/1/0/0/0/1/0/0/1/2/3/2/1/2/2";
+    let folder = Folder::new();
+    let trace = expect(&folder, "show lost-ack --format yaml", 0, &[]);
+    for (rule, code, part) in [("replaced-unchecked", 0, "B proposes ISR {A B C}"), ("replaced", 2, "P4b holds")] {
+        let replace = |line: &str| match line.split_once(':') {
+            Some((key @ "    property", _)) => format!("{key}: P4b"),
+            Some((key @ "    configuration", _)) => {
+                format!("{key}: replication/fixed/{BOUNDS}:rule.follower_state={rule}")
+            }
+            Some((key @ "    path", _)) => format!("{key}: {PATH}"),
+            _ => line.to_owned(),
+        };
+        let text: Vec<_> = trace.lines().map(replace).collect();
+        std::fs::write(folder.0.path().join("path.yaml"), text.join("\n") + "\n").expect("a writable folder");
+        expect(&folder, "show path.yaml", code, &[part]);
+    }
+}
+
+#[test]
+fn checking_ownership_while_revoking_is_not_enough_but_while_behind_is() {
+    let folder = Folder::new();
+    let bounds = "fencing/4.4/smaller-subscription";
+    let show = format!("show {bounds} --violates S3 --rule current_epoch=checked-while-revoking");
+    expect(&folder, &show, 0, &["fails in 13 steps"]);
+    expect(&folder, &format!("check {bounds} --rule current_epoch=checked-while-behind"), 0, &[]);
+}

@@ -4,6 +4,7 @@ mod added;
 mod browser;
 mod caching;
 mod check;
+mod classic;
 mod cli;
 mod counterexamples;
 mod export;

@@ -32,10 +32,12 @@ fn suggestions_are_sorted_by_similarity() {
 #[test]
 fn every_property_has_its_own_name() {
     let mut names = std::collections::BTreeSet::new();
-    for subject in Registry::shipped().protocols.iter().map(|entry| &entry.subjects[0]) {
+    for entry in Registry::shipped().protocols {
+        let subject = &entry.subjects[0];
         for property in subject.properties() {
             let name = subject.property_name(property.id);
-            assert!(name != property.id && names.insert(name), "{name}");
+            // A classic group has a subset of the fencing properties.
+            assert!(name != property.id && names.insert(name) == (entry.name != "classic"), "{name}");
         }
     }
 }

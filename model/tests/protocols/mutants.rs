@@ -78,3 +78,16 @@ fn each_added_mutant_violates_its_property_and_its_control_does_not() {
         assert!(control.fails.is_empty() && !control.vacuous.contains(&property), "{bounds}");
     }
 }
+
+#[test]
+fn every_classic_mutant_violates_a_property_that_its_control_satisfies() {
+    let matrix = crate::matrix::matrix("classic");
+    let mutated: Vec<_> =
+        matrix.rows.iter().filter_map(|row| Some((row, row.configuration.split_once('+')?))).collect();
+    assert_eq!(mutated.len(), 10);
+    for (row, (variant, rest)) in mutated {
+        let (_, bounds) = rest.split_once('/').expect("a name ends with its bounds");
+        let control = matrix.row(&format!("{variant}/{bounds}")).expect("a control");
+        assert!(!row.fails.is_empty() && control.fails.is_empty(), "{}", row.configuration);
+    }
+}

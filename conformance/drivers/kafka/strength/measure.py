@@ -37,7 +37,7 @@ Results = dict[str, dict[str, Any]]
 def trace_files() -> dict[str, Path]:
     files = [
         file
-        for folder in ("written", "written-v1", "generated")
+        for folder in ("written", "written-v1", "generated", "generated-v1")
         for file in (ROOT / "fixtures" / folder).rglob("*.yaml")
     ]
     return {re.findall(r"(?m)^id: (\S+)", file.read_text())[0]: file for file in sorted(files)}

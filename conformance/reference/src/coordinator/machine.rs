@@ -103,6 +103,8 @@ pub struct UnknownTopic(
 #[derive(Debug, Clone)]
 pub struct Coordinator {
     pub(crate) rules: Rules,
+    /// See [`Self::check_ownership_while_behind`].
+    pub(crate) ownership_while_behind: bool,
     pub(crate) config: Config,
     pub(crate) log: Log,
     /// The result of replaying the whole log.
@@ -146,6 +148,7 @@ impl Coordinator {
         let now_ms = config.start_ms;
         Self {
             rules,
+            ownership_while_behind: false,
             config,
             log: Log::default(),
             state: State::default(),
@@ -164,6 +167,13 @@ impl Coordinator {
             assignor_ahead_ms: 0,
             next_ticket: 0,
         }
+    }
+
+    /// Applies our fix for late commits to [`CommitCheck::AssignmentEpoch`](super::CommitCheck::AssignmentEpoch): while a
+    /// member's epoch is below that of the target assignment, it may commit only for its own partitions
+    /// (docs/findings/late-commit-after-second-revocation.md). The fix survives a failover.
+    pub fn check_ownership_while_behind(&mut self) {
+        self.ownership_while_behind = true;
     }
 
     /// Handles one request. A rejected request changes nothing.
@@ -345,6 +355,7 @@ impl Coordinator {
     ) -> Result<offset_commit::CommitDecision, ErrorCode> {
         let context = CommitContext {
             rules: &self.rules,
+            ownership_while_behind: self.ownership_while_behind,
             config: &self.config,
             topics: &self.topics,
             state: &self.state,

@@ -11,7 +11,7 @@ use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue, Record};
 use crate::coordinator::request::{
     CommitPartition, CommitResponse, NamedPartition, OffsetCommitRequest, TopicRef, TxnOffsetCommitRequest,
 };
-use crate::coordinator::rules::{Rules, TxnErrors};
+use crate::coordinator::rules::{CommitCheck, Rules, TxnErrors};
 use crate::coordinator::state::State;
 use crate::coordinator::topics::Topics;
 
@@ -57,6 +57,7 @@ impl<'a> From<&'a TxnOffsetCommitRequest> for Commit<'a> {
 /// The coordinator state that a commit reads.
 pub(crate) struct CommitContext<'a> {
     pub(crate) rules: &'a Rules,
+    pub(crate) ownership_while_behind: bool,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
     pub(crate) state: &'a State,
@@ -182,6 +183,14 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
         pending_revocation: current.map_or(&NOTHING, |current| &current.pending_revocation),
         revocation_epoch: context.revocation_epoch,
     });
+    // A newer target may have given a released partition to another member, although this member's epoch is unchanged.
+    let is_behind = member.as_ref().is_some_and(|member| member.member_epoch < group.assignment_epoch());
+    let rules = &match rules.commit_check {
+        CommitCheck::AssignmentEpoch if context.ownership_while_behind && is_behind => {
+            Rules { commit_check: CommitCheck::AssignmentEpochOwned, ..rules.clone() }
+        }
+        _ => rules.clone(),
+    };
     commit_check(rules, group.members.is_empty(), member, &call).map_err(|error| client_error(rules, commit, error))
 }
 

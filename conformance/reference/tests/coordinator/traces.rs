@@ -9,7 +9,10 @@ use fencepost_reference::coordinator::{Config, ErrorCode, Rules};
 /// Member a revokes t-1 and then t-0, and b takes over t-1. Returns the result of a's late commit for t-1
 /// (docs/findings/late-commit-after-second-revocation.md).
 fn h1(rules: Rules, transactional: bool) -> (Group, Result<(), ErrorCode>) {
-    let mut group = Group::two(rules);
+    h1_in(Group::two(rules), transactional)
+}
+
+fn h1_in(mut group: Group, transactional: bool) -> (Group, Result<(), ErrorCode>) {
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
     assert_eq!(group.beat("a", 2), Ok((2, Some(set(&["t-0"])))));
     group.target(&[("a", &[]), ("b", &["t-0", "t-1"])]);
@@ -48,6 +51,20 @@ fn the_fixed_variant_rejects_a_late_commit_after_two_revocations() {
     for transactional in [false, true] {
         let (group, late) = h1(Rules::assignment_epoch_owned(), transactional);
         assert_eq!((late, group.stored("t-1")), (Err(ErrorCode::StaleMemberEpoch), 100));
+    }
+}
+
+#[test]
+fn our_fix_rejects_a_late_commit_but_allows_any_partition_in_a_stable_group() {
+    for transactional in [false, true] {
+        let mut group = Group::two(Rules::kafka_4_4());
+        group.coordinator.check_ownership_while_behind();
+        assert_eq!(group.commit("b", 2, &[("t-0", 5)]), Ok(()), "a owns t-0");
+        let (mut group, late) = h1_in(group, transactional);
+        assert_eq!((late, group.stored("t-1")), (Err(ErrorCode::StaleMemberEpoch), 100));
+        group.fail_over();
+        assert_eq!(group.commit("a", 2, &[("t-1", 50)]), Err(ErrorCode::StaleMemberEpoch));
+        assert_eq!(group.commit("a", 2, &[("t-0", 6)]), Ok(()), "t-0 is pending revocation");
     }
 }
 

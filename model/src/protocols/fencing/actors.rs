@@ -161,6 +161,7 @@ impl Broker {
             }
             Msg::Commit(commit) => {
                 let request = commit_request(&commit, false);
+                let rules = now.commit_rules(rules, added, commit.slot);
                 let mut tracked = *now;
                 let result = tracked.commit(setting, &rules, &request, commit.id, trail);
                 if setting.bounds.tracks_offsets() {
@@ -174,6 +175,7 @@ impl Broker {
             }
             Msg::TxnCommit(commit) => {
                 let request = commit_request(&commit, true);
+                let rules = now.commit_rules(rules, added, commit.slot);
                 let result = now.stage(setting, &rules, &request, commit.id, trail);
                 (Some(Msg::TxnAnswer { id: commit.id, error: result.err() }), result.is_err())
             }

@@ -2,10 +2,11 @@
 //! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::variants::added::{self, CurrentEpoch};
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 
 use super::bounds::{MAX_SLOTS, Setting};
-use super::coordinator::{Coordinator, Member};
+use super::coordinator::{Coordinator, Member, Phase};
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
@@ -129,6 +130,21 @@ fn check_partition(
 }
 
 impl Coordinator {
+    /// The rules for a commit from the member in `slot`. The rule `current_epoch` selects the fixed variant's check for
+    /// some members.
+    pub(super) fn commit_rules(&self, rules: FencingRules, added: added::FencingRules, slot: u8) -> FencingRules {
+        let needs_ownership = self.members.get(usize::from(slot)).is_some_and(|member| match added.current_epoch {
+            CurrentEpoch::Trusted => false,
+            CurrentEpoch::CheckedWhileRevoking => member.phase == Phase::Unrevoked,
+            // Another member can get a released partition only from a newer target than the one of this member's epoch.
+            CurrentEpoch::CheckedWhileBehind => member.epoch < self.assignment_epoch,
+        });
+        if needs_ownership && rules.commit_check == CommitCheck::AssignmentEpoch {
+            return FencingRules { commit_check: CommitCheck::AssignmentEpochOwned, ..rules };
+        }
+        rules
+    }
+
     /// Decides if a commit is accepted (`docs/fencing.md` 3.2 to 3.4). One rejected partition fails the whole request.
     ///
     /// The error comes with the partitions to store despite the rejection. They are empty except under

@@ -2,7 +2,8 @@
 //!
 //! See `docs/replication.md` 3 and `docs/replication.md` 4, and Kafka's `Partition` and `ReplicaManager`.
 
-use fencepost_fixtures::variants::added::WatermarkCheck;
+use fencepost_fixtures::variants::added::{FollowerState, WatermarkCheck};
+use serde::{Deserialize, Serialize};
 
 use super::added::AddedMutant;
 use super::broker::Handler;
@@ -13,7 +14,20 @@ use super::log::{Epoch, Log, Offset, Record, UNDEFINED};
 use super::message::{Altered, Fetched, Msg, Refusal, Sent};
 use super::mutant::Mutant;
 use super::replica_state::{Parked, Remote};
-use super::rules::{Fence, Truncation};
+use super::rules::{Fence, RemoteState, Truncation};
+
+/// A follower's fetch for which the leader has read its log, but has not yet recorded the position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(super) struct ReadFetch {
+    pub(super) from: u8,
+    pub(super) sent: Sent,
+    broker_epoch: u8,
+    pub(super) answer: Fetched,
+    /// The leader's log end offset at the read.
+    end: Offset,
+    /// True if the leader has discarded the follower's `Replica` object since the read.
+    pub(super) is_orphan: bool,
+}
 
 impl Handler<'_> {
     /// Checks a request's current leader epoch against the broker's (`docs/replication.md` 3.1). [`UNDEFINED`] skips
@@ -129,19 +143,30 @@ impl Handler<'_> {
     /// Handles a follower's fetch: records its position, and then responds or delays the fetch
     /// (`docs/replication.md` 3.2).
     pub(super) fn fetch(&mut self, from: u8, sent: Sent, broker_epoch: u8, log: &Log) {
-        let end = self.broker.log.end;
-        let mut answer = self.read(from, sent);
+        let fetch = self.read_fetch(from, sent, broker_epoch, log);
+        self.finish_fetch(fetch);
+    }
+
+    pub(super) fn read_fetch(&mut self, from: u8, sent: Sent, broker_epoch: u8, log: &Log) -> ReadFetch {
+        let answer = self.read(from, sent);
+        if matches!(answer, Fetched::Records { .. }) {
+            self.note_served_fetch(sent, log);
+        }
+        ReadFetch { from, sent, broker_epoch, answer, end: self.broker.log.end, is_orphan: false }
+    }
+
+    pub(super) fn finish_fetch(&mut self, fetch: ReadFetch) {
+        let ReadFetch { from, sent, mut answer, .. } = fetch;
         match answer {
             Fetched::Records { .. } => {
-                self.note_served_fetch(sent, log);
-                if let Err(refusal) = self.update_follower(from, sent.offset, end, broker_epoch) {
+                if let Err(refusal) = self.update_follower(fetch) {
                     answer = Fetched::Error(refusal);
                 }
             }
             Fetched::Diverging { .. } if self.setting.has(Mutant::DivergingCounted) => {
                 // Mutant: the position counts towards the high watermark, although the follower's records differ from
                 // the leader's (KAFKA-13141).
-                let _ = self.update_follower(from, sent.offset, end, broker_epoch);
+                let _ = self.update_follower(fetch);
             }
             _ => {}
         }
@@ -202,9 +227,8 @@ impl Handler<'_> {
 
     /// Records a follower's fetch offset, which can expand the ISR and raise the high watermark
     /// (`docs/replication.md` 4.4).
-    ///
-    /// `end` is the leader's log end offset when it read the response.
-    fn update_follower(&mut self, from: u8, offset: Offset, end: Offset, broker_epoch: u8) -> Result<(), Refusal> {
+    fn update_follower(&mut self, fetch: ReadFetch) -> Result<(), Refusal> {
+        let ReadFetch { from, sent: Sent { offset, .. }, end, broker_epoch, .. } = fetch;
         let place = usize::from(from);
         // A fetch from before the follower's last restart must not count, because the restart may have lost records.
         // The check skips fenced brokers, for which `MetadataCache#getAliveBrokerEpoch` returns no epoch.
@@ -214,6 +238,16 @@ impl Handler<'_> {
         if stale && !self.setting.has(Mutant::BrokerEpochUnchecked) {
             self.mark(Label::FetchStaleBroker);
             return Err(Refusal::NotLeaderOrFollower);
+        }
+        if fetch.is_orphan {
+            // The position goes into the discarded object. `Partition#maybeExpandIsr` still takes it from there, although
+            // the follower may have truncated since.
+            let is_checked = self.setting.rules(self.me).remote != RemoteState::Kept
+                && self.added.rules(self.me).follower_state == FollowerState::Replaced;
+            if self.broker.leads() && !is_checked {
+                self.maybe_expand(from, offset);
+            }
+            return Ok(());
         }
         let before = self.broker.remotes[place];
         let mut remote = Remote { end: offset, broker_epoch, ..before };
@@ -233,7 +267,7 @@ impl Handler<'_> {
             self.mark(Label::UpdateDown);
         }
         self.broker.remotes[place] = remote;
-        self.maybe_expand(from);
+        self.maybe_expand(from, offset);
         if offset != before.end && self.maybe_raise_high() {
             // Kafka re-examines delayed fetches here, but a higher high watermark alone does not complete them.
             self.complete_parked();
@@ -299,17 +333,16 @@ impl Handler<'_> {
     }
 
     /// Proposes adding the follower `other` to the ISR if it has all committed records (`docs/replication.md` 4.5).
-    fn maybe_expand(&mut self, other: u8) {
+    fn maybe_expand(&mut self, other: u8, end: Offset) {
         if self.broker.isr & bit(other) != 0 {
             return;
         }
-        let remote = self.broker.remotes[usize::from(other)];
         // Mutant: `EpochStartIgnored` compares only with the high watermark (KAFKA-7128).
-        let below_start = remote.end < self.broker.epoch_start && !self.setting.has(Mutant::EpochStartIgnored);
+        let below_start = end < self.broker.epoch_start && !self.setting.has(Mutant::EpochStartIgnored);
         if self.broker.pending != 0 || self.broker.in_flight {
             // Only one ISR change can be pending. The follower's next fetch tries again.
             self.mark(Label::ExpandPending);
-        } else if remote.end < self.broker.high {
+        } else if end < self.broker.high {
             // The follower lacks committed records, and every ISR member must be able to lead.
             self.mark(Label::ExpandBelowHigh);
         } else if below_start {

@@ -3,11 +3,13 @@
 //! See Kafka's `TopicDelta`, `Partition#makeLeader` and `Partition#makeFollower`. A broker that applies several records
 //! at once compares only the states before and after them, so it can miss a whole leader epoch.
 
+use fencepost_fixtures::variants::added::FollowerState;
+
 use super::added::AddedMutant;
-use super::broker::Handler;
+use super::broker::{Broker, Handler};
 use super::controller::{Image, NOBODY, bit};
 use super::labels::Label;
-use super::log::{BROKERS, MAX_BROKERS, UNDEFINED};
+use super::log::{BROKERS, Epoch, MAX_BROKERS, UNDEFINED};
 use super::mutant::Mutant;
 use super::replica_state::{Entry, Phase, Remote, Role};
 use super::rules::{KnownRecord, RemoteState};
@@ -46,7 +48,6 @@ impl Handler<'_> {
     fn make_leader(&mut self, image: &Image) {
         let led = self.broker.role == Role::Leader;
         let new_epoch = image.epoch > self.broker.leader_epoch;
-        let next = image.epoch == self.broker.leader_epoch + 1;
         let known = led && image.partition_epoch == self.broker.partition_epoch && !new_epoch;
         if self.broker.pending != 0 && known && self.setting.rules(self.me).known_record == KnownRecord::KeepsProposal {
             // The broker already has this state from an `AlterPartition` response, and has made another proposal since.
@@ -71,12 +72,7 @@ impl Handler<'_> {
             }
             // If the broker skipped an epoch, another broker may have led in it and made the followers truncate. Their
             // stored positions are then too high. Kafka 4.4 keeps them anyway (`docs/findings/lost-ack.md`).
-            let keeps = led
-                && match rules.remote {
-                    RemoteState::Kept => true,
-                    RemoteState::KeptIfNext => next,
-                    RemoteState::Forgotten => false,
-                };
+            let keeps = led && self.keeps_positions(self.broker.leader_epoch, image.epoch);
             self.mark(if led { Label::LeadAgainSkipped } else { Label::LeadNewEpoch });
             for other in BROKERS {
                 let in_sync = image.isr & bit(other) != 0 && other != self.me;
@@ -99,6 +95,22 @@ impl Handler<'_> {
         if self.maybe_raise_high() {
             self.complete_parked();
         }
+    }
+
+    /// True if a broker that leads in both epochs keeps its followers' positions.
+    fn keeps_positions(&self, old: Epoch, new: Epoch) -> bool {
+        match self.setting.rules(self.me).remote {
+            RemoteState::Kept => true,
+            RemoteState::KeptIfNext => new == old + 1,
+            RemoteState::Forgotten => false,
+        }
+    }
+
+    /// True if the broker has dropped the `Replica` objects that it had in the state `before`.
+    pub(super) fn has_discarded_followers(&self, before: &Broker) -> bool {
+        let (old, new) = (before.leader_epoch, self.broker.leader_epoch);
+        let replaces = self.added.rules(self.me).follower_state != FollowerState::Reset;
+        !self.broker.leads() || new > old && replaces && !self.keeps_positions(old, new)
     }
 
     /// Makes the broker a follower, and restarts its fetcher if the leader epoch is new (`Partition#makeFollower`).

@@ -77,6 +77,7 @@ pub mod properties;
 mod recovery;
 pub mod replica_state;
 mod setting;
+mod split_fetch;
 mod truncation;
 
 use std::sync::Arc;
@@ -89,6 +90,7 @@ use self::controller::Ruling;
 use self::labels::Trail;
 use self::setting::added::{self, Added};
 pub use self::setting::{bounds, mutant, rules};
+pub(crate) use self::split_fetch::SplitFetch;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
@@ -110,6 +112,15 @@ pub enum Done {
     Broker(Effect),
     /// The outputs of the controller's step.
     Controller(Ruling),
+}
+
+impl Done {
+    fn trail(&self) -> Trail {
+        match self {
+            Self::Broker(effect) => effect.trail,
+            Self::Controller(ruling) => ruling.trail,
+        }
+    }
 }
 
 impl Replication {
@@ -154,10 +165,11 @@ impl Replication {
     /// Returns the coverage labels that `action` reaches from the state `before`.
     #[must_use]
     pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
-        match self.done(before, action) {
-            None => Trail::default(),
-            Some(Done::Broker(effect)) => effect.trail,
-            Some(Done::Controller(ruling)) => ruling.trail,
-        }
+        self.done(before, action).map(|done| done.trail()).unwrap_or_default()
+    }
+
+    /// True if [`SplitFetch`] must run this configuration.
+    pub(crate) fn splits_fetches(&self) -> bool {
+        self.added.split_fetches
     }
 }

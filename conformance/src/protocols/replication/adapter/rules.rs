@@ -27,8 +27,9 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
 
 /// The rules of `variant` for moves between log directories.
 pub(super) fn of_moves(variant: Option<&str>) -> reference::MoveRules {
-    // Every variant has Kafka's `watermark_check`, so the reference has no switch for it.
-    let added::ReplicationRules { moved_epoch, future_mark, watermark_check: _ } =
+    // Every variant has Kafka's `watermark_check`, so the reference has no switch for it. `follower_state` needs
+    // a fetch of two steps, which no trace has.
+    let added::ReplicationRules { moved_epoch, future_mark, watermark_check: _, follower_state: _ } =
         added::ReplicationRules::of(variant.unwrap_or(DEFAULT));
     reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,

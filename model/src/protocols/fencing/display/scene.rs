@@ -65,7 +65,7 @@ pub(super) fn commit_in(envelope: &Envelope<Msg>) -> Option<Commit> {
 }
 
 fn accepts(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> bool {
-    !state.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused
+    !state.actors.broker.clone().receive_with(&protocol.setting, protocol.added, envelope.src, envelope.msg).refused
 }
 
 pub(super) fn outcome(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> &'static str {

@@ -312,7 +312,12 @@ pub fn step(
     if let Action::Deliver(envelope) = taken
         && let (COORDINATOR, Msg::Commit(_) | Msg::TxnCommit(_)) = (envelope.dst, envelope.msg)
     {
-        let refused = before.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused;
+        let refused = before
+            .actors
+            .broker
+            .clone()
+            .receive_with(&protocol.setting, protocol.added, envelope.src, envelope.msg)
+            .refused;
         words += if refused { "; rejected" } else { "; accepted" };
     }
     words

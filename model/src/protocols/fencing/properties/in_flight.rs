@@ -87,7 +87,7 @@ pub(super) fn accepted(world: &World<Fencing>, state: &State, (commit, transacti
 
 pub(super) fn accepts(world: &World<Fencing>, coordinator: &Coordinator, request: &CommitRequest) -> bool {
     let setting = &world.protocol.setting;
-    let rules = rules_of(setting, coordinator);
+    let rules = coordinator.commit_rules(rules_of(setting, coordinator), world.protocol.added, request.slot);
     coordinator.check_commit(setting, &rules, request, &mut Trail::default()).is_ok()
 }
 

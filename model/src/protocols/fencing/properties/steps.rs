@@ -74,7 +74,7 @@ fn refused(protocol: &Fencing, before: &State, msg: &Msg, src: u8, after: &State
             rejections(after) > rejections(before)
         }
         Msg::Commit(_) | Msg::TxnCommit(_) | Msg::Leave { .. } | Msg::Fetch(_) => {
-            before.actors.broker.clone().receive(&protocol.setting, src, *msg).refused
+            before.actors.broker.clone().receive_with(&protocol.setting, protocol.added, src, *msg).refused
         }
         _ => false,
     }

@@ -11,6 +11,7 @@ use std::fmt;
 use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
+pub(super) use self::reads::{View, merge_entries, progress};
 use super::actors::{Actor, ActorState, Actors, Part};
 use super::broker::Broker;
 use super::controller::Controller;

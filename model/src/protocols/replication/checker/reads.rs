@@ -35,7 +35,7 @@ pub enum View {
 }
 
 /// Combines an actor's counters that only rise into one measure of progress, with the slowest counter first.
-fn progress(state: &ActorState) -> u32 {
+pub(in crate::protocols::replication) fn progress(state: &ActorState) -> u32 {
     match state {
         ActorState::Controller(one) => {
             one.spent.iter().chain([&one.now.index, &one.last_lost]).map(|n| u32::from(*n)).sum()
@@ -48,6 +48,15 @@ fn progress(state: &ActorState) -> u32 {
             u32::from_be_bytes([one.crashes + one.broker_epoch, metadata, one.round + one.lags + one.written, offsets])
         }
     }
+}
+
+pub(in crate::protocols::replication) fn merge_entries(to: &mut ActorState, from: &ActorState) {
+    let (ActorState::Controller(to), ActorState::Controller(from)) = (to, from) else {
+        unreachable!("only the controller has entries")
+    };
+    to.log.extend_from_slice(&from.log);
+    to.log.sort_unstable();
+    to.log.dedup();
 }
 
 impl Reads for Replication {
@@ -103,14 +112,7 @@ impl Reads for Replication {
             network_views_combine: true,
             is_busy: |timer| !is_periodic(*timer),
             progress,
-            merge_entries: Some(|to, from| {
-                let (ActorState::Controller(to), ActorState::Controller(from)) = (to, from) else {
-                    unreachable!("only the controller has entries")
-                };
-                to.log.extend_from_slice(&from.log);
-                to.log.sort_unstable();
-                to.log.dedup();
-            }),
+            merge_entries: Some(merge_entries),
             lean: lean::applies(&self.setting.bounds).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),
         }
     }

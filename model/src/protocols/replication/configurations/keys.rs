@@ -3,6 +3,7 @@
 use fencepost_fixtures::variants::ReplicationRules;
 use fencepost_fixtures::variants::added::{self, AllRules};
 
+use crate::engine::protocol::{Catalogue, Configuration};
 use crate::protocols::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::added::{Added, AddedMutant};
@@ -13,7 +14,8 @@ use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
 impl Tunable for Replication {
-    type Bounds = Bounds;
+    /// The flag is `split_fetches`.
+    type Bounds = (Bounds, bool);
     type Mutant = AnyMutant<Mutant, AddedMutant>;
     type Rules = AllRules<ReplicationRules, added::ReplicationRules>;
 
@@ -23,11 +25,15 @@ impl Tunable for Replication {
         any_mutants()
     }
 
-    fn bounds(&self) -> Bounds {
-        self.setting.bounds
+    fn templates() -> Vec<Configuration<Self>> {
+        [Self::configurations(), super::with_split_fetches()].concat()
     }
 
-    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+    fn bounds(&self) -> Self::Bounds {
+        (self.setting.bounds, self.added.split_fetches)
+    }
+
+    fn keys((bounds, split_fetches): &mut Self::Bounds) -> Vec<Key<'_>> {
         vec![
             Key::number(
                 "brokers",
@@ -80,10 +86,11 @@ impl Tunable for Replication {
             Key::set("old_formats", &mut bounds.old_formats, BROKERS, "Brokers whose records have no leader epoch"),
             Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk"),
             Key::number("outages", &mut bounds.outages, 0..=15, "Outages of the disk that a replica moves to"),
+            Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
         ]
     }
 
-    fn validate(bounds: &Bounds, _: Self::Mutant) -> Result<(), String> {
+    fn validate((bounds, _): &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
         let start = bounds.start;
         require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
         require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
@@ -120,9 +127,15 @@ impl Tunable for Replication {
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Bounds) -> Self {
+    fn rebuilt(
+        &self,
+        _: &'static str,
+        rules: Self::Rules,
+        mutant: Self::Mutant,
+        (bounds, split_fetches): Self::Bounds,
+    ) -> Self {
         let (mutant, added_mutant) = mutant.split();
         let setting = Setting { mutant, bounds, ..self.setting.with_rules(rules.released.into()) };
-        Self::with_added(setting, Added::new(&setting, rules.added, added_mutant))
+        Self::with_added(setting, Added { split_fetches, ..Added::new(&setting, rules.added, added_mutant) })
     }
 }

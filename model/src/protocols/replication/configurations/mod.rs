@@ -41,6 +41,14 @@ fn model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
 
 const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
 
+/// The configurations that [`SplitFetch`](super::SplitFetch) runs.
+pub(super) fn with_split_fetches() -> Vec<Configuration<Replication>> {
+    List::of(ORACLE, &[scenarios::split_fetches]).configurations(|variant, mutant, scenario| {
+        let whole = model(variant, mutant, scenario)?;
+        Some(Replication { added: Added { split_fetches: true, ..whole.added }, ..whole })
+    })
+}
+
 impl Catalogue for Replication {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [

@@ -51,17 +51,27 @@ pub(super) fn fencing(list: &mut List) {
         .under(&["kafka-4.0", KAFKA, ORACLE]);
 }
 
+/// B leads, loses a preferred election to A, and leads again when A is fenced.
+const SKIPPED_EPOCH: Bounds = Bounds {
+    preferred: 1,
+    fences: 1,
+    fenced: 0b0001,
+    epochs: 2,
+    writes: [0, 1, 0, 0],
+    start: led_by(1, 0, 0b111),
+    ..Bounds::THREE
+};
+
+/// Adds the scenarios in which a leader handles a fetch in two steps.
+pub(super) fn split_fetches(list: &mut List) {
+    list.add(Full, "skipped-epoch-during-a-fetch", Bounds { fences: 2, fenced: 0b0011, epochs: 3, ..SKIPPED_EPOCH })
+        .about("a leader skips an epoch between reading a fetch and recording it (lost-ack, S14)")
+        .under(&[ORACLE]);
+}
+
 /// Adds the scenarios about the leader's view of the ISR, which expose bugs in Kafka 4.4.
 pub(super) fn in_sync_set(list: &mut List) {
-    let skipped = Bounds {
-        preferred: 1,
-        fences: 1,
-        fenced: 0b0001,
-        epochs: 2,
-        writes: [0, 1, 0, 0],
-        start: led_by(1, 0, 0b111),
-        ..Bounds::THREE
-    };
+    let skipped = SKIPPED_EPOCH;
     list.add(Smoke, "skipped-epoch", skipped)
         .about("a leader is re-elected without seeing the epoch in between (lost-ack, S14)")
         .under(&[KAFKA, "remote-state-forgotten", RENEWED, ORACLE]);

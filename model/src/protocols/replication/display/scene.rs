@@ -17,6 +17,11 @@ use crate::protocols::replication::{Done, Replication};
 pub(super) const PRODUCER: &str = "producer";
 
 pub(crate) fn scene(protocol: &Replication, walk: &Walk<Replication>) -> Scene {
+    scene_after(protocol, walk, last_step(walk).and_then(|(before, action, _)| protocol.done(before, action)))
+}
+
+/// `done` has the outputs of the last step.
+pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done: Option<Done>) -> Scene {
     let state = &walk[walk.len() - 1].0;
     let ends = walk.iter().flat_map(|(state, _)| state.actors.brokers()).map(|one| one.log.end.max(one.high));
     let mut scene = Scene::of_offsets(ends.max().unwrap_or(0).unsigned_abs());
@@ -48,7 +53,7 @@ pub(crate) fn scene(protocol: &Replication, walk: &Walk<Replication>) -> Scene {
         if before.actors.controller.now.epoch != image.epoch {
             scene.note(format!("{} leads in epoch {}", leader(image.leader), image.epoch));
         }
-        events(&mut scene, protocol, before, action, after);
+        events(&mut scene, done, before, action, after);
     }
     scene
 }
@@ -90,12 +95,12 @@ fn replica(row: &mut Row, id: u8, one: &Broker, actors: &Actors) {
 
 fn events(
     scene: &mut Scene,
-    protocol: &Replication,
+    done: Option<Done>,
     before: &WorldState<Replication>,
     action: &ActionOf<Replication>,
     after: &WorldState<Replication>,
 ) {
-    let Some(Done::Broker(effect)) = protocol.done(before, action) else { return };
+    let Some(Done::Broker(effect)) = done else { return };
     let id = match action {
         Action::Timeout(id, _) => *id,
         Action::Deliver(envelope) | Action::Drop(envelope) => envelope.dst,

@@ -274,20 +274,20 @@ pub fn step(
     taken: &ActionOf<Replication>,
     after: &WorldState<Replication>,
 ) -> String {
-    let mut words = action(protocol, taken);
-    let id = match taken {
-        Action::Deliver(envelope) => envelope.dst,
-        Action::Timeout(id, _) => *id,
-        Action::Drop(_) => return words,
-    };
+    let effects = protocol.done(before, taken).map(|done| effects(protocol, taken.actor(), done, after));
+    action(protocol, taken) + &effects.unwrap_or_default()
+}
+
+/// The lines that follow the action in the description of a step by the actor `id`.
+pub(crate) fn effects(protocol: &Replication, id: u8, done: Done, after: &WorldState<Replication>) -> String {
+    let mut words = String::new();
     let _ = match after.actors.brokers().get(usize::from(id)) {
         Some(one) => write!(words, "\n  {}: {}", broker(id), replica(id, one, after.actors.count)),
         None => write!(words, "\n  controller: {}", image(&after.actors.controller.now)),
     };
-    let (sends, said, trail): (Vec<_>, _, _) = match protocol.done(before, taken) {
-        Some(Done::Broker(effect)) => (effect.sends.to_vec(), told(&effect), effect.trail),
-        Some(Done::Controller(ruling)) => (ruling.sends.to_vec(), Vec::new(), ruling.trail),
-        None => return words,
+    let (sends, said, trail): (Vec<_>, _, _) = match done {
+        Done::Broker(effect) => (effect.sends.to_vec(), told(&effect), effect.trail),
+        Done::Controller(ruling) => (ruling.sends.to_vec(), Vec::new(), ruling.trail),
     };
     for line in said {
         let _ = write!(words, "\n  {line}");

@@ -137,7 +137,8 @@ impl Exporter for Replication {
         let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
         let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
         let setting = Setting { rules, others: [None; MAX_BROKERS], mutant: Mutant::None, bounds };
-        (ORACLE, Self::with_added(setting, Added::new(&setting, ReplicationRules::of(ORACLE), None)))
+        let added = Added::new(&setting, ReplicationRules::of(ORACLE), None);
+        (ORACLE, Self::with_added(setting, Added { split_fetches: self.added.split_fetches, ..added }))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {

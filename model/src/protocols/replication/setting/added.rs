@@ -19,12 +19,18 @@ pub(crate) struct Added {
     /// The added rules of each broker, indexed by broker id.
     pub(crate) rules: [ReplicationRules; MAX_BROKERS],
     pub(crate) mutant: Option<AddedMutant>,
+    /// A leader reads a fetch and records its position in two steps.
+    pub(crate) split_fetches: bool,
 }
 
 impl Added {
     /// Gives `rules` to every broker, except for those that run another variant in a cluster of mixed versions.
     pub(crate) fn new(setting: &Setting, rules: ReplicationRules, mutant: Option<AddedMutant>) -> Self {
-        Self { rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)), mutant }
+        Self {
+            rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)),
+            mutant,
+            split_fetches: false,
+        }
     }
 
     /// The values for callers that pass only a [`Setting`]. Each broker gets the added rules of the variant that has
@@ -38,7 +44,7 @@ impl Added {
                 .find(has_them)
                 .map_or(before, |variant| ReplicationRules::of(variant.name))
         };
-        Self { rules: setting.rules.map(of_broker), mutant: None }
+        Self { rules: setting.rules.map(of_broker), mutant: None, split_fetches: false }
     }
 
     pub(crate) fn rules(&self, broker: u8) -> ReplicationRules {
