@@ -9,6 +9,7 @@
 //! | --- | --- |
 //! | `targets` | the `Target` trait and the driver process |
 //! | `protocols` | per protocol: state comparison, wording, and the adapter to the reference |
+//! | `scenarios` | the format of the scenarios for group consumers |
 //! | `replay` | the replayer, the runner and expectation lists |
 //! | `bootstrap` | a running broker as a target |
 //! | `serve` | scripted brokers that test an unmodified consumer |
@@ -21,10 +22,12 @@ mod codec;
 mod commands;
 pub mod exit;
 mod fuzz;
+pub mod pattern;
 mod protocols;
 mod released;
 mod replay;
 pub mod report;
+mod scenarios;
 mod serve;
 pub mod suite;
 mod targets;

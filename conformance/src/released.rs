@@ -4,7 +4,7 @@ mod vocabularies;
 
 pub use self::vocabularies::{compaction, fencing, replication};
 pub use crate::protocols::{consumer, replayable};
-pub use crate::replay::{expectations, fingerprint, pattern, replayer, runner, selection, smoke};
+pub use crate::replay::{expectations, fingerprint, replayer, runner, selection, smoke};
 pub use crate::report::show;
 pub use crate::targets::driver::{self, lines as wire, process, schema as driver_schema};
 

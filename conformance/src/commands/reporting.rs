@@ -14,6 +14,7 @@ use crate::replay::runner::{Run, TraceResult};
 use crate::replay::selection::names_built_in_traces;
 use crate::report::terminal::Style;
 use crate::report::{Assessment, Summary, json, junit, markdown, some_ids, terminal};
+use crate::scenarios;
 
 /// How many ids a note names.
 pub(super) const IDS_SHOWN: usize = 10;
@@ -194,7 +195,8 @@ fn try_run(
 
 fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), String> {
     if arguments.update_expect
-        && let Some(other) = traces.iter().find(|argument| !names_built_in_traces(argument))
+        && let Some(other) =
+            traces.iter().find(|argument| !names_built_in_traces(argument) && !scenarios::names_built_in(argument))
     {
         return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
     }

@@ -1,6 +1,9 @@
-//! `serve`: plays consumer traces to an unmodified client.
+//! `serve`: plays consumer traces or group scenarios to an unmodified client.
 
 use std::collections::BTreeSet;
+use std::num::{NonZeroU8, NonZeroU16};
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use clap::Args;
@@ -15,28 +18,48 @@ use crate::exit::Exit;
 use crate::replay::compatibility::Release;
 use crate::replay::selection::select_open;
 use crate::report::Assessment;
+use crate::scenarios;
+use crate::serve::group::Plan;
 use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME};
 
-/// Test whether an unmodified consumer notices that its log was truncated
+/// A scenario mostly waits, so this may exceed the number of cores.
+const DEFAULT_JOBS: u8 = 4;
+
+/// Test whether an unmodified consumer notices that its log was truncated, or rebalances safely
 ///
 /// Serves scripted brokers on 127.0.0.1 and runs COMMAND once per trace, with BOOTSTRAP, TOPIC, GROUP,
 /// RESET and ISOLATION in its environment. The program must print `read OFFSET VALUE` for each record
 /// and `error TEXT` for each error, flush each line, and commit its offsets. Without a command, `serve`
 /// prints the address and waits for a client. See docs/testing-a-consumer.md.
 ///
-/// Example:
+/// With --group, it plays rebalances instead. The program gets BOOTSTRAP, TOPIC and GROUP, and subscribes.
+/// For each record it prints `read PARTITION OFFSET` and waits for a line on standard input. It prints
+/// `error TEXT` and carries on. See docs/testing-a-group-consumer.md.
+///
+/// Examples:
 ///   fencepost-conformance serve 'consumer/fetch/*' --junit report.xml -- python3 consumer.py
+///   fencepost-conformance serve --group 'group/lost-*' --repeat 3 -- python3 member.py
 ///
 /// The exit codes are those of `replay`. A program that crashes or never connects gives 2.
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub(super) struct ServeArgs {
-    /// Files, directories, built-in ids or patterns [default: twelve scenarios, or one without a command]
+    /// Files, directories, built-in ids or patterns [default: the main traces, one without a command, or every
+    /// scenario with --group]
     #[arg(value_name = "TRACE")]
     traces: Vec<String>,
     /// The consumer program and its arguments
     #[arg(last = true, value_name = "COMMAND")]
     command: Vec<String>,
+    /// Play group scenarios instead of traces
+    #[arg(long, requires = "command", conflicts_with_all = ["compatible_with", "strict"])]
+    group: bool,
+    /// Play each group scenario this many times, to reach more races [default: 1]
+    #[arg(long, value_name = "N", requires = "group")]
+    repeat: Option<NonZeroU16>,
+    /// How many group scenarios run at once [default: 4, or 1 with --port]
+    #[arg(long, value_name = "N", requires = "group", conflicts_with = "port")]
+    jobs: Option<NonZeroU8>,
     /// Accept the known bugs of this release's Java client
     #[arg(long, value_name = "RELEASE", default_value_t = Release::baseline())]
     compatible_with: Release,
@@ -57,7 +80,32 @@ pub(super) struct ServeArgs {
 }
 
 pub(super) fn run(arguments: &ServeArgs) -> Exit {
+    let play = if arguments.group { play_scenarios } else { play };
     run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, None, || play(arguments))
+}
+
+impl ServeArgs {
+    fn options<'a>(&'a self, variant: &'a str, cancelled: &'a Arc<AtomicBool>) -> Options<'a> {
+        Options {
+            command: &self.command,
+            variant,
+            port: self.port.unwrap_or(0),
+            start_timeout: self.start_timeout,
+            step_timeout: self.step_timeout,
+            cancelled,
+        }
+    }
+}
+
+fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
+    let scenarios = scenarios::select(&arguments.traces)?;
+    let jobs = arguments.jobs.map_or(if arguments.port.is_some() { 1 } else { DEFAULT_JOBS }, NonZeroU8::get);
+    let plan = Plan { repeat: arguments.repeat.map_or(1, NonZeroU16::get).into(), jobs: jobs.into() };
+    let (bar, cancelled) = (ProgressBar::new(scenarios.len() as u64), interruption_flag());
+    bar.tick();
+    let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));
+    bar.finish_and_clear();
+    Ok(outcome(served, !arguments.traces.is_empty()))
 }
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
@@ -76,24 +124,22 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let mut seen = BTreeSet::new();
     let documents = fixtures.iter().map(|fixture| &fixture.document);
     let traces: Vec<&Document> = documents.filter(|trace| seen.insert(&trace.header().id)).collect();
-    let options = Options {
-        command: &arguments.command,
-        variant,
-        port: arguments.port.unwrap_or(0),
-        start_timeout: arguments.start_timeout,
-        step_timeout: arguments.step_timeout,
-        cancelled: &interruption_flag(),
-    };
+    let cancelled = interruption_flag();
+    let options = arguments.options(variant, &cancelled);
     let bar = if options.command.is_empty() { ProgressBar::hidden() } else { ProgressBar::new(traces.len() as u64) };
     bar.tick();
-    let Served { run, annotations, outcomes } = serve::run(&traces, &options, &|| bar.inc(1));
+    let served = serve::run(&traces, &options, &|| bar.inc(1));
     bar.finish_and_clear();
-    Ok(Outcome {
+    Ok(outcome(served, names != DEFAULT_TRACES))
+}
+
+fn outcome(Served { run, annotations, outcomes, .. }: Served, filtered: bool) -> Outcome {
+    Outcome {
         assessment: Assessment { run, faults_apart: false, fingerprints: Vec::new(), checked: None },
         annotations,
         target_noun: "client",
-        filtered: names != DEFAULT_TRACES,
+        filtered,
         errors: Vec::new(),
-        notes: outcomes,
-    })
+        notes: outcomes.into_values().collect(),
+    }
 }

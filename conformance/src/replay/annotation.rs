@@ -40,6 +40,8 @@ pub(crate) struct Annotation {
     pub(crate) unlocked_by: Option<String>,
     /// Notes on a failure, such as what a client omitted or a broker's error message.
     pub(crate) explanation: Vec<String>,
+    /// The number of steps that the text report shows before the failure, if it needs more than usual.
+    pub(crate) steps_shown: Option<usize>,
     /// A broker broke this trace. Reports group such traces, and an expectation list may allow them.
     pub(crate) is_broker_fault: bool,
 }

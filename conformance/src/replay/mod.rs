@@ -6,7 +6,6 @@ pub(crate) mod compatibility;
 pub(crate) mod document;
 pub mod expectations;
 pub mod fingerprint;
-pub mod pattern;
 pub(crate) mod reason;
 mod recording;
 pub(crate) mod relay;
@@ -14,3 +13,5 @@ pub mod replayer;
 pub mod runner;
 pub mod selection;
 pub mod smoke;
+
+pub(crate) use crate::pattern;

@@ -68,11 +68,15 @@ pub struct TraceResult {
 impl TraceResult {
     pub(crate) fn not_run(trace: &Document) -> Self {
         let header = trace.header();
+        Self { holds_for: header.holds_for.clone(), ..Self::planned(&header.id, &header.title, header.protocol) }
+    }
+
+    pub(crate) fn planned(id: &TraceId, title: &str, protocol: Protocol) -> Self {
         Self {
-            id: header.id.clone(),
-            title: header.title.clone(),
-            protocol: header.protocol,
-            holds_for: header.holds_for.clone(),
+            id: id.clone(),
+            title: title.to_owned(),
+            protocol,
+            holds_for: Vec::new(),
             verdict: None,
             compared: Counts::default(),
             not_compared: Counts::default(),

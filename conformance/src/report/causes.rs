@@ -23,7 +23,7 @@ pub(super) struct Cause<'a> {
 }
 
 impl<'a> Summary<'a> {
-    fn annotation(&self, result: &TraceResult) -> Option<&'a Annotation> {
+    pub(super) fn annotation(&self, result: &TraceResult) -> Option<&'a Annotation> {
         self.annotations.get(&result.id)
     }
 

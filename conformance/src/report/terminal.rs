@@ -61,7 +61,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>, style: Style) -> String {
 pub fn failure(id: &TraceId, failure: &Failure) -> String {
     let mut text = String::new();
     // Writing to a string does not fail.
-    let _ = write_failure(&mut text, id, failure, Style::default());
+    let _ = write_failure(&mut text, id, failure, STEPS_BEFORE, Style::default());
     text
 }
 
@@ -155,7 +155,8 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
         }
         Some(Verdict::Passed | Verdict::Inconclusive(_)) | None => Ok(()),
         Some(Verdict::Failed(failure)) => {
-            write_failure(out, &result.id, failure, style)?;
+            let shown = summary.annotation(result).and_then(|annotation| annotation.steps_shown);
+            write_failure(out, &result.id, failure, shown.unwrap_or(STEPS_BEFORE), style)?;
             for remark in summary.remarks(result) {
                 writeln!(out, "    note      {}", printable(&remark))?;
             }
@@ -172,7 +173,7 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
 }
 
 /// Writes the first wrong step: its operation, the expected and actual results, and the preceding steps and state.
-fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style) -> fmt::Result {
+fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, shown: usize, style: Style) -> fmt::Result {
     let of = if failure.steps > 0 { format!(" of {}", failure.steps) } else { String::new() };
     let place = match (failure.steps, failure.at.step, failure.at.within) {
         (0, ..) => "the call".to_owned(),
@@ -190,7 +191,7 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, style: Style
         writeln!(out, "    expected  {}", style.good(&printable(&difference.expected)))?;
         writeln!(out, "    got       {}", style.bad(&printable(&difference.got)))?;
     }
-    let skipped = failure.before.len().saturating_sub(STEPS_BEFORE);
+    let skipped = failure.before.len().saturating_sub(shown);
     let mut label = "before";
     for step in failure.before.iter().skip(skipped) {
         writeln!(out, "    {label:<8}  {:>2}  {} -> {}", step.step, printable(&step.doing), printable(&step.answered))?;

@@ -4,10 +4,11 @@ use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::reader::Place;
 use fencepost_reference::replica::error::ErrorCode;
 
-use super::exchange::{Exchange, OUT_OF_RANGE, current_leader_epoch, error_of, refusal};
+use super::exchange::{Exchange, OUT_OF_RANGE, current_leader_epoch, error_of, refusal, without_leader_epoch};
 use super::experience::Experience;
 use super::phase::{Leader, Phase, Start};
 use super::script::Script;
+use crate::replay::replayer::PastStep;
 
 /// A client may send one fetch before it validates its position, so only the second shows that it is idle.
 const IDLE_FETCHES: usize = 2;
@@ -20,6 +21,10 @@ pub(super) struct Cluster {
     pub(super) experience: Experience,
     /// The distinct requests for the partition, with their responses.
     pub(super) exchanges: Vec<Exchange>,
+    /// The distinct `OffsetCommit` and `OffsetFetch` requests, each with the number of `exchanges` before it.
+    offset_requests: Vec<(usize, PastStep)>,
+    /// The offset from which a restarted client resumed, if the client itself had committed it without a leader epoch.
+    pub(super) resumed_without_epoch: Option<i64>,
     /// The leader with the highest epoch that was advertised to this process. A client may stay with it.
     newest_leader: Leader,
     metadata_delivered: bool,
@@ -37,6 +42,8 @@ impl Cluster {
             committed: None,
             experience: Experience::new(script.configure.reset),
             exchanges: Vec::new(),
+            offset_requests: Vec::new(),
+            resumed_without_epoch: None,
             metadata_delivered: false,
             empty_fetches: 0,
             blocked: false,
@@ -52,7 +59,11 @@ impl Cluster {
             Some(Start::Resume { keep_epoch: false }) => {
                 self.committed = self.committed.map(|committed| Place { epoch: None, ..committed });
             }
-            Some(Start::Resume { keep_epoch: true }) | None => {}
+            Some(Start::Resume { keep_epoch: true }) => {
+                self.resumed_without_epoch =
+                    self.committed.filter(|place| place.epoch.is_none()).map(|place| place.offset.0);
+            }
+            None => {}
         }
         let is_stale = phase.advertised.epoch.is_some() && phase.advertised.epoch < self.newest_leader.epoch;
         if phase.start.is_some() || !is_stale {
@@ -68,22 +79,54 @@ impl Cluster {
         self.phase.advertised
     }
 
+    pub(super) fn commit(&mut self, place: Place) {
+        if self.committed.replace(place) != Some(place) {
+            self.note(format!("OffsetCommit ({})", describe(place)), "ok".to_owned());
+        }
+    }
+
     pub(super) fn deliver_committed(&mut self) -> Option<Place> {
         self.experience.found_no_offset = self.committed.is_none();
+        self.note("OffsetFetch".to_owned(), self.committed.map_or_else(|| "no offset".to_owned(), describe));
         self.committed
     }
 
-    /// True if the client has the current metadata and could have chosen `broker` by it.
-    fn is_informed(&self, broker: usize) -> bool {
-        let is_leader = broker == self.phase.advertised.broker || broker == self.newest_leader.broker;
-        self.metadata_delivered && (is_leader || self.phase.replicas[broker].preferred)
+    fn note(&mut self, doing: String, answered: String) {
+        let request = (self.exchanges.len(), PastStep { step: self.phase.step, doing, answered });
+        if self.offset_requests.len() < EXCHANGES_LIMIT && self.offset_requests.last() != Some(&request) {
+            self.offset_requests.push(request);
+        }
+    }
+
+    /// The requests that a report shows, in order.
+    pub(super) fn history(&self) -> Vec<PastStep> {
+        let shown = self.exchanges.iter().enumerate().filter(|(_, exchange)| !exchange.is_empty_fetch());
+        let shown = shown.map(|(index, exchange)| {
+            let (doing, answered) = (exchange.describe_request(), exchange.describe_response());
+            (index, PastStep { step: exchange.step, doing, answered })
+        });
+        let mut all: Vec<_> = self.offset_requests.iter().cloned().chain(shown).collect();
+        all.sort_by_key(|(index, _)| *index);
+        all.into_iter().map(|(_, request)| request).collect()
+    }
+
+    /// True if the client has the current metadata and could have chosen `broker` by it, or needs no new metadata.
+    fn is_informed(&self, broker: usize, request: &Question) -> bool {
+        let is_leader = broker == self.phase.advertised.broker;
+        // Kafka cannot fence a request without a leader epoch. If the same broker leads again, it serves the request,
+        // and the client never learns of the election.
+        let is_unfenced = is_leader && current_leader_epoch(request).is_none();
+        let is_chosen = is_leader || broker == self.newest_leader.broker || self.phase.replicas[broker].preferred;
+        is_unfenced || (self.metadata_delivered && is_chosen)
     }
 
     /// The response that `broker` would give now.
     pub(super) fn peek(&self, broker: usize, request: &Question) -> Answer {
         let replica = &self.phase.replicas[broker];
-        let mut response = replica.respond(request);
-        if !self.is_informed(broker) && error_of(&response) != Some(ErrorCode::FencedLeaderEpoch.into()) {
+        // A broker that reports no leader epoch checks none. Some clients then send a default or an old one.
+        let checks_epochs = self.phase.advertised.epoch.is_some();
+        let mut response = replica.respond(&if checks_epochs { *request } else { without_leader_epoch(*request) });
+        if !self.is_informed(broker, request) && error_of(&response) != Some(ErrorCode::FencedLeaderEpoch.into()) {
             // The client's metadata is out of date. A broker cannot push metadata, but `NOT_LEADER_OR_FOLLOWER` makes
             // every client refresh it.
             return refusal(request, ErrorCode::NotLeaderOrFollower);
@@ -99,7 +142,7 @@ impl Cluster {
 
     pub(super) fn respond(&mut self, broker: usize, request: &Question) -> Answer {
         let response = self.peek(broker, request);
-        if !self.is_informed(broker) {
+        if !self.is_informed(broker, request) {
             return response;
         }
         let replica = &self.phase.replicas[broker];
@@ -135,4 +178,11 @@ impl Cluster {
     pub(super) fn has_committed_all(&self) -> bool {
         self.committed.map(|committed| committed.offset.0) >= self.experience.next_offset()
     }
+}
+
+fn describe(Place { offset, epoch }: Place) -> String {
+    epoch.map_or_else(
+        || format!("offset {offset}, no leader epoch"),
+        |epoch| format!("offset {offset}, leader epoch {}", epoch.0),
+    )
 }

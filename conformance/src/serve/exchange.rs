@@ -93,3 +93,12 @@ pub(super) fn current_leader_epoch(request: &Question) -> Option<LeaderEpoch> {
         Question::Offset(request) => request.current_leader_epoch,
     }
 }
+
+pub(super) fn without_leader_epoch(mut request: Question) -> Question {
+    match &mut request {
+        Question::Fetch(request) => request.current_leader_epoch = None,
+        Question::EpochEnd(request) => request.current_leader_epoch = None,
+        Question::Offset(request) => request.current_leader_epoch = None,
+    }
+    request
+}

@@ -9,8 +9,10 @@
 //! variant has it too (no client can avoid it) or the chosen Kafka release has it (a known bug).
 
 mod cluster;
+mod coordinator;
 mod exchange;
 mod experience;
+pub(crate) mod group;
 mod outcome;
 mod phase;
 mod player;
@@ -22,6 +24,7 @@ mod simulation;
 mod tests;
 mod verdict;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -30,9 +33,10 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 
 use self::cluster::Cluster;
+use self::outcome::Outcome;
 use self::program::{Program, Visitor};
 use self::script::Script;
-use self::server::Server;
+use self::server::{Backend, Scripted, Server};
 use self::verdict::Judgement;
 use crate::replay::annotation::Annotations;
 use crate::replay::replayer::{Breakdown, Verdict};
@@ -43,7 +47,7 @@ use crate::targets::{Fault, FaultKind, Hello, Kind, Place};
 pub(crate) const TARGET_NAME: &str = "client";
 pub(crate) const FIXED_VARIANT: &str = "strict";
 pub(crate) const PLAIN_TRUNCATION: &str = "consumer/s20/goes-where-the-logs-part-earliest";
-pub(crate) const DEFAULT_TRACES: [&str; 12] = [
+pub(crate) const DEFAULT_TRACES: [&str; 14] = [
     // Controls: nothing that the consumer has read is truncated.
     "consumer/fetch/up-to-the-high-watermark",
     "consumer/regression/kafka-7747-position-is-validated",
@@ -53,10 +57,12 @@ pub(crate) const DEFAULT_TRACES: [&str; 12] = [
     PLAIN_TRUNCATION,
     "consumer/s20/goes-where-the-logs-part-latest",
     "consumer/s20/truncation-is-seen",
+    "consumer/s20/same-leader-returns",
     "consumer/s15/replaced-record-accepted-earliest",
     // The log is truncated while the consumer is down.
     "consumer/regression/librdkafka-5158-committed-pair-is-validated",
     "consumer/commit/pair-restarts-validated",
+    "consumer/commit/pair-restarts-after-growth",
     "consumer/regression/kafka-19902-committed-with-epoch",
     "consumer/regression/kafka-19902-committed-without-epoch-earliest",
 ];
@@ -75,49 +81,66 @@ pub(crate) struct Options<'a> {
 pub(crate) struct Served {
     pub(crate) run: Run,
     pub(crate) annotations: Annotations,
-    /// `ID: OUTCOME` for each trace that was judged.
-    pub(crate) outcomes: Vec<String>,
+    /// `ID: OUTCOME` by the index of the trace.
+    pub(crate) outcomes: BTreeMap<usize, String>,
+    begin: Instant,
+}
+
+impl Served {
+    fn new(protocol: Protocol, results: Vec<TraceResult>) -> Self {
+        let hello = Hello { protocols: [protocol].into(), kinds: [Kind::Wire].into(), ..Hello::named(TARGET_NAME) };
+        let run = Run { hello: hello.released(), results, ..Run::empty(TARGET_NAME) };
+        Self { run, annotations: Annotations::new(), outcomes: BTreeMap::new(), begin: Instant::now() }
+    }
+
+    /// Returns false if the run must stop.
+    fn record(&mut self, index: usize, judgement: Judgement, elapsed: Duration, options: &Options<'_>) -> bool {
+        if options.cancelled.load(Ordering::Relaxed) {
+            return false;
+        }
+        let result = &mut self.run.results[index];
+        self.outcomes.extend(judgement.outcome.map(|outcome| (index, format!("{}: {outcome}", result.id))));
+        self.annotations.insert(result.id.clone(), judgement.annotation);
+        result.verdict = Some(judgement.verdict);
+        result.compared.answers = usize::from(result.was_compared());
+        result.elapsed = elapsed;
+        // A program that does not start or connect would only repeat that for every trace.
+        !matches!(&result.verdict, Some(Verdict::Broken(broken)) if broken.fault.kind == FaultKind::NotStarted)
+    }
+
+    fn finish(mut self, options: &Options<'_>) -> Self {
+        (self.run.elapsed, self.run.interrupted) = (self.begin.elapsed(), options.cancelled.load(Ordering::Relaxed));
+        self
+    }
 }
 
 pub(crate) fn run(traces: &[&Document], options: &Options<'_>, on_played: &dyn Fn()) -> Served {
-    let begin = Instant::now();
-    let mut results: Vec<TraceResult> = traces.iter().map(|trace| TraceResult::not_run(trace)).collect();
-    let (mut annotations, mut outcomes) = (Annotations::new(), Vec::new());
-    for (trace, result) in traces.iter().zip(&mut results) {
+    let mut served = Served::new(Protocol::Consumer, traces.iter().map(|trace| TraceResult::not_run(trace)).collect());
+    for (index, trace) in traces.iter().enumerate() {
         let begin = Instant::now();
         let judgement = match Script::of(trace) {
             Ok(script) => serve(&script, options),
             Err(reason) => Verdict::Inconclusive(format!("cannot be played: {reason}")).into(),
         };
-        if options.cancelled.load(Ordering::Relaxed) {
-            break;
-        }
-        outcomes.extend(judgement.outcome.map(|outcome| format!("{}: {outcome}", result.id)));
-        annotations.insert(result.id.clone(), judgement.annotation);
-        result.verdict = Some(judgement.verdict);
-        result.compared.answers = usize::from(result.was_compared());
-        result.elapsed = begin.elapsed();
         on_played();
-        // A program that does not start or connect would only repeat that for every trace.
-        if matches!(&result.verdict, Some(Verdict::Broken(broken)) if broken.fault.kind == FaultKind::NotStarted) {
+        if !served.record(index, judgement, begin.elapsed(), options) {
             break;
         }
     }
-    let interrupted = options.cancelled.load(Ordering::Relaxed);
-    let hello =
-        Hello { protocols: [Protocol::Consumer].into(), kinds: [Kind::Wire].into(), ..Hello::named(TARGET_NAME) }
-            .released();
-    Served { run: Run { hello, results, elapsed: begin.elapsed(), interrupted, gave_up: None }, annotations, outcomes }
+    served.finish(options)
+}
+
+fn listen<B: Backend>(backend: B, options: &Options<'_>) -> Result<Server<B>, Fault> {
+    let refused =
+        |error| Fault::new(FaultKind::NotStarted, format!("cannot listen on 127.0.0.1:{}: {error}", options.port));
+    Server::start(backend, options.port).map_err(refused)
 }
 
 fn serve(script: &Script, options: &Options<'_>) -> Judgement {
     let broken = |at, fault| Verdict::Broken(Box::new(Breakdown { at, fault })).into();
-    let server = match Server::start(Cluster::new(script), options.port) {
+    let server = match listen(Scripted::new(Cluster::new(script)), options) {
         Ok(server) => server,
-        Err(error) => {
-            let message = format!("cannot listen on 127.0.0.1:{}: {error}", options.port);
-            return broken(None, Fault::new(FaultKind::NotStarted, message));
-        }
+        Err(fault) => return broken(None, fault),
     };
     let played = if options.command.is_empty() {
         player::play(script, server.cluster(), &mut Visitor::new(&server, &script.configure, options))
@@ -125,14 +148,25 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
         player::play(script, server.cluster(), &mut Program::new(&server, &script.configure, options))
     };
     let traffic = std::mem::take(&mut *server.traffic());
-    match played {
-        Ok(play) => match verdict::obstacle(script, &play, &traffic, options) {
-            Some(reason) => Verdict::Inconclusive(reason.to_owned()).into(),
-            None => verdict::judge(script, &play, options.variant, traffic.rejected),
-        },
-        Err(mut fault) => {
-            fault.message.extend(traffic.rejected.map(|rejected| format!("; {rejected}")));
-            broken(Some(Place::step(player::lock(server.cluster()).phase.step)), fault)
+    let mut fault = match played {
+        Ok(play) => {
+            if let Some(reason) = verdict::obstacle(script, &play, &traffic, options) {
+                return Verdict::Inconclusive(reason.to_owned()).into();
+            }
+            let judgement = verdict::judge(script, &play, options.variant, traffic.rejected.clone());
+            let gave_up = matches!(play.outcome, Outcome::Stalled(_) | Outcome::FalseAlarm);
+            if judgement.verdict == Verdict::Passed || !gave_up || !traffic.may_need_more() {
+                return judgement;
+            }
+            let (kind, event) = if traffic.has_reached_a_partition {
+                (FaultKind::Broken, "the client stopped reading")
+            } else {
+                (FaultKind::NotStarted, "the client never sent a request for the partition")
+            };
+            Fault::new(kind, play.cause.map_or_else(|| event.to_owned(), |cause| format!("{event}; it {cause}")))
         }
-    }
+        Err(fault) => fault,
+    };
+    traffic.explain(&mut fault);
+    broken(Some(Place::step(player::lock(server.cluster()).phase.step)), fault)
 }

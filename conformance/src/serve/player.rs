@@ -7,6 +7,7 @@ use super::exchange::Exchange;
 use super::outcome::Outcome;
 use super::phase::{Phase, Start};
 use super::script::Script;
+use crate::replay::replayer::PastStep;
 use crate::targets::Fault;
 
 /// A consuming application.
@@ -24,6 +25,7 @@ pub(super) struct Play {
     pub(super) outcome: Outcome,
     pub(super) last_phase: Phase,
     pub(super) exchanges: Vec<Exchange>,
+    pub(super) history: Vec<PastStep>,
     /// What the program itself did or failed to do, if that explains the outcome.
     pub(super) cause: Option<String>,
 }
@@ -66,8 +68,14 @@ pub(super) fn play(
         (Some(error), ..) => Some(format!("printed `error {error}`")),
         (_, Some(offset), _) => Some(format!("never sent OffsetCommit (offset {offset})")),
         (.., Some(offset)) => Some(format!("fetched offset {offset} but never printed it; is the output flushed?")),
-        _ => None,
+        _ => cluster.resumed_without_epoch.map(|offset| format!("committed offset {offset} without its leader epoch")),
     };
     let outcome = experience.outcome(cluster.phase.real_leader());
-    Ok(Play { outcome, last_phase: cluster.phase.clone(), exchanges: cluster.exchanges.clone(), cause })
+    Ok(Play {
+        outcome,
+        last_phase: cluster.phase.clone(),
+        exchanges: cluster.exchanges.clone(),
+        history: cluster.history(),
+        cause,
+    })
 }

@@ -10,14 +10,14 @@ use fencepost_fixtures::consumer::{Configure, ResetPolicy};
 
 use super::Options;
 use super::cluster::Cluster;
+use super::coordinator::{GROUP, TOPIC};
 use super::experience::{Experience, Read};
 use super::player::{Application, lock};
-use super::server::{Server, TOPIC};
+use super::server::Server;
 use crate::report::printable_lines;
 use crate::targets::driver::process::{CANCEL_INTERVAL, NoLine, Process};
 use crate::targets::{Fault, FaultKind};
 
-const GROUP: &str = "fencepost";
 /// The most characters that are kept of a line.
 const LINE_LIMIT: usize = 1000;
 
@@ -35,6 +35,13 @@ fn environment(server: &Server, configure: &Configure) -> [(&'static str, String
 
 fn interrupted() -> Fault {
     Fault::new(FaultKind::Interrupted, "interrupted")
+}
+
+pub(super) fn not_started(program: &str, error: &io::Error) -> Fault {
+    match error.kind() {
+        io::ErrorKind::Interrupted => interrupted(),
+        _ => Fault::new(FaultKind::NotStarted, format!("cannot start {program}: {error}")),
+    }
 }
 
 /// The command after `--`. Dropping it kills its process group.
@@ -81,10 +88,7 @@ impl Application for Program<'_> {
         let mut command = Command::new(program);
         command.args(arguments).envs(environment(self.server, self.configure));
         let process = Process::spawn(command, Arc::clone(self.options.cancelled));
-        self.process = Some(process.map_err(|error| match error.kind() {
-            io::ErrorKind::Interrupted => interrupted(),
-            _ => Fault::new(FaultKind::NotStarted, format!("cannot start {program}: {error}")),
-        })?);
+        self.process = Some(process.map_err(|error| not_started(program, &error))?);
 
         let deadline = Instant::now() + self.options.start_timeout;
         while !self.server.traffic().has_client {

@@ -84,6 +84,22 @@ impl Script {
         Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()? })
     }
 
+    /// True if an election leaves the same broker as the leader.
+    pub(super) fn keeps_its_leader(&self) -> bool {
+        let (first, last) = (self.phases[0].advertised, self.phases[self.phases.len() - 1].advertised);
+        first.epoch != last.epoch && self.phases.iter().all(|phase| phase.advertised.broker == first.broker)
+    }
+
+    /// What must make the client validate its position. Each needs other code, so reports keep their failures apart.
+    pub(super) fn situation(&self) -> &'static str {
+        match self.phases.iter().rev().find_map(|phase| phase.start) {
+            Some(Start::Resume { .. }) => "its own commit",
+            Some(Start::At(Some(committed))) if committed.offset > Offset(0) => "a committed offset",
+            _ if self.keeps_its_leader() => "a new leader epoch",
+            _ => "a new leader",
+        }
+    }
+
     pub(super) fn has_transactions(&self) -> bool {
         let replicas = self.phases.iter().flat_map(|phase| &phase.replicas);
         replicas.flat_map(|replica| replica.broker.view().log).any(|record| record.producer.is_some())

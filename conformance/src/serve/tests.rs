@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::trace::Body;
+use fencepost_reference::client::message::{Fetch, Question};
+use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::client::slip::Slip;
 
@@ -81,6 +83,29 @@ fn s15_is_a_known_bug_of_kafka_and_fails_against_the_fixed_variant() {
     assert_eq!(known.verdict, Verdict::Passed);
     assert!(known.outcome.unwrap().starts_with("records skipped silently (offset 2); known bug S15"));
     assert!(matches!(verdict::judge(&script, &play, FIXED_VARIANT, None).verdict, Verdict::Failed(_)));
+}
+
+/// librdkafka sends epoch 0 or its previous epoch if the metadata has none.
+#[test]
+fn a_broker_that_reports_no_leader_epoch_does_not_fence() {
+    let script = script("regression/redpanda-1181-no-leader-epochs").unwrap();
+    let mut cluster = Cluster::new(&script);
+    cluster.enter(script.phases.last().unwrap());
+    let leader = cluster.deliver_metadata();
+    let fetch = Fetch { offset: Offset(3), current_leader_epoch: Some(LeaderEpoch(0)), last_epoch: None, topic: None };
+    assert_eq!(exchange::error_of(&cluster.respond(leader.broker, &Question::Fetch(fetch))), None);
+}
+
+#[test]
+fn the_same_leader_fences_a_fetch_only_if_it_has_an_epoch() {
+    let script = script("s20/same-leader-returns").unwrap();
+    let mut cluster = Cluster::new(&script);
+    cluster.deliver_metadata();
+    cluster.enter(script.phases.last().unwrap());
+    for (current_leader_epoch, is_fenced) in [(Some(LeaderEpoch(1)), true), (None, false)] {
+        let fetch = Fetch { offset: Offset(5), current_leader_epoch, last_epoch: None, topic: None };
+        assert_eq!(exchange::error_of(&cluster.respond(0, &Question::Fetch(fetch))).is_some(), is_fenced);
+    }
 }
 
 #[test]

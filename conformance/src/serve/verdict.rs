@@ -1,6 +1,7 @@
 //! Decides whether an outcome passes, and explains one that does not.
 
 use fencepost_fixtures::consumer::ResetPolicy;
+use fencepost_reference::client::message::Question;
 use fencepost_reference::client::rules::{Confirmation, Rules};
 
 use super::Options;
@@ -14,8 +15,10 @@ use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
-use crate::replay::replayer::{Failure, PastStep, Verdict};
+use crate::replay::replayer::{Failure, Verdict};
 use crate::targets::Place;
+
+const REQUESTS_SHOWN: usize = 8;
 
 pub(super) struct Judgement {
     pub(super) verdict: Verdict,
@@ -78,14 +81,15 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     }
 
     let missing = missing_request(play, &fixed).map(|request| format!("never sent {}", request.describe_request()));
-    let explanation: Vec<String> = play.cause.clone().or(missing).into_iter().chain(rejected).collect();
-    let past = |exchange: &Exchange| PastStep {
-        step: exchange.step,
-        doing: exchange.describe_request(),
-        answered: exchange.describe_response(),
-    };
+    let has_epoch = |exchange: &Exchange| matches!(exchange.request, Question::Fetch(fetch) if fetch.current_leader_epoch.is_some());
+    // If another broker leads, NOT_LEADER_OR_FOLLOWER tells the client of the election anyway.
+    let is_unfenced =
+        script.keeps_its_leader() && fixed.exchanges.iter().any(has_epoch) && !play.exchanges.iter().any(has_epoch);
+    let unfenced = is_unfenced
+        .then(|| "sent Fetch without a leader epoch, so the broker could not report the election".to_owned());
+    let explanation: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
     let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
-    let cause = Cause { operation: None, mismatch };
+    let cause = Cause { operation: Some(script.situation()), mismatch };
     let failure = Failure {
         // Expectation lists store the step, so it must not depend on when a line of output arrived.
         at: Place::step(script.steps),
@@ -96,14 +100,20 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
             expected: fixed.outcome.to_string(),
             got: outcome.to_string(),
         }],
-        before: play.exchanges.iter().filter(|exchange| !exchange.is_empty_fetch()).map(past).collect(),
+        before: play.history.clone(),
         state_before: Vec::new(),
         state_at: None,
     };
     Judgement {
         verdict: Verdict::Failed(Box::new(failure)),
         outcome: Some(outcome.to_string()),
-        annotation: Annotation { cause: Some(cause), explanation, title_states_rule: true, ..Annotation::default() },
+        annotation: Annotation {
+            cause: Some(cause),
+            explanation,
+            title_states_rule: true,
+            steps_shown: Some(REQUESTS_SHOWN),
+            ..Annotation::default()
+        },
     }
 }
 

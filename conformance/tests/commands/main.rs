@@ -15,6 +15,7 @@ mod reports;
 mod sandbox;
 mod schema;
 mod serve;
+mod serve_group;
 mod verdicts;
 mod verify_log;
 mod verify_log_command;

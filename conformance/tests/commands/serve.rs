@@ -23,7 +23,13 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, &format!("{RESTART}: truncation reported (offsets 3, 4)"));
     assert_contains(&report, "never sent OffsetsForLeaderEpoch (epoch 1) to C");
     assert_contains(&report, "known bug S15");
-    assert_contains(&report, "12 planned = 8 passed + 4 failed");
+    assert_contains(&report, "consumer/commit/pair-restarts-after-growth: records skipped silently (offsets 3, 4)");
+    assert_contains(&report, "OffsetCommit (offset 5, no leader epoch) -> ok");
+    assert_contains(&report, "note      committed offset 5 without its leader epoch");
+    assert_contains(&report, "consumer/s20/same-leader-returns: records skipped silently (offsets 3, 4)");
+    assert_contains(&report, "note      sent Fetch without a leader epoch");
+    assert_eq!(report.matches("   FAIL   ").count(), 4, "one cause for each situation: {report}");
+    assert_contains(&report, "14 planned = 8 passed + 6 failed");
 }
 
 #[test]
@@ -53,6 +59,14 @@ fn a_program_that_cannot_start_or_crashes_is_an_error() {
     assert_contains(&serve("-- ./missing", 2), "cannot start ./missing");
     assert_contains(&serve("--start-timeout 0.1 -- cat", 2), "sent no Kafka request");
     assert_contains(&serve(&format!("{CONTROL} -- {CONSUMER} crash"), 2), "out of memory");
+}
+
+#[test]
+fn a_client_that_needs_another_api_gets_the_list_and_no_verdict() {
+    let report = serve(&format!("{CONTROL} -- {CONSUMER} sasl"), 2);
+    assert_contains(&report, "never sent a request for the partition");
+    assert_contains(&report, "SaslHandshake version 1 is not served");
+    assert_contains(&report, "Fetch 4-18");
 }
 
 #[test]

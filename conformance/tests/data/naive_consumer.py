@@ -1,6 +1,6 @@
 """A consumer without leader epochs, on raw sockets. It reports every offset that is out of range.
 
-The optional argument plants a bug: `repeat`, `silent`, `alarm`, `crash`, `no-commit` or `quiet-reset`.
+The optional argument plants a bug: `repeat`, `silent`, `alarm`, `crash`, `no-commit`, `quiet-reset` or `sasl`.
 """
 
 import io
@@ -9,7 +9,7 @@ import struct
 import sys
 from os import environ
 
-FETCH, METADATA, OFFSET_COMMIT, OFFSET_FETCH = 1, 3, 8, 9
+FETCH, METADATA, OFFSET_COMMIT, OFFSET_FETCH, SASL_HANDSHAKE = 1, 3, 8, 9, 17
 OFFSET_OUT_OF_RANGE = 1
 
 
@@ -41,6 +41,10 @@ def leader_port() -> int:
 
 def main(bug: str = "") -> None:
     position = call(BOOTSTRAP, OFFSET_FETCH, 1, GROUP + PARTITION).take(f"{len(PARTITION)}xq")
+    if bug == "sasl":
+        call(BOOTSTRAP, SASL_HANDSHAKE, 1, string("PLAIN"))
+        print("error cannot authenticate", flush=True)
+        input()
     while True:
         request = struct.pack(">iiiib", -1, 10, 1, 9999, 0) + PARTITION + struct.pack(">qi", position, 9999)
         response = call(leader_port(), FETCH, 4, request)

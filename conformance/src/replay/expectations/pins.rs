@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::replay::pattern;
 use crate::replay::runner::TraceResult;
+use crate::scenarios;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -52,7 +53,7 @@ impl Pins {
     pub(super) fn is_new(&self, id: &str) -> bool {
         !self.knows(id)
             && self.compared.iter().any(|pattern| protocol(pattern) == protocol(id))
-            && corpus::ids().any(|built_in| built_in == id)
+            && built_in_ids().any(|built_in| built_in == id)
     }
 
     fn knows(&self, id: &str) -> bool {
@@ -64,7 +65,7 @@ impl Pins {
         let run = results.iter().filter(|result| result.verdict.is_some());
         let run: BTreeMap<&str, bool> = run.map(|result| (result.id.as_str(), result.was_compared())).collect();
         let mut protocols: BTreeMap<&str, (BTreeSet<&str>, BTreeSet<&str>)> = BTreeMap::new();
-        for id in corpus::ids().filter(|id| run.contains_key(id) || !self.is_new(id)) {
+        for id in built_in_ids().filter(|id| run.contains_key(id) || !self.is_new(id)) {
             let (compared, others) = protocols.entry(protocol(id)).or_default();
             let is_compared = run.get(id).copied().unwrap_or_else(|| self.requires(id));
             if is_compared { compared } else { others }.insert(id);
@@ -83,6 +84,12 @@ impl Pins {
         pins.count = pins.known.as_ref().map(|known| known.0.len());
         (!pins.compared.is_empty()).then_some(pins)
     }
+}
+
+/// A scenario that aims at a race is left out, because it may be reached in one run and not in the next.
+fn built_in_ids<'a>() -> impl Iterator<Item = &'a str> {
+    let certain = scenarios::built_in().iter().filter(|scenario| scenario.reached_if.is_none());
+    corpus::ids().chain(certain.map(|scenario| scenario.id.as_str())).map(|id| -> &'a str { id })
 }
 
 fn protocol(id: &str) -> &str {

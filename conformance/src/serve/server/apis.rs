@@ -10,37 +10,42 @@ use kafka_protocol::messages::metadata_response::{
     MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic,
 };
 use kafka_protocol::messages::{
-    ApiKey, ApiVersionsResponse, BrokerId, HeartbeatRequest, HeartbeatResponse, LeaveGroupRequest, LeaveGroupResponse,
-    MetadataRequest, MetadataResponse, RequestHeader, TopicName,
+    ApiKey, ApiVersionsResponse, BrokerId, MetadataRequest, MetadataResponse, RequestHeader, TopicName,
 };
 use kafka_protocol::protocol::Request;
-use uuid::Uuid;
 
-use super::partition::Node;
-use super::{Shared, TOPIC, group, sessions};
+use super::{Node, Shared, WIRE_TOPIC_ID, sessions};
 use crate::codec::{self, CodecError};
+use crate::serve::coordinator::TOPIC;
 use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
-const TOPIC_ID: Uuid = Uuid::from_bytes(*b"fencepost-topic1");
-
-/// These versions have all fields of KIP-320, and still name topics and groups one by one.
-pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 13] = [
+/// What Kafka 4.1 offers a consumer.
+pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 14] = [
     // `Produce` is advertised but never served. librdkafka infers the message format from its versions.
-    (ApiKey::Produce, 3..=9),
-    (ApiKey::Fetch, 4..=12),
-    (ApiKey::ListOffsets, 1..=6),
-    (ApiKey::Metadata, 0..=12),
-    (ApiKey::OffsetCommit, 2..=8),
-    (ApiKey::OffsetFetch, 1..=7),
-    (ApiKey::FindCoordinator, 0..=3),
+    (ApiKey::Produce, 3..=13),
+    (ApiKey::Fetch, 4..=18),
+    (ApiKey::ListOffsets, 1..=10),
+    (ApiKey::Metadata, 0..=13),
+    (ApiKey::OffsetCommit, 2..=9),
+    (ApiKey::OffsetFetch, 1..=9),
+    (ApiKey::FindCoordinator, 0..=6),
     (ApiKey::JoinGroup, 0..=9),
     (ApiKey::Heartbeat, 0..=4),
     (ApiKey::LeaveGroup, 0..=5),
     (ApiKey::SyncGroup, 0..=5),
     (ApiKey::ApiVersions, 0..=4),
     (ApiKey::OffsetForLeaderEpoch, 2..=4),
+    (ApiKey::ConsumerGroupHeartbeat, 0..=1),
 ];
+
+/// Lists the APIs for a user whose client may need another one.
+pub(super) fn served() -> String {
+    let apis = APIS.iter().filter(|(key, _)| *key != ApiKey::Produce);
+    let apis: Vec<String> =
+        apis.map(|(key, versions)| format!("{key:?} {}-{}", versions.start(), versions.end())).collect();
+    format!("The brokers serve only these APIs, without TLS or SASL: {}", apis.join(", "))
+}
 
 /// Returns the response frame. An error closes the connection, as in Kafka.
 pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Result<Bytes, CodecError> {
@@ -55,17 +60,18 @@ pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Resul
             let response = api_versions().with_error_code(ResponseError::UnsupportedVersion.code());
             codec::encode_response(&response, 0, header.correlation_id)
         }
-        (ApiKey::Metadata, true) => handle(&header, frame, |request| metadata(shared, request, version)),
-        (ApiKey::Fetch, true) => handle(&header, frame, |request| sessions::fetch(&node, request)),
-        (ApiKey::ListOffsets, true) => handle(&header, frame, |request| node.list_offsets(request)),
-        (ApiKey::OffsetForLeaderEpoch, true) => handle(&header, frame, |request| node.epoch_end(request)),
-        (ApiKey::FindCoordinator, true) => handle(&header, frame, |request| group::find_coordinator(shared, request)),
-        (ApiKey::JoinGroup, true) => handle(&header, frame, |request| group::join(shared, request)),
-        (ApiKey::SyncGroup, true) => handle(&header, frame, group::sync),
-        (ApiKey::Heartbeat, true) => handle(&header, frame, |_: &HeartbeatRequest| HeartbeatResponse::default()),
-        (ApiKey::LeaveGroup, true) => handle(&header, frame, |_: &LeaveGroupRequest| LeaveGroupResponse::default()),
-        (ApiKey::OffsetCommit, true) => handle(&header, frame, |request| group::commit(shared, request)),
-        (ApiKey::OffsetFetch, true) => handle(&header, frame, |request| group::fetch_offsets(shared, request)),
+        (ApiKey::Metadata, true) => handle(&header, frame, |request| Some(metadata(shared, request, version))),
+        (ApiKey::Fetch, true) => handle(&header, frame, |request| Some(sessions::fetch(&node, request))),
+        (ApiKey::ListOffsets, true) => handle(&header, frame, |request| Some(node.list_offsets(request))),
+        (ApiKey::OffsetForLeaderEpoch, true) => handle(&header, frame, |request| Some(node.epoch_end(request))),
+        (ApiKey::FindCoordinator, true) => handle(&header, frame, |request| node.find_coordinator(request)),
+        (ApiKey::ConsumerGroupHeartbeat, true) => handle(&header, frame, |request| node.consumer_heartbeat(request)),
+        (ApiKey::JoinGroup, true) => handle(&header, frame, |request| node.join(request)),
+        (ApiKey::SyncGroup, true) => handle(&header, frame, |request| node.sync(request)),
+        (ApiKey::Heartbeat, true) => handle(&header, frame, |request| node.heartbeat(request)),
+        (ApiKey::LeaveGroup, true) => handle(&header, frame, |request| node.leave(request)),
+        (ApiKey::OffsetCommit, true) => handle(&header, frame, |request| node.commit(request)),
+        (ApiKey::OffsetFetch, true) => handle(&header, frame, |request| node.fetch_offsets(request)),
         _ => Err(CodecError::Malformed(format!("{api:?} version {version} is not served"))),
     }
 }
@@ -73,10 +79,11 @@ pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Resul
 fn handle<R: Request>(
     header: &RequestHeader,
     mut body: Bytes,
-    handler: impl FnOnce(&R) -> R::Response,
+    handler: impl FnOnce(&R) -> Option<R::Response>,
 ) -> Result<Bytes, CodecError> {
     let request = codec::decode(&mut body, header.request_api_version)?;
-    codec::encode_response(&handler(&request), header.request_api_version, header.correlation_id)
+    let response = handler(&request).ok_or(CodecError::Closed)?;
+    codec::encode_response(&response, header.request_api_version, header.correlation_id)
 }
 
 fn api_versions() -> ApiVersionsResponse {
@@ -98,7 +105,7 @@ fn metadata(shared: &Shared, request: &MetadataRequest, version: i16) -> Metadat
     });
     let describe = |topic: &MetadataRequestTopic| {
         let name = topic.name.clone().unwrap_or_default();
-        if name.as_str() == TOPIC || topic.topic_id == TOPIC_ID {
+        if name.as_str() == TOPIC || topic.topic_id == WIRE_TOPIC_ID {
             return describe_topic(shared);
         }
         lock(&shared.traffic).rejected = Some(format!("requested the topic `{}` instead of $TOPIC", name.as_str()));
@@ -118,7 +125,7 @@ fn metadata(shared: &Shared, request: &MetadataRequest, version: i16) -> Metadat
 }
 
 fn describe_topic(shared: &Shared) -> MetadataResponseTopic {
-    let leader = lock(&shared.cluster).deliver_metadata();
+    let leader = shared.backend.deliver_metadata();
     let replicas: Vec<BrokerId> = (0..shared.addresses.len()).map(|broker| node_id(broker).into()).collect();
     let partition = MetadataResponsePartition::default()
         .with_leader_id(node_id(leader.broker).into())
@@ -127,6 +134,8 @@ fn describe_topic(shared: &Shared) -> MetadataResponseTopic {
         .with_replica_nodes(replicas);
     MetadataResponseTopic::default()
         .with_name(Some(TopicName(TOPIC.into())))
-        .with_topic_id(TOPIC_ID)
-        .with_partitions(vec![partition])
+        .with_topic_id(WIRE_TOPIC_ID)
+        .with_partitions(
+            (0..shared.backend.partitions()).map(|index| partition.clone().with_partition_index(index)).collect(),
+        )
 }

@@ -1,90 +1,180 @@
-//! A classic consumer group with one member, and its committed offset.
-//!
-//! Consumer traces have no rebalances. Whoever joins leads the group at once, so a restart waits for no session timeout.
+//! Translates the requests for group membership between the wire and [`Call`]s. `None` means that the response is lost.
 
-use fencepost_reference::client::names::Offset;
-use fencepost_reference::client::reader::Place;
-use kafka_protocol::ResponseError;
-use kafka_protocol::messages::join_group_response::JoinGroupResponseMember;
-use kafka_protocol::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
-use kafka_protocol::messages::offset_fetch_response::{OffsetFetchResponsePartition, OffsetFetchResponseTopic};
+use fencepost_reference::coordinator::classic_group::{Join, Sync};
+use fencepost_reference::coordinator::records::{ClassicProtocol, Uuid};
+use fencepost_reference::coordinator::{Epoch, ErrorCode, InstanceId, MemberId, TopicPartition, request};
+use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, TopicPartitions};
+use kafka_protocol::messages::find_coordinator_response::Coordinator;
+use kafka_protocol::messages::leave_group_response::MemberResponse;
 use kafka_protocol::messages::{
-    FindCoordinatorRequest, FindCoordinatorResponse, JoinGroupRequest, JoinGroupResponse, OffsetCommitRequest,
-    OffsetCommitResponse, OffsetFetchRequest, OffsetFetchResponse, SyncGroupRequest, SyncGroupResponse, TopicName,
+    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, FindCoordinatorRequest, FindCoordinatorResponse,
+    HeartbeatRequest, HeartbeatResponse, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, LeaveGroupResponse,
+    SyncGroupRequest, SyncGroupResponse,
 };
+use kafka_protocol::protocol::StrBytes;
 
-use super::partition::exists;
-use super::{Shared, TOPIC};
-use crate::protocols::consumer::adapter::convert::known;
-use crate::serve::player::lock;
+use super::{Node, WIRE_TOPIC_ID};
+use crate::serve::coordinator::{Call, GROUP, Reply, TOPIC};
+use crate::serve::phase::node_id;
 
-const MEMBER_ID: &str = "member";
+const BATCHED_FIND_COORDINATOR: i16 = 4;
+const BATCHED_LEAVE: i16 = 3;
+const NULLABLE_PROTOCOL_NAME: i16 = 7;
 
-pub(super) fn find_coordinator(shared: &Shared, _: &FindCoordinatorRequest) -> FindCoordinatorResponse {
-    let address = shared.addresses[0];
-    FindCoordinatorResponse::default()
-        .with_node_id(0.into())
-        .with_host(address.ip().to_string().into())
-        .with_port(address.port().into())
+pub(super) fn text(text: &str) -> StrBytes {
+    text.to_owned().into()
 }
 
-pub(super) fn join(shared: &Shared, request: &JoinGroupRequest) -> JoinGroupResponse {
-    let Some(protocol) = request.protocols.first() else {
-        return JoinGroupResponse::default().with_error_code(ResponseError::InconsistentGroupProtocol.code());
-    };
-    let member = JoinGroupResponseMember::default()
-        .with_member_id(MEMBER_ID.into())
-        .with_group_instance_id(request.group_instance_id.clone())
-        .with_metadata(protocol.metadata.clone());
-    let mut traffic = lock(&shared.traffic);
-    traffic.generation = traffic.generation.saturating_add(1);
-    JoinGroupResponse::default()
-        .with_generation_id(traffic.generation)
-        .with_protocol_type(Some(request.protocol_type.clone()))
-        .with_protocol_name(Some(protocol.name.clone()))
-        .with_leader(MEMBER_ID.into())
-        .with_member_id(MEMBER_ID.into())
-        .with_members(vec![member])
+pub(super) fn instance(id: Option<&StrBytes>) -> Option<InstanceId> {
+    id.map(|id| id.as_str().into())
 }
 
-pub(super) fn sync(request: &SyncGroupRequest) -> SyncGroupResponse {
-    SyncGroupResponse::default()
-        .with_protocol_type(request.protocol_type.clone())
-        .with_protocol_name(request.protocol_name.clone())
-        .with_assignment(request.assignments.first().map(|member| member.assignment.clone()).unwrap_or_default())
+pub(super) fn code(reply: &Reply) -> i16 {
+    reply.error().map_or(0, ErrorCode::code)
 }
 
-pub(super) fn commit(shared: &Shared, request: &OffsetCommitRequest) -> OffsetCommitResponse {
-    let topics = request.topics.iter().map(|topic| {
-        let partitions = topic.partitions.iter().map(|partition| {
-            let response = OffsetCommitResponsePartition::default().with_partition_index(partition.partition_index);
-            if !exists(&topic.name, partition.partition_index) {
-                return response.with_error_code(ResponseError::UnknownTopicOrPartition.code());
+impl Node<'_> {
+    pub(super) fn call(&self, call: &Call) -> Option<Reply> {
+        self.shared.backend.call(self.broker, call)
+    }
+
+    pub(super) fn find_coordinator(&self, request: &FindCoordinatorRequest) -> Option<FindCoordinatorResponse> {
+        let reply = self.call(&Call::FindCoordinator)?;
+        let (node, host, port) = match reply {
+            Reply::Coordinator(broker) => {
+                let address = self.shared.addresses[broker];
+                (node_id(broker).into(), text(&address.ip().to_string()), address.port().into())
             }
-            lock(&shared.cluster).committed = Some(Place {
-                offset: Offset(partition.committed_offset),
-                epoch: known(partition.committed_leader_epoch),
-            });
-            response
-        });
-        OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_partitions(partitions.collect())
-    });
-    OffsetCommitResponse::default().with_topics(topics.collect())
-}
+            _ => ((-1).into(), text(""), -1),
+        };
+        let response = FindCoordinatorResponse::default();
+        if self.version < BATCHED_FIND_COORDINATOR {
+            return Some(response.with_error_code(code(&reply)).with_node_id(node).with_host(host).with_port(port));
+        }
+        let found = Coordinator::default().with_error_code(code(&reply)).with_node_id(node).with_host(host);
+        let keys = request.coordinator_keys.iter().cloned();
+        Some(response.with_coordinators(keys.map(|key| found.clone().with_port(port).with_key(key)).collect()))
+    }
 
-pub(super) fn fetch_offsets(shared: &Shared, request: &OffsetFetchRequest) -> OffsetFetchResponse {
-    let describe = |name: &TopicName, partitions: &[i32]| {
-        let partitions = partitions.iter().map(|&index| {
-            let committed = exists(name, index).then(|| lock(&shared.cluster).deliver_committed()).flatten();
-            OffsetFetchResponsePartition::default()
-                .with_partition_index(index)
-                .with_committed_offset(committed.map_or(-1, |place| place.offset.0))
-                .with_committed_leader_epoch(committed.and_then(|place| place.epoch).map_or(-1, |epoch| epoch.0))
+    pub(super) fn consumer_heartbeat(
+        &self,
+        request: &ConsumerGroupHeartbeatRequest,
+    ) -> Option<ConsumerGroupHeartbeatResponse> {
+        let names = request.subscribed_topic_names.as_ref().map(|names| names.iter().map(|name| name.as_str().into()));
+        // Every pattern is taken to match the only topic.
+        let has_pattern = request.subscribed_topic_regex.as_ref().is_some_and(|pattern| !pattern.is_empty());
+        let owned = request.topic_partitions.as_ref().map(|topics| {
+            let ids = topics.iter().map(|topic| (Uuid(topic.topic_id.into_bytes()), &topic.partitions));
+            ids.flat_map(|(topic_id, all)| all.iter().map(move |&partition| TopicPartition { topic_id, partition }))
         });
-        OffsetFetchResponseTopic::default().with_name(name.clone()).with_partitions(partitions.collect())
-    };
-    OffsetFetchResponse::default().with_topics(match &request.topics {
-        Some(topics) => topics.iter().map(|topic| describe(&topic.name, &topic.partition_indexes)).collect(),
-        None => vec![describe(&TopicName(TOPIC.into()), &[0])],
-    })
+        let reply = self.call(&Call::Heartbeat(request::HeartbeatRequest {
+            api_version: self.version,
+            instance_id: instance(request.instance_id.as_ref()),
+            rack_id: request.rack_id.as_ref().map(ToString::to_string),
+            rebalance_timeout_ms: request.rebalance_timeout_ms,
+            subscribed_topic_names: if has_pattern {
+                Some([TOPIC.into()].into())
+            } else {
+                names.map(Iterator::collect)
+            },
+            server_assignor: request.server_assignor.as_ref().map(ToString::to_string),
+            owned: owned.map(Iterator::collect),
+            ..request::HeartbeatRequest::new(GROUP, &request.member_id, request.member_epoch)
+        }))?;
+        let response = ConsumerGroupHeartbeatResponse::default().with_error_code(code(&reply));
+        let Reply::Heartbeat(accepted) = &reply else { return Some(response) };
+        let assignment = reply.assignment().map(|assigned| {
+            let indices = assigned.iter().map(|partition| partition.index()).collect();
+            let topic = TopicPartitions::default().with_topic_id(WIRE_TOPIC_ID).with_partitions(indices);
+            Assignment::default().with_topic_partitions(if assigned.is_empty() { Vec::new() } else { vec![topic] })
+        });
+        Some(
+            response
+                .with_member_id(Some(text(accepted.member_id.as_str())))
+                .with_member_epoch(accepted.member_epoch.0)
+                .with_heartbeat_interval_ms(accepted.heartbeat_interval_ms)
+                .with_assignment(assignment),
+        )
+    }
+
+    pub(super) fn join(&self, request: &JoinGroupRequest) -> Option<JoinGroupResponse> {
+        let protocols = request.protocols.iter();
+        let protocols =
+            protocols.map(|one| ClassicProtocol { name: one.name.to_string(), metadata: one.metadata.to_vec() });
+        let reply = self.call(&Call::Join(Join {
+            member_id: request.member_id.as_str().into(),
+            new_member_id: MemberId::default(),
+            instance_id: instance(request.group_instance_id.as_ref()),
+            session_timeout_ms: request.session_timeout_ms,
+            rebalance_timeout_ms: if self.version == 0 {
+                request.session_timeout_ms
+            } else {
+                request.rebalance_timeout_ms
+            },
+            protocol_type: request.protocol_type.to_string(),
+            protocols: protocols.collect(),
+            api_version: self.version,
+        }))?;
+        let response = JoinGroupResponse::default()
+            .with_error_code(code(&reply))
+            .with_protocol_name((self.version < NULLABLE_PROTOCOL_NAME).then(StrBytes::default));
+        Some(match reply {
+            // The other member leads, so the client gets no list of members.
+            Reply::Joined(joined) => response
+                .with_generation_id(joined.generation.0)
+                .with_protocol_type(Some(joined.protocol_type.into()))
+                .with_protocol_name(Some(joined.protocol_name.into()))
+                .with_leader(text(joined.leader.as_str()))
+                .with_member_id(text(joined.member_id.as_str())),
+            Reply::MemberIdRequired(id) => response.with_member_id(text(id.as_str())),
+            _ => response.with_member_id(request.member_id.clone()),
+        })
+    }
+
+    pub(super) fn sync(&self, request: &SyncGroupRequest) -> Option<SyncGroupResponse> {
+        let reply = self.call(&Call::Sync(Sync {
+            member_id: request.member_id.as_str().into(),
+            instance_id: instance(request.group_instance_id.as_ref()),
+            generation: Epoch(request.generation_id),
+            protocol_type: request.protocol_type.as_ref().map(ToString::to_string),
+            protocol_name: request.protocol_name.as_ref().map(ToString::to_string),
+            assignments: [].into(),
+        }))?;
+        let response = SyncGroupResponse::default().with_error_code(code(&reply));
+        let Reply::Synced(synced) = reply else { return Some(response) };
+        Some(
+            response
+                .with_protocol_type(Some(synced.protocol_type.into()))
+                .with_protocol_name(Some(synced.protocol_name.into()))
+                .with_assignment(synced.assignment.into()),
+        )
+    }
+
+    pub(super) fn heartbeat(&self, request: &HeartbeatRequest) -> Option<HeartbeatResponse> {
+        let instance_id = instance(request.group_instance_id.as_ref());
+        let call = Call::ClassicHeartbeat(request.member_id.as_str().into(), instance_id, Epoch(request.generation_id));
+        Some(HeartbeatResponse::default().with_error_code(code(&self.call(&call)?)))
+    }
+
+    pub(super) fn leave(&self, request: &LeaveGroupRequest) -> Option<LeaveGroupResponse> {
+        let batch = request.members.iter();
+        let mut members: Vec<_> = batch
+            .map(|member| (member.member_id.as_str().into(), instance(member.group_instance_id.as_ref())))
+            .collect();
+        members.extend((self.version < BATCHED_LEAVE).then(|| (request.member_id.as_str().into(), None)));
+        let reply = self.call(&Call::Leave(members))?;
+        let response = LeaveGroupResponse::default().with_error_code(code(&reply));
+        let Reply::Left(results) = reply else { return Some(response) };
+        let mut codes = results.into_iter().map(|result| result.err().map_or(0, ErrorCode::code));
+        if self.version < BATCHED_LEAVE {
+            return Some(response.with_error_code(codes.next().unwrap_or(0)));
+        }
+        let members = request.members.iter().zip(codes).map(|(member, code)| {
+            MemberResponse::default()
+                .with_member_id(member.member_id.clone())
+                .with_group_instance_id(member.group_instance_id.clone())
+                .with_error_code(code)
+        });
+        Some(response.with_members(members.collect()))
+    }
 }

@@ -1,8 +1,10 @@
-//! Serves a [`Cluster`] on loopback, with a port per broker and a thread per connection.
+//! Serves a [`Backend`] on loopback, with a port per broker and a thread per connection.
 
 mod apis;
 mod group;
+mod offsets;
 mod partition;
+mod scripted;
 mod sessions;
 #[cfg(test)]
 mod tests;
@@ -13,25 +15,51 @@ use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread::{self, JoinHandle};
+use std::time::Duration;
 
+use fencepost_reference::client::message::{Answer, Question};
+use fencepost_reference::client::names::Offset;
+use uuid::Uuid;
+
+pub(super) use self::scripted::Scripted;
 use super::cluster::Cluster;
+use super::coordinator::{Call, Reply, TOPIC_ID};
+use super::phase::Leader;
 use super::player::lock;
 use crate::codec::{self, CodecError};
+use crate::scenarios::Partition;
+use crate::targets::Fault;
 
-/// The only topic. It has one partition.
-pub(super) const TOPIC: &str = "fencepost";
-/// The largest request frame in bytes. A consumer's requests for one partition are far smaller.
+const WIRE_TOPIC_ID: Uuid = Uuid::from_bytes(TOPIC_ID.0);
+/// The largest request frame in bytes. A consumer's requests are far smaller.
 const FRAME_LIMIT: usize = 1 << 20;
 const CONNECTIONS_LIMIT: usize = 200;
 
+/// The cluster behind the wire. A broker's index is its node id.
+pub(super) trait Backend: Send + Sync + 'static {
+    fn brokers(&self) -> usize;
+    fn partitions(&self) -> i32;
+    /// Caps `fetch.max.wait.ms`. The wait only keeps an idle client from spinning; no verdict depends on it.
+    fn max_wait(&self) -> Duration;
+    /// The leader of every partition.
+    fn deliver_metadata(&self) -> Leader;
+    /// The response that `broker` would give now.
+    fn peek(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
+    fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
+    fn high_watermark(&self, broker: usize, partition: Partition) -> Offset;
+    /// Handles a request about the group. `None` closes the connection without a response.
+    fn call(&self, broker: usize, call: &Call) -> Option<Reply>;
+}
+
 /// Dropping the server closes its ports and connections.
-pub(super) struct Server {
+pub(super) struct Server<B = Scripted> {
+    backend: Arc<B>,
     shared: Arc<Shared>,
     acceptors: Vec<JoinHandle<()>>,
 }
 
 struct Shared {
-    cluster: Mutex<Cluster>,
+    backend: Arc<dyn Backend>,
     /// The brokers' addresses, indexed by node id.
     addresses: Vec<SocketAddr>,
     traffic: Mutex<Traffic>,
@@ -42,6 +70,7 @@ struct Shared {
 
 /// What the server knows about the client, apart from its progress.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Traffic {
     /// True if a valid request has arrived since the last restart.
     pub(super) has_client: bool,
@@ -51,8 +80,26 @@ pub(super) struct Traffic {
     pub(super) ignores_preferred_replica: bool,
     /// The latest request that suggests a wrong configuration.
     pub(super) rejected: Option<String>,
-    generation: i32,
+    /// True if `rejected` is a request that a real broker might serve.
+    pub(super) is_unserved: bool,
+    /// True if the client has sent a request for the records or offsets of a partition.
+    pub(super) has_reached_a_partition: bool,
     producer_ids: BTreeMap<String, i64>,
+}
+
+impl Traffic {
+    /// True if the client may have given up because it needs something that the brokers do not serve.
+    pub(super) fn may_need_more(&self) -> bool {
+        self.is_unserved || !self.has_reached_a_partition
+    }
+
+    /// Adds what may have kept the client from working.
+    pub(super) fn explain(&self, fault: &mut Fault) {
+        fault.message.extend(self.rejected.as_ref().map(|rejected| format!("; {rejected}")));
+        fault.message.extend(
+            (self.is_unserved || self.has_client && self.may_need_more()).then(|| format!(". {}", apis::served())),
+        );
+    }
 }
 
 struct Connection {
@@ -60,14 +107,28 @@ struct Connection {
     thread: JoinHandle<()>,
 }
 
+/// One broker, responding in one version of an API.
+struct Node<'a> {
+    shared: &'a Shared,
+    broker: usize,
+    version: i16,
+}
+
 impl Server {
+    pub(super) fn cluster(&self) -> &Mutex<Cluster> {
+        &self.backend.cluster
+    }
+}
+
+impl<B: Backend> Server<B> {
     /// The first broker listens on `bootstrap_port`, or on a free port if that is 0.
-    pub(super) fn start(cluster: Cluster, bootstrap_port: u16) -> io::Result<Self> {
-        let ports = (0..cluster.phase.replicas.len()).map(|broker| if broker == 0 { bootstrap_port } else { 0 });
+    pub(super) fn start(backend: B, bootstrap_port: u16) -> io::Result<Self> {
+        let backend = Arc::new(backend);
+        let ports = (0..backend.brokers()).map(|broker| if broker == 0 { bootstrap_port } else { 0 });
         let listeners =
             ports.map(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port))).collect::<io::Result<Vec<_>>>()?;
         let shared = Arc::new(Shared {
-            cluster: Mutex::new(cluster),
+            backend: backend.clone(),
             addresses: listeners.iter().map(TcpListener::local_addr).collect::<io::Result<_>>()?,
             traffic: Mutex::default(),
             sessions: Mutex::default(),
@@ -78,15 +139,17 @@ impl Server {
             let shared = Arc::clone(&shared);
             thread::spawn(move || accept(&listener, broker, &shared))
         };
-        Ok(Self { acceptors: listeners.into_iter().enumerate().map(spawn).collect(), shared })
+        Ok(Self { acceptors: listeners.into_iter().enumerate().map(spawn).collect(), shared, backend })
     }
+}
 
+impl<B> Server<B> {
     pub(super) fn bootstrap(&self) -> SocketAddr {
         self.shared.addresses[0]
     }
 
-    pub(super) fn cluster(&self) -> &Mutex<Cluster> {
-        &self.shared.cluster
+    pub(super) fn backend(&self) -> &B {
+        &self.backend
     }
 
     pub(super) fn traffic(&self) -> MutexGuard<'_, Traffic> {
@@ -110,7 +173,7 @@ impl Server {
     }
 }
 
-impl Drop for Server {
+impl<B> Drop for Server<B> {
     fn drop(&mut self) {
         self.shared.closed.store(true, Ordering::SeqCst);
         for (acceptor, address) in self.acceptors.drain(..).zip(&self.shared.addresses) {
@@ -135,7 +198,9 @@ fn accept(listener: &TcpListener, broker: usize, shared: &Arc<Shared>) {
             move || {
                 let Err(error) = converse(&stream, broker, &shared);
                 if !matches!(error, CodecError::Closed | CodecError::Io(_)) {
-                    lock(&shared.traffic).rejected = Some(format!("a broker closed a connection: {error}"));
+                    let mut traffic = lock(&shared.traffic);
+                    (traffic.rejected, traffic.is_unserved) =
+                        (Some(format!("a broker closed a connection: {error}")), true);
                 }
                 let _ = stream.shutdown(Shutdown::Both);
             }

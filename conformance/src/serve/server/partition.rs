@@ -1,6 +1,6 @@
 //! Translates `Fetch`, `ListOffsets` and `OffsetsForLeaderEpoch` between the wire and the reference's brokers.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use bytes::{Bytes, BytesMut};
 use fencepost_reference::client::message::{
@@ -11,75 +11,96 @@ use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::OffsetSpec;
 use fencepost_reference::storage::names::Millis;
-use kafka_protocol::messages::fetch_request::FetchPartition;
+use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
 use kafka_protocol::messages::fetch_response::{self, AbortedTransaction, FetchableTopicResponse, PartitionData};
 use kafka_protocol::messages::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
 use kafka_protocol::messages::offset_for_leader_epoch_response::{EpochEndOffset, OffsetForLeaderTopicResult};
 use kafka_protocol::messages::{
     FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest,
-    OffsetForLeaderEpochResponse, TopicName,
+    OffsetForLeaderEpochResponse,
 };
 use kafka_protocol::records::{self, Compression, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
 
-use super::{Shared, TOPIC};
+use super::{Node, WIRE_TOPIC_ID};
 use crate::protocols::consumer::adapter::convert::known;
+use crate::scenarios::Partition;
+use crate::serve::coordinator::TOPIC;
 use crate::serve::exchange::{error_of, refusal};
 use crate::serve::player::lock;
 
-/// Caps `fetch.max.wait.ms`. The wait only keeps an idle client from spinning; no verdict depends on it.
-const MAX_WAIT: Duration = Duration::from_millis(50);
+/// How often a waiting fetch looks for records.
+const WAIT_INTERVAL: Duration = Duration::from_millis(10);
 const EARLIEST_TIMESTAMP: i64 = -2;
 const LATEST_TIMESTAMP: i64 = -1;
 const READ_COMMITTED: i8 = 1;
 const FETCH_WITH_PREFERRED_REPLICA: i16 = 11;
+const FETCH_WITH_TOPIC_ID: i16 = 13;
 const LIST_OFFSETS_WITH_EPOCH: i16 = 4;
 
-pub(super) fn exists(topic: &TopicName, partition: i32) -> bool {
-    topic.as_str() == TOPIC && partition == 0
-}
-
-/// One broker, responding in one version of an API.
-pub(super) struct Node<'a> {
-    pub(super) shared: &'a Shared,
-    pub(super) broker: usize,
-    pub(super) version: i16,
-}
-
 impl Node<'_> {
-    fn respond(&self, topic: &TopicName, partition: i32, request: &Question) -> Answer {
-        if exists(topic, partition) {
-            lock(&self.shared.cluster).respond(self.broker, request)
-        } else {
-            refusal(request, ErrorCode::UnknownTopicOrPartition)
+    fn find(&self, topic: &str, index: i32) -> Option<Partition> {
+        index.try_into().ok().filter(|_| topic == TOPIC && index < self.shared.backend.partitions())
+    }
+
+    fn respond(&self, partition: Option<Partition>, request: &Question) -> Answer {
+        let Some(partition) = partition else { return refusal(request, ErrorCode::UnknownTopicOrPartition) };
+        lock(&self.shared.traffic).has_reached_a_partition = true;
+        self.shared.backend.respond(self.broker, partition, request)
+    }
+
+    fn find_fetched(&self, topic: &FetchTopic, index: i32) -> Option<Partition> {
+        self.find(if topic.topic_id == WIRE_TOPIC_ID { TOPIC } else { &topic.topic }, index)
+    }
+
+    fn wait_for_records(&self, request: &FetchRequest) {
+        let backend = &self.shared.backend;
+        let has_records = |topic: &FetchTopic| {
+            topic.partitions.iter().any(|wanted| {
+                let partition = self.find_fetched(topic, wanted.partition);
+                let response = partition.map(|partition| backend.peek(self.broker, partition, &fetch_of(wanted)));
+                matches!(response, Some(Answer::Fetched(Ok(fetched))) if !fetched.records.is_empty())
+            })
+        };
+        let limit = backend.max_wait().min(Duration::from_millis(request.max_wait_ms.try_into().unwrap_or(0)));
+        let begin = Instant::now();
+        while begin.elapsed() < limit && !request.topics.iter().any(has_records) {
+            std::thread::sleep(WAIT_INTERVAL.min(limit));
+        }
+    }
+
+    fn fetch_partition(&self, topic: &FetchTopic, wanted: &FetchPartition) -> PartitionData {
+        let refused = |code| PartitionData::default().with_error_code(code).with_high_watermark(-1);
+        if self.version >= FETCH_WITH_TOPIC_ID && topic.topic_id != WIRE_TOPIC_ID {
+            return refused(ErrorCode::UnknownTopicId.code());
+        }
+        let partition = self.find_fetched(topic, wanted.partition);
+        match (self.respond(partition, &fetch_of(wanted)), partition) {
+            (Answer::Fetched(Ok(fetched)), _) => self.partition_data(&fetched, Offset(wanted.fetch_offset)),
+            // Kafka sends the log's offsets with a diverging epoch too (`Partition#readRecords`).
+            (Answer::EpochEnd(Ok(end)), Some(partition)) => {
+                let high_watermark = self.shared.backend.high_watermark(self.broker, partition);
+                let empty = Fetched { records: Vec::new(), high_watermark, aborted: Vec::new(), preferred: None };
+                let end =
+                    fetch_response::EpochEndOffset::default().with_epoch(end.epoch.0).with_end_offset(end.end_offset.0);
+                self.partition_data(&empty, high_watermark).with_diverging_epoch(end)
+            }
+            (error, _) => refused(code(&error)),
         }
     }
 
     pub(super) fn fetch(&self, request: &FetchRequest) -> FetchResponse {
-        let has_records = |partition| {
-            let response = lock(&self.shared.cluster).peek(self.broker, &fetch_of(partition));
-            matches!(response, Answer::Fetched(Ok(fetched)) if !fetched.records.is_empty())
-        };
-        if !request.topics.iter().flat_map(|topic| &topic.partitions).any(has_records) {
-            std::thread::sleep(MAX_WAIT.min(Duration::from_millis(request.max_wait_ms.try_into().unwrap_or(0))));
-        }
+        self.wait_for_records(request);
         let topics = request.topics.iter().map(|topic| {
             let mut traffic = lock(&self.shared.traffic);
             traffic.read_committed = Some(request.isolation_level == READ_COMMITTED);
             traffic.ignores_preferred_replica = self.version < FETCH_WITH_PREFERRED_REPLICA;
             drop(traffic);
-            let partitions = topic.partitions.iter().map(|partition| {
-                let response = match self.respond(&topic.topic, partition.partition, &fetch_of(partition)) {
-                    Answer::Fetched(Ok(fetched)) => self.partition_data(&fetched, Offset(partition.fetch_offset)),
-                    Answer::EpochEnd(Ok(end)) => PartitionData::default().with_high_watermark(-1).with_diverging_epoch(
-                        fetch_response::EpochEndOffset::default()
-                            .with_epoch(end.epoch.0)
-                            .with_end_offset(end.end_offset.0),
-                    ),
-                    refused => PartitionData::default().with_error_code(code(&refused)).with_high_watermark(-1),
-                };
-                response.with_partition_index(partition.partition)
-            });
-            FetchableTopicResponse::default().with_topic(topic.topic.clone()).with_partitions(partitions.collect())
+            let partitions = topic.partitions.iter();
+            let partitions = partitions.map(|one| self.fetch_partition(topic, one).with_partition_index(one.partition));
+            FetchableTopicResponse::default()
+                .with_topic(topic.topic.clone())
+                .with_topic_id(topic.topic_id)
+                .with_partitions(partitions.collect())
         });
         FetchResponse::default().with_responses(topics.collect())
     }
@@ -148,7 +169,7 @@ impl Node<'_> {
                 };
                 let request = OffsetQuestion { spec, current_leader_epoch: known(partition.current_leader_epoch) };
                 let response = ListOffsetsPartitionResponse::default().with_partition_index(partition.partition_index);
-                match self.respond(&topic.name, partition.partition_index, &Question::Offset(request)) {
+                match self.respond(self.find(&topic.name, partition.partition_index), &Question::Offset(request)) {
                     Answer::Offset(Ok(found)) => {
                         let epoch = found.epoch.filter(|_| self.version >= LIST_OFFSETS_WITH_EPOCH);
                         response.with_offset(found.offset.0).with_leader_epoch(epoch.map_or(-1, |epoch| epoch.0))
@@ -169,7 +190,7 @@ impl Node<'_> {
                     current_leader_epoch: known(partition.current_leader_epoch),
                 };
                 let response = EpochEndOffset::default().with_partition(partition.partition);
-                match self.respond(&topic.topic, partition.partition, &Question::EpochEnd(request)) {
+                match self.respond(self.find(&topic.topic, partition.partition), &Question::EpochEnd(request)) {
                     Answer::EpochEnd(Ok(end)) => {
                         response.with_leader_epoch(end.epoch.0).with_end_offset(end.end_offset.0)
                     }

@@ -1,4 +1,4 @@
-//! Incremental fetch sessions (KIP-227; Kafka's `FetchSession`), for one partition.
+//! Incremental fetch sessions (KIP-227; Kafka's `FetchSession`).
 //!
 //! In a session, a response leaves out a partition that has no news. That affects verdicts: a client may lose the leader
 //! epoch of its position when it processes an empty response, which Kafka would not have sent.
@@ -6,10 +6,11 @@
 use std::collections::BTreeMap;
 
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::fetch_request::FetchTopic;
-use kafka_protocol::messages::{FetchRequest, FetchResponse};
+use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
+use kafka_protocol::messages::{FetchRequest, FetchResponse, TopicName};
+use uuid::Uuid;
 
-use super::partition::{Node, exists};
+use super::Node;
 use crate::serve::player::lock;
 
 const INITIAL_EPOCH: i32 = 0;
@@ -25,9 +26,37 @@ pub(super) struct Sessions {
 #[derive(Default)]
 struct Session {
     next_epoch: i32,
-    topics: Vec<FetchTopic>,
+    /// A request has either the name or the id of a topic.
+    topics: BTreeMap<(TopicName, Uuid), BTreeMap<i32, Cached>>,
+}
+
+#[derive(Default)]
+struct Cached {
+    request: FetchPartition,
     /// The high watermark in this session's previous response.
     high_watermark: Option<i64>,
+}
+
+impl Session {
+    /// Applies an incremental request, and returns the full list of partitions.
+    fn update(&mut self, request: &FetchRequest) -> Vec<FetchTopic> {
+        for topic in &request.topics {
+            let cached = self.topics.entry((topic.topic.clone(), topic.topic_id)).or_default();
+            for partition in &topic.partitions {
+                cached.entry(partition.partition).or_default().request = partition.clone();
+            }
+        }
+        for gone in &request.forgotten_topics_data {
+            let cached = self.topics.entry((gone.topic.clone(), gone.topic_id)).or_default();
+            cached.retain(|index, _| !gone.partitions.contains(index));
+        }
+        self.topics.retain(|_, cached| !cached.is_empty());
+        let topics = self.topics.iter().map(|((name, id), cached)| {
+            let partitions = cached.values().map(|partition| partition.request.clone()).collect();
+            FetchTopic::default().with_topic(name.clone()).with_topic_id(*id).with_partitions(partitions)
+        });
+        topics.collect()
+    }
 }
 
 pub(super) fn fetch(node: &Node<'_>, request: &FetchRequest) -> FetchResponse {
@@ -40,17 +69,12 @@ pub(super) fn fetch(node: &Node<'_>, request: &FetchRequest) -> FetchResponse {
         (_, Some(_)) => return refuse(ResponseError::InvalidFetchSessionEpoch),
         (_, None) => return refuse(ResponseError::FetchSessionIdNotFound),
     };
-    if !request.topics.is_empty() {
-        session.topics.clone_from(&request.topics);
-    }
-    if request.forgotten_topics_data.iter().any(|gone| gone.partitions.iter().any(|&index| exists(&gone.topic, index)))
-    {
-        (session.topics, session.high_watermark) = (Vec::new(), None);
-    }
-    let mut response = node.fetch(&request.clone().with_topics(session.topics.clone()));
+    let mut response = node.fetch(&request.clone().with_topics(session.update(request)));
     response.responses.retain_mut(|topic| {
+        let cached = session.topics.entry((topic.topic.clone(), topic.topic_id)).or_default();
         topic.partitions.retain(|data| {
-            session.high_watermark.replace(data.high_watermark) != Some(data.high_watermark)
+            let previous = cached.entry(data.partition_index).or_default().high_watermark.replace(data.high_watermark);
+            previous != Some(data.high_watermark)
                 || data.records.as_ref().is_some_and(|records| !records.is_empty())
                 || data.error_code != 0
                 || data.diverging_epoch.end_offset >= 0

@@ -15,10 +15,11 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 
 use super::*;
+use crate::serve::coordinator::TOPIC;
 
 fn server() -> Server {
     let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
-    Server::start(Cluster::new(&script), 0).unwrap()
+    Server::start(Scripted::new(Cluster::new(&script)), 0).unwrap()
 }
 
 fn in_every_version<R: Request>(request: &R) -> Vec<Bytes> {
@@ -32,6 +33,11 @@ fn valid_frames() -> Vec<Bytes> {
     let list = ListOffsetsTopic::default().with_name(topic()).with_partitions(vec![ListOffsetsPartition::default()]);
     let epoch = OffsetForLeaderTopic::default().with_partitions(vec![OffsetForLeaderPartition::default()]);
     let commit = OffsetCommitRequestTopic::default().with_partitions(vec![OffsetCommitRequestPartition::default()]);
+    let consumer_join = ConsumerGroupHeartbeatRequest::default()
+        .with_member_id("a".into())
+        .with_rebalance_timeout_ms(1)
+        .with_subscribed_topic_names(Some(vec![topic()]))
+        .with_topic_partitions(Some(Vec::new()));
     [
         in_every_version(&ApiVersionsRequest::default()),
         in_every_version(&MetadataRequest::default().with_topics(None)),
@@ -39,12 +45,13 @@ fn valid_frames() -> Vec<Bytes> {
         in_every_version(&ListOffsetsRequest::default().with_topics(vec![list])),
         in_every_version(&OffsetForLeaderEpochRequest::default().with_topics(vec![epoch.with_topic(topic())])),
         in_every_version(&OffsetCommitRequest::default().with_topics(vec![commit.with_name(topic())])),
-        in_every_version(&OffsetFetchRequest::default().with_topics(None)),
+        in_every_version(&OffsetFetchRequest::default()),
         in_every_version(&FindCoordinatorRequest::default()),
         in_every_version(&JoinGroupRequest::default().with_protocols(vec![JoinGroupRequestProtocol::default()])),
         in_every_version(&SyncGroupRequest::default()),
         in_every_version(&HeartbeatRequest::default()),
         in_every_version(&LeaveGroupRequest::default()),
+        in_every_version(&consumer_join),
     ]
     .concat()
 }
@@ -97,9 +104,10 @@ fn a_fetch_with_a_diverging_epoch_gets_the_end_of_that_epoch() {
     for (offset, diverges_at) in [(3, -1), (4, 3), (99, 3)] {
         let partition = FetchPartition::default().with_fetch_offset(offset).with_last_fetched_epoch(1);
         let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
-        let node = partition::Node { shared: &server.shared, broker: leader, version: 12 };
+        let node = Node { shared: &server.shared, broker: leader, version: 12 };
         let response = node.fetch(&FetchRequest::default().with_topics(vec![topic]));
         assert_eq!(response.responses[0].partitions[0].diverging_epoch.end_offset, diverges_at);
+        assert_eq!(response.responses[0].partitions[0].high_watermark, 7);
     }
 }
 
@@ -107,7 +115,7 @@ fn a_fetch_with_a_diverging_epoch_gets_the_end_of_that_epoch() {
 fn a_fetch_session_leaves_out_a_partition_without_news() {
     let server = server();
     let broker = lock(server.cluster()).deliver_metadata().broker;
-    let node = partition::Node { shared: &server.shared, broker, version: 12 };
+    let node = Node { shared: &server.shared, broker, version: 12 };
     let partition = FetchPartition::default().with_fetch_offset(5);
     let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
     let full = sessions::fetch(&node, &FetchRequest::default().with_session_epoch(0).with_topics(vec![topic]));

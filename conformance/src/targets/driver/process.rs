@@ -73,12 +73,21 @@ impl Process {
         Self::spawn(command, cancelled)
     }
 
-    pub(crate) fn spawn(mut command: Command, cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
+    pub(crate) fn spawn(command: Command, cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
+        Self::spawn_with_output(command, Stdio::piped(), cancelled)
+    }
+
+    /// [`Self::read`] works only if `stdout` is [`Stdio::piped`].
+    pub(crate) fn spawn_with_output(
+        mut command: Command,
+        stdout: Stdio,
+        cancelled: Arc<AtomicBool>,
+    ) -> std::io::Result<Self> {
         let exit_guard = ExitGuard::acquire();
         if cancelled.load(Ordering::SeqCst) {
             return Err(std::io::ErrorKind::Interrupted.into());
         }
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command.stdin(Stdio::piped()).stdout(stdout).stderr(Stdio::piped());
         let mut command = CommandWrap::from(command);
         #[cfg(unix)]
         command.wrap(process_wrap::std::ProcessGroup::leader());
@@ -159,6 +168,11 @@ impl Process {
             thread::sleep(Duration::from_millis(1));
         }
         None
+    }
+
+    /// Returns `None` while the child is running.
+    pub(crate) fn exit_status(&mut self) -> Option<ExitStatus> {
+        self.child.try_wait().ok().flatten()
     }
 
     /// Kills the child and its process group, and returns the end of its standard error.

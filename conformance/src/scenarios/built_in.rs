@@ -1,0 +1,94 @@
+//! The shipped scenarios: the files in `conformance/scenarios`, and one fault at each request of a handover.
+
+use std::path::Path;
+use std::sync::LazyLock;
+
+use super::Scenario;
+use super::reading::parse;
+use crate::pattern;
+
+macro_rules! files {
+    ($($name:literal)*) => { &[$(include_str!(concat!("../../scenarios/", $name, ".yaml"))),*] };
+}
+
+/// The simplest scenario is first, because it runs alone and shows whether the program works at all.
+const WRITTEN: &[&str] = files!(
+    "handover" "slow-application" "busy-revoke" "late-fetch" "commit-fails" "commit-fails-regrant" "grant-withdrawn"
+    "lost-revocation" "lost-ack" "lost-grant" "fenced" "removed" "busy-removed" "coordinator-moves" "coordinator-loads"
+    "open-transaction" "stale-offset-fetch" "stale-commit" "leave" "leave-during-heartbeat" "poll-interval-expires"
+    "static-restart" "static-crash" "static-removed" "join-coordinator-loads" "join-coordinator-moves"
+    "rejoin-coordinator-loads" "rejoin-unknown-member" "sync-overtaken"
+);
+
+/// Each request of a handover: the half that it belongs to, its kind, and its name in a title.
+const REQUESTS: [(&str, &str, &str); 8] = [
+    ("revoke", "commit", "the last commit"),
+    ("revoke", "heartbeat", "the heartbeat that starts the rebalance"),
+    ("revoke", "report", "the report of the owned partitions"),
+    ("revoke", "assignment", "the request for the new assignment"),
+    ("grant", "heartbeat", "the heartbeat that starts the rebalance"),
+    ("grant", "report", "the report of the owned partitions"),
+    ("grant", "assignment", "the request for the new assignment"),
+    ("grant", "offset_fetch", "the offset fetch"),
+];
+
+/// Each fault: its name in an id, its effect, and the start of a title.
+const FAULTS: [(&str, &str, &str); 3] = [
+    ("error", "{ error: COORDINATOR_NOT_AVAILABLE }", "The coordinator is unavailable for"),
+    ("lost-response", "lose_response", "The response is lost to"),
+    ("coordinator-moves", "move_coordinator", "The coordinator moves at"),
+];
+
+fn generate((half, request, name): (&str, &str, &str), (fault, effect, title): (&str, &str, &str)) -> String {
+    let fault_step = format!("{{ fault: {{ request: {request}, effect: {effect} }} }}");
+    let steps = match (half, request) {
+        ("revoke", "commit") => format!(
+            "{{ hold_request: {{ request: commit }} }}, {{ produce: {{ partition: 1, records: 1 }} }}, \
+             {{ await: {{ held: commit }} }}, {{ assign: [0] }}, {fault_step}, {{ deliver: commit }}, {{ settle: [0] }}"
+        ),
+        ("revoke", _) => format!("{fault_step}, {{ settle: [0] }}"),
+        // The `await` covers a client that reports a granted partition only after it has started to read it.
+        _ => format!("{fault_step}, {{ assign: [0, 1, 2] }}, {{ await: faults }}, {{ settle: [0, 1, 2] }}"),
+    };
+    // Under KIP-848, that heartbeat is also the request for the new assignment.
+    let protocol = if request == "heartbeat" { "classic" } else { "null" };
+    let id = format!("group/{half}/{}/{fault}", request.replace('_', "-"));
+    let when = if half == "revoke" { "a revocation" } else { "a grant" };
+    format!("{{ id: {id}, title: {title} {name} in {when}, protocol: {protocol}, steps: [{steps}] }}")
+}
+
+pub(crate) fn built_in() -> &'static [Scenario] {
+    static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
+        let generated = REQUESTS.into_iter().flat_map(|request| FAULTS.map(|fault| generate(request, fault)));
+        let texts = WRITTEN.iter().map(|&text| text.to_owned()).chain(generated);
+        texts.map(|text| parse(&text).expect("the shipped scenarios are valid")).collect()
+    });
+    &ALL
+}
+
+/// True if `argument` matches a built-in id. An existing path takes precedence.
+pub(crate) fn names_built_in(argument: &str) -> bool {
+    !Path::new(argument).exists() && built_in().iter().any(|scenario| pattern::matches(argument, scenario.id.as_str()))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn every_file_is_built_in_under_its_name() {
+        let files = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios")).unwrap();
+        let id = |path: &Path| format!("group/{}", path.file_stem().unwrap().display());
+        let names: BTreeSet<String> = files.map(|file| id(&file.unwrap().path())).collect();
+        assert_eq!(names, built_in()[..WRITTEN.len()].iter().map(|scenario| scenario.id.to_string()).collect());
+    }
+
+    #[test]
+    fn titles_are_unique_and_short() {
+        let titles: BTreeSet<&str> = built_in().iter().map(|scenario| scenario.title.as_str()).collect();
+        assert_eq!(titles.len(), built_in().len());
+        assert_eq!(titles.iter().find(|title| title.len() > 100), None);
+    }
+}

@@ -1,0 +1,282 @@
+//! The format of group scenarios, which `serve --group` plays (docs/testing-a-group-consumer.md).
+//!
+//! A trace fixes every message. A scenario fixes only what the cluster and the application do, because a real client
+//! chooses its own requests. It has no expected responses either: the same rules judge every scenario.
+
+mod built_in;
+mod reading;
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use fencepost_fixtures::TraceId;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use strum::Display;
+
+pub(crate) use self::built_in::{built_in, names_built_in};
+pub(crate) use self::reading::select;
+
+/// The number of partitions of the topic.
+pub(crate) const PARTITIONS: i32 = 3;
+
+pub(crate) type Partitions = BTreeSet<Partition>;
+
+/// A scenario for `fencepost-conformance serve --group`. It starts and ends with a client that owns partitions 0 and 1,
+/// and has read and committed both. Another member owns every partition that the client does not.
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Scenario {
+    /// A lowercase path, as in `group/late-fetch`.
+    pub(crate) id: TraceId,
+    /// One line that reports show.
+    pub(crate) title: String,
+    /// Restricts the scenario to clients that use this group protocol.
+    #[serde(default)]
+    pub(crate) protocol: Option<GroupProtocol>,
+    /// The release whose rules the coordinator follows.
+    #[serde(default)]
+    pub(crate) coordinator: CoordinatorRelease,
+    /// Gives the program an instance id in `INSTANCE`.
+    #[serde(default)]
+    pub(crate) static_member: bool,
+    /// Gives the program this poll interval in `MAX_POLL_MS`.
+    #[serde(default)]
+    pub(crate) max_poll_ms: Option<u16>,
+    /// The race that the scenario aims at. If the client never gets this error, the scenario is not reached.
+    #[serde(default)]
+    pub(crate) reached_if: Option<Race>,
+    pub(crate) steps: Vec<Step>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema, Display)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub(crate) enum GroupProtocol {
+    /// KIP-848.
+    Consumer,
+    /// Eager or cooperative rebalancing.
+    Classic,
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, JsonSchema)]
+pub(crate) enum CoordinatorRelease {
+    #[serde(rename = "kafka-4.0")]
+    V4_0,
+    #[serde(rename = "kafka-4.2")]
+    V4_2,
+    #[serde(rename = "kafka-4.3")]
+    V4_3,
+    #[default]
+    #[serde(rename = "kafka-4.4")]
+    V4_4,
+}
+
+/// A partition of the topic: 0, 1 or 2.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
+#[serde(try_from = "i32")]
+#[schemars(extend("minimum" = 0, "maximum" = PARTITIONS - 1))]
+pub(crate) struct Partition(i32);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Race {
+    pub(crate) request: RequestKind,
+    pub(crate) error: RaceError,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema, Display)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
+pub(crate) enum RaceError {
+    StaleMemberEpoch,
+    FencedMemberEpoch,
+    UnknownMemberId,
+    IllegalGeneration,
+    RebalanceInProgress,
+}
+
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum Step {
+    /// Makes these partitions the client's target, and starts a rebalance.
+    Assign(Partitions),
+    /// Assigns these partitions if the target differs. Waits until the client has read and committed a new record of each.
+    Settle(Partitions),
+    /// Appends records.
+    Produce { partition: Partition, records: u8 },
+    /// Keeps the application in the first record of this partition's latest `produce`.
+    Busy(Partition),
+    /// Lets the application finish its record.
+    Resume,
+    /// Lets the application finish its record, and tells it to close the consumer.
+    Close,
+    /// Kills the program if it is running, and starts it again.
+    Restart,
+    /// The client's session expires.
+    Remove,
+    /// Another broker takes over the group.
+    MoveCoordinator,
+    /// Holds the next such request before the broker handles it.
+    HoldRequest(Selector),
+    /// Holds the response to the next such request.
+    HoldResponse(Selector),
+    /// Ends the hold on this kind of request.
+    Deliver(RequestKind),
+    /// Applies a fault to the next such request.
+    Fault(Fault),
+    /// Ends all lasting faults.
+    Recover,
+    /// The other member reads this partition, and commits its offset in a transaction.
+    BeginTransaction(Partition),
+    /// The other member's transaction commits.
+    CommitTransaction,
+    /// Waits until the condition holds.
+    Await(Condition),
+    /// Waits at most 1.5 seconds for the condition, and then continues.
+    Allow(Condition),
+    /// Waits this many milliseconds, to give the client the chance to break a rule.
+    Pause(u16),
+    /// Plays these steps several times.
+    Repeat { times: u8, steps: Vec<Step> },
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Selector {
+    pub(crate) request: RequestKind,
+    /// Restricts `commit`, `offset_fetch` and `fetch` to requests for this partition.
+    #[serde(default)]
+    pub(crate) partition: Option<Partition>,
+}
+
+/// A request by its purpose, so that one scenario serves both group protocols.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema, Display)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub(crate) enum RequestKind {
+    /// Any request to the coordinator.
+    Any,
+    FindCoordinator,
+    /// `JoinGroup`, or a `ConsumerGroupHeartbeat` with epoch 0.
+    Join,
+    /// `SyncGroup`.
+    Sync,
+    /// A member's `Heartbeat` or `ConsumerGroupHeartbeat`.
+    Heartbeat,
+    /// The request whose response has a new assignment: `SyncGroup`, or a `ConsumerGroupHeartbeat`.
+    Assignment,
+    /// The request that reports the owned partitions: `JoinGroup`, or a `ConsumerGroupHeartbeat` in which they changed.
+    Report,
+    /// An `OffsetCommit` that raises an offset.
+    Commit,
+    OffsetFetch,
+    /// `LeaveGroup`, or a `ConsumerGroupHeartbeat` with a negative epoch.
+    Leave,
+    /// A `Fetch` that returns records. Only `hold_response` accepts it.
+    Fetch,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Fault {
+    pub(crate) request: RequestKind,
+    /// Restricts `commit` and `offset_fetch` to requests for this partition.
+    #[serde(default)]
+    pub(crate) partition: Option<Partition>,
+    pub(crate) effect: Effect,
+    /// Applies the fault to every such request until `recover`.
+    #[serde(default)]
+    pub(crate) lasting: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Effect {
+    /// The broker returns this error, and changes nothing.
+    Error(InjectedError),
+    /// The broker closes the connection before it handles the request.
+    LoseRequest,
+    /// The broker handles the request, and then closes the connection.
+    LoseResponse,
+    /// Another broker takes over the group just before the request arrives.
+    MoveCoordinator,
+}
+
+/// The errors that Kafka can return in any state of the group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub(crate) enum InjectedError {
+    CoordinatorNotAvailable,
+    CoordinatorLoadInProgress,
+    NotCoordinator,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Condition {
+    /// The client owns exactly its target.
+    Stable,
+    /// The coordinator has given this partition to the client.
+    Granted(Partition),
+    /// The coordinator has taken this partition from the client.
+    Released(Partition),
+    /// A request or response of this kind is held.
+    Held(RequestKind),
+    /// Every fault that is not lasting has happened.
+    Faults,
+    /// The client is not a member.
+    Left,
+    /// The program has exited after `close`.
+    Exited,
+}
+
+impl Partition {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        (0..PARTITIONS).map(Self)
+    }
+
+    /// The partitions that the client owns at the start and end of a scenario.
+    pub(crate) fn initial() -> Partitions {
+        [Self(0), Self(1)].into()
+    }
+
+    pub(crate) fn index(self) -> i32 {
+        self.0
+    }
+}
+
+impl TryFrom<i32> for Partition {
+    type Error = String;
+
+    fn try_from(index: i32) -> Result<Self, String> {
+        Self::all().find(|partition| partition.0 == index).ok_or(format!("partition {index} is not 0, 1 or 2"))
+    }
+}
+
+impl fmt::Display for Partition {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "p{}", self.0)
+    }
+}
+
+impl Fault {
+    pub(crate) fn selector(self) -> Selector {
+        Selector { request: self.request, partition: self.partition }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    #[test]
+    fn the_schema_of_group_scenarios_is_current() {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema/group-scenario.json");
+        let schema = format!("{:#}\n", schemars::schema_for!(super::Scenario).as_value());
+        if std::env::var_os("FENCEPOST_BLESS").is_some() {
+            std::fs::write(&path, &schema).unwrap();
+        }
+        assert!(std::fs::read_to_string(&path).unwrap() == schema, "run this test with FENCEPOST_BLESS=1");
+    }
+}

@@ -1,0 +1,168 @@
+//! Finds and reads scenarios, and rejects those that cannot be played.
+
+use std::collections::BTreeSet;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use fencepost_fixtures::yaml;
+
+use super::{Condition, Effect, InjectedError, RequestKind, Scenario, Selector, Step, built_in, names_built_in};
+use crate::pattern;
+
+const SIZE_LIMIT: u64 = 1 << 20;
+/// The most steps in a scenario, with every `repeat` written out.
+const STEPS_LIMIT: usize = 1000;
+
+/// Reads the scenarios that `arguments` name, or all built-in ones. An argument is a file, a directory, or a built-in
+/// id or pattern. Returns every error.
+pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>> {
+    let is_selected = |scenario: &&Scenario| {
+        let matches = |argument: &String| names_built_in(argument) && pattern::matches(argument, scenario.id.as_str());
+        arguments.is_empty() || arguments.iter().any(matches)
+    };
+    let mut scenarios: Vec<Scenario> = built_in().iter().filter(is_selected).cloned().collect();
+    let (mut paths, mut errors) = (BTreeSet::new(), Vec::new());
+    for argument in arguments.iter().filter(|argument| !names_built_in(argument)) {
+        match files(Path::new(argument)) {
+            Ok(found) if found.is_empty() => errors.push(format!("{argument}: the directory has no .yaml file")),
+            Ok(found) => paths.extend(found),
+            Err(error) => errors.push(format!("{argument}: no built-in scenario has this id, and as a path: {error}")),
+        }
+    }
+    for path in paths {
+        match read(&path) {
+            Ok(scenario) if scenarios.iter().any(|known| known.id == scenario.id) => {
+                errors.push(format!("{}: another selected scenario has the id {}", path.display(), scenario.id));
+            }
+            Ok(scenario) => scenarios.push(scenario),
+            Err(error) => errors.push(format!("{}: {error}", path.display())),
+        }
+    }
+    if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
+}
+
+fn files(path: &Path) -> io::Result<Vec<PathBuf>> {
+    if !fs::metadata(path)?.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+    let mut files = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    files.retain(|file| file.extension().is_some_and(|extension| extension == "yaml" || extension == "yml"));
+    Ok(files)
+}
+
+fn read(path: &Path) -> Result<Scenario, String> {
+    let mut input = fs::File::open(path).map_err(|error| error.to_string())?.take(SIZE_LIMIT);
+    let text = io::read_to_string(&mut input).map_err(|error| error.to_string())?;
+    if input.limit() == 0 { Err("the file is larger than 1 MiB".to_owned()) } else { parse(&text) }
+}
+
+/// Returns a scenario in which every `repeat` is written out.
+pub(super) fn parse(text: &str) -> Result<Scenario, String> {
+    let mut scenario: Scenario = yaml::from_str(text).map_err(|error| match error.place {
+        Some(place) => format!("line {}: {error}", place.line),
+        None => error.message,
+    })?;
+    let mut checker = Checker::default();
+    for (index, step) in scenario.steps.iter().enumerate() {
+        checker.add(step).map_err(|error| format!("step {}: {error}", index + 1))?;
+    }
+    if checker.steps.is_empty() {
+        return Err("the scenario has no steps; the file may be truncated".to_owned());
+    }
+    scenario.steps = checker.steps;
+    Ok(scenario)
+}
+
+/// Checks that each step has the earlier steps that it needs.
+#[derive(Default)]
+struct Checker {
+    steps: Vec<Step>,
+    holds: Vec<RequestKind>,
+    is_busy: bool,
+    is_closed: bool,
+    has_transaction: bool,
+}
+
+impl Checker {
+    fn add(&mut self, step: &Step) -> Result<(), String> {
+        let require = |holds: bool, error: &str| if holds { Ok(()) } else { Err(error.to_owned()) };
+        require(self.steps.len() < STEPS_LIMIT, "the scenario has more than 1000 steps")?;
+        match *step {
+            Step::Repeat { times, ref steps } => {
+                require(times > 0 && !steps.is_empty(), "`repeat` needs at least one step and one round")?;
+                return (0..times).flat_map(|_| steps).try_for_each(|step| self.add(step));
+            }
+            Step::Produce { records, .. } => require(records > 0, "`produce` needs at least one record")?,
+            Step::Busy(partition) => {
+                let is_fed = |step: &Step| matches!(step, Step::Produce { partition: fed, .. } if *fed == partition);
+                let mut recent = self.steps.iter().rev().take_while(|step| self.is_busy || is_immediate(step));
+                require(recent.any(is_fed), "`busy` must follow a `produce` for its partition, with no wait between")?;
+                self.is_busy = true;
+            }
+            Step::Resume | Step::Close => {
+                require(std::mem::take(&mut self.is_busy), "`resume` and `close` need an earlier `busy`")?;
+                self.is_closed = matches!(step, Step::Close);
+            }
+            Step::Restart => (self.is_busy, self.is_closed, self.holds) = (false, false, Vec::new()),
+            Step::Settle(_) => require(!self.is_busy && !self.is_closed, "`settle` needs a running application")?,
+            Step::HoldRequest(selector) | Step::HoldResponse(selector) => {
+                check_selector(selector, matches!(step, Step::HoldResponse(_)))?;
+                require(!self.holds.contains(&selector.request), "this kind of request is already held")?;
+                self.holds.push(selector.request);
+            }
+            Step::Deliver(kind) | Step::Await(Condition::Held(kind)) | Step::Allow(Condition::Held(kind)) => {
+                require(self.holds.contains(&kind), &format!("no earlier step holds `{kind}`"))?;
+                self.holds.retain(|held| *held != kind || !matches!(step, Step::Deliver(_)));
+            }
+            Step::Fault(fault) => {
+                check_selector(fault.selector(), false)?;
+                let is_impossible = fault.request == RequestKind::FindCoordinator
+                    && fault.effect == Effect::Error(InjectedError::NotCoordinator);
+                require(!is_impossible, "Kafka never returns NOT_COORDINATOR for `find_coordinator`")?;
+            }
+            Step::Await(Condition::Exited) => require(self.is_closed, "`exited` needs an earlier `close`")?,
+            Step::BeginTransaction(_) => self.has_transaction = true,
+            Step::CommitTransaction => require(std::mem::take(&mut self.has_transaction), "no transaction is open")?,
+            _ => {}
+        }
+        self.steps.push(step.clone());
+        Ok(())
+    }
+}
+
+/// True if the client cannot act during this step.
+fn is_immediate(step: &Step) -> bool {
+    !matches!(step, Step::Settle(_) | Step::Await(_) | Step::Allow(_) | Step::Pause(_) | Step::Restart)
+}
+
+fn check_selector(Selector { request, partition }: Selector, holds_response: bool) -> Result<(), String> {
+    match request {
+        RequestKind::Fetch if !holds_response => Err("only `hold_response` accepts `fetch`".to_owned()),
+        RequestKind::Commit | RequestKind::OffsetFetch | RequestKind::Fetch => Ok(()),
+        _ if partition.is_some() => Err(format!("`{request}` does not accept a `partition`")),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_unplayable_scenario_is_rejected_with_its_cause() {
+        for (steps, error) in [
+            ("", "no steps"),
+            ("{assign: [3]}", "partition 3 is not 0, 1 or 2"),
+            ("{asign: [0]}", "unknown variant `asign`"),
+            ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
+            ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),
+            ("{deliver: commit}", "no earlier step holds `commit`"),
+            ("{hold_request: {request: fetch}}", "only `hold_response`"),
+            ("{hold_request: {request: join, partition: 0}}", "does not accept a `partition`"),
+            ("{await: exited}", "needs an earlier `close`"),
+            ("{repeat: {times: 255, steps: [{repeat: {times: 255, steps: [remove]}}]}}", "more than 1000 steps"),
+        ] {
+            let found = super::parse(&format!("{{id: group/a, title: A, steps: [{steps}]}}")).unwrap_err();
+            assert!(found.contains(error), "{found}");
+        }
+    }
+}

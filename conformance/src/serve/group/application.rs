@@ -1,0 +1,131 @@
+//! The user's program, as the application that a scenario keeps busy.
+//!
+//! Its output is a pipe that any thread can empty without blocking. The stage does so before it handles a request. A
+//! line that was printed before a request was sent is therefore always seen first, however loaded the machine is.
+
+use std::io::{self, PipeReader, Read as _};
+use std::process::{Command, ExitStatus};
+use std::sync::Arc;
+
+use crate::scenarios::Partition;
+use crate::serve::Options;
+use crate::targets::driver::process::Process;
+use crate::targets::{Fault, FaultKind};
+
+/// The most bytes that are kept of a line.
+const LINE_LIMIT: usize = 1000;
+/// The most bytes that one call reads, so that a program that prints without end cannot block the stage. No pipe holds more.
+const READ_LIMIT: u64 = 1 << 20;
+
+pub(super) enum Line {
+    Read { partition: i32, offset: i64 },
+    Error(String),
+}
+
+/// Dropping it kills the program's process group.
+pub(super) struct Application {
+    process: Process,
+    output: PipeReader,
+    partial_line: Vec<u8>,
+    /// The application is kept busy with the first record of this partition at or above this offset.
+    pub(super) trap: Option<(Partition, i64)>,
+    /// The partitions of the records that the application is kept busy with.
+    pub(super) busy_with: Vec<Partition>,
+    pub(super) is_closing: bool,
+    pub(super) has_joined: bool,
+    pub(super) last_error: Option<String>,
+}
+
+impl Application {
+    pub(super) fn start(options: &Options<'_>, environment: &[(&str, String)]) -> Result<Self, Fault> {
+        let (program, arguments) = options.command.split_first().expect("`--group` requires a command");
+        let start = || {
+            let mut command = Command::new(program);
+            command.args(arguments).env_remove("INSTANCE").env_remove("MAX_POLL_MS").envs(environment.iter().cloned());
+            let (output, writer) = io::pipe()?;
+            never_block(&output)?;
+            Ok((Process::spawn_with_output(command, writer.into(), Arc::clone(options.cancelled))?, output))
+        };
+        let (process, output) = start().map_err(|error| crate::serve::program::not_started(program, &error))?;
+        Ok(Self {
+            process,
+            output,
+            partial_line: Vec::new(),
+            trap: None,
+            busy_with: Vec::new(),
+            is_closing: false,
+            has_joined: false,
+            last_error: None,
+        })
+    }
+
+    /// Returns the lines that the program has completed since the last call, without those that have no meaning.
+    pub(super) fn take_lines(&mut self) -> Vec<Line> {
+        let mut bytes = Vec::new();
+        // An empty pipe gives `WouldBlock`, and `bytes` keeps what came before.
+        let _ = self.output.by_ref().take(READ_LIMIT).read_to_end(&mut bytes);
+        let mut lines = Vec::new();
+        for byte in bytes {
+            if byte == b'\n' {
+                lines.extend(parse(&String::from_utf8_lossy(&std::mem::take(&mut self.partial_line))));
+            } else if self.partial_line.len() < LINE_LIMIT {
+                self.partial_line.push(byte);
+            }
+        }
+        lines
+    }
+
+    pub(super) fn is_busy(&self) -> bool {
+        !self.busy_with.is_empty()
+    }
+
+    /// Lets the application finish the record that it has printed, unless the scenario keeps it busy.
+    pub(super) fn process(&mut self, partition: Partition, offset: i64) {
+        let is_trapped = self.trap.take_if(|(trapped, from)| *trapped == partition && offset >= *from).is_some();
+        if is_trapped || self.is_busy() {
+            self.busy_with.push(partition);
+        } else {
+            self.process.write(String::new());
+        }
+    }
+
+    pub(super) fn resume(&mut self) {
+        for _ in self.busy_with.drain(..) {
+            self.process.write(if self.is_closing { "close" } else { "" }.to_owned());
+        }
+    }
+
+    pub(super) fn exit_status(&mut self) -> Option<ExitStatus> {
+        self.process.exit_status()
+    }
+
+    /// Returns the end of the program's standard error.
+    pub(super) fn kill(&mut self) -> String {
+        self.process.kill()
+    }
+
+    pub(super) fn fault(&self, kind: FaultKind, message: &str) -> Fault {
+        let error = self.last_error.as_ref().map(|error| format!("; it printed `error {error}`"));
+        Fault::new(kind, format!("{message}{}", error.unwrap_or_default()))
+    }
+}
+
+fn parse(line: &str) -> Option<Line> {
+    match line.split_whitespace().collect::<Vec<_>>().as_slice() {
+        ["error", text @ ..] => Some(Line::Error(text.join(" "))),
+        ["read", partition, offset, ..] => {
+            Some(Line::Read { partition: partition.parse().ok()?, offset: offset.parse().ok()? })
+        }
+        _ => None,
+    }
+}
+
+#[cfg(unix)]
+fn never_block(pipe: &PipeReader) -> io::Result<()> {
+    Ok(rustix::io::ioctl_fionbio(pipe, true)?)
+}
+
+#[cfg(not(unix))]
+fn never_block(_: &PipeReader) -> io::Result<()> {
+    Err(io::Error::other("`serve --group` needs Linux or macOS"))
+}

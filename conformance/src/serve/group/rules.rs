@@ -1,0 +1,66 @@
+//! The rules that hold in every scenario, and the ways in which a play can end.
+
+use crate::scenarios::Partition;
+use crate::targets::Fault;
+
+/// What the application experienced. Expectation lists store the displayed text, so it must not change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+pub(super) enum Harm {
+    #[strum(serialize = "read a released partition")]
+    ReleasedRead,
+    #[strum(serialize = "rewound the committed offset")]
+    Rewind,
+    #[strum(serialize = "committed ahead of the application")]
+    Ahead,
+    #[strum(serialize = "skipped records")]
+    Skip,
+    #[strum(serialize = "repeated records")]
+    Repeat,
+    #[strum(serialize = "stalled")]
+    Stall,
+    #[strum(serialize = "exited after an error")]
+    Exit,
+    #[strum(serialize = "printed a record that it never fetched")]
+    Invention,
+}
+
+impl Harm {
+    pub(super) fn rule(self) -> &'static str {
+        match self {
+            Self::ReleasedRead => "The application gets no record of a partition that the client has released",
+            Self::Rewind => "No commit moves an offset below the previous owner's commit",
+            Self::Ahead => "No commit includes a record that the application has not received",
+            Self::Skip => "The application gets every record that nobody has processed",
+            Self::Repeat => "The application gets no record below the previous owner's commit",
+            Self::Stall | Self::Exit => "The client reaches its assignment, and reads and commits all of it",
+            Self::Invention => "The application gets only records that the client has fetched",
+        }
+    }
+
+    pub(super) fn at(self, partition: Partition, detail: String) -> Violation {
+        Violation { harm: self, partition: Some(partition), detail }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Violation {
+    pub(super) harm: Harm,
+    pub(super) partition: Option<Partition>,
+    /// What happened, with offsets.
+    pub(super) detail: String,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum End {
+    Passed,
+    Failed(Violation),
+    /// The scenario does not apply, or its situation did not arise. The string is the reason.
+    Inconclusive(String),
+    Broken(Fault),
+}
+
+impl End {
+    pub(super) fn not_reached(reason: &str) -> Self {
+        Self::Inconclusive(format!("not reached: {reason}"))
+    }
+}

@@ -1,0 +1,310 @@
+//! The state of one play: the group, the partitions and the application. Every event changes it under one lock, and
+//! then plays the scenario as far as it can. So no request can slip in between two steps that do not wait.
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
+use fencepost_reference::coordinator::{ErrorCode, Rules};
+
+use super::application::{Application, Line};
+use super::history::History;
+use super::ledger::Ledger;
+use super::rules::{End, Harm, Violation};
+use super::steps::Progress;
+use super::traps::{Traits, Traps};
+use crate::scenarios::{CoordinatorRelease, GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
+use crate::serve::Options;
+use crate::serve::coordinator::{Call, Group, Reply};
+use crate::targets::FaultKind;
+
+/// A client must know that it owns nothing after this many heartbeats in a row were fenced, even if it does not rejoin.
+const FENCED_HEARTBEATS_LIMIT: usize = 4;
+
+pub(super) struct Stage {
+    pub(super) scenario: Scenario,
+    pub(super) group: Group,
+    /// The broker of the coordinator: 1 or 2. Broker 0 leads the partitions.
+    pub(super) coordinator: usize,
+    pub(super) ledgers: BTreeMap<Partition, Ledger>,
+    /// `None` while the program starts or restarts.
+    pub(super) application: Option<Application>,
+    pub(super) traps: Traps,
+    pub(super) progress: Progress,
+    pub(super) history: History,
+    pub(super) end: Option<End>,
+    /// The partitions in the client's latest report. A heartbeat without the field repeats them.
+    reported: Partitions,
+    fenced_heartbeats: usize,
+    /// True if the client has used its KIP-848 member id, and has no reason to believe that the member is gone.
+    relies_on_member_id: bool,
+}
+
+impl Stage {
+    pub(super) fn new(scenario: &Scenario, options: &Options<'_>) -> Self {
+        let rules = match scenario.coordinator {
+            CoordinatorRelease::V4_0 => Rules::kafka_4_0(),
+            CoordinatorRelease::V4_2 => Rules::kafka_4_2(),
+            CoordinatorRelease::V4_3 => Rules::kafka_4_3(),
+            CoordinatorRelease::V4_4 => Rules::kafka_4_4(),
+        };
+        let mut group = Group::new(rules, PARTITIONS, Partition::initial());
+        let mut ledgers: BTreeMap<_, _> =
+            Partition::all().map(|partition| (partition, Ledger::new(partition))).collect();
+        for (partition, ledger) in &mut ledgers {
+            group.commit_as_other(*partition, ledger.hand_over());
+        }
+        Self {
+            scenario: scenario.clone(),
+            group,
+            coordinator: 1,
+            ledgers,
+            application: None,
+            traps: Traps::default(),
+            progress: Progress::new(scenario, options),
+            history: History::default(),
+            end: None,
+            reported: Partitions::new(),
+            fenced_heartbeats: 0,
+            relies_on_member_id: false,
+        }
+    }
+
+    pub(super) fn ledger(&mut self, partition: Partition) -> &mut Ledger {
+        self.ledgers.get_mut(&partition).expect("every partition has a ledger")
+    }
+
+    /// Only the first end counts, because whatever follows may be its consequence.
+    pub(super) fn finish(&mut self, end: End) {
+        self.end.get_or_insert(end);
+        self.traps.deliver_all();
+    }
+
+    fn judge(&mut self, result: Result<(), Violation>) {
+        if let Err(violation) = result {
+            self.finish(End::Failed(violation));
+        }
+    }
+
+    pub(super) fn is_busy(&self) -> bool {
+        self.application.as_ref().is_some_and(Application::is_busy)
+    }
+
+    /// Takes the program's output, and plays the steps that have become possible.
+    pub(super) fn catch_up(&mut self) {
+        for line in self.application.as_mut().map(Application::take_lines).unwrap_or_default() {
+            let Some(application) = self.application.as_mut().filter(|_| self.end.is_none()) else { return };
+            match line {
+                Line::Error(text) => {
+                    if application.last_error.as_ref() != Some(&text) {
+                        self.history.add([], "the application", format!("error {text}"));
+                    }
+                    application.last_error = Some(text);
+                }
+                Line::Read { .. } if !application.has_joined => {
+                    let fault = application
+                        .fault(FaultKind::NotStarted, "the program printed a record before it joined the group");
+                    self.finish(End::Broken(fault));
+                }
+                Line::Read { partition, offset } => self.read(partition, offset),
+            }
+        }
+        self.advance();
+    }
+
+    fn read(&mut self, index: i32, offset: i64) {
+        let Ok(partition) = Partition::try_from(index) else {
+            let detail = format!("the program printed partition {index}; the line must be `read PARTITION OFFSET`");
+            return self.judge(Err(Violation { harm: Harm::Invention, partition: None, detail }));
+        };
+        self.history.add([partition], "the application", format!("read {partition} offset {offset}"));
+        self.fenced_heartbeats = 0;
+        let result = self.ledger(partition).read(offset);
+        self.judge(result);
+        let application = self.application.as_mut().expect("the line came from it");
+        if application.busy_with.contains(&partition) {
+            self.finish(End::not_reached("the program does not wait for a line on standard input after each record"));
+        } else {
+            application.process(partition, offset);
+        }
+    }
+
+    /// The old process is gone, and its requests have been handled.
+    pub(super) fn forget_process(&mut self) {
+        self.ledgers.values_mut().for_each(Ledger::restart);
+        (self.reported, self.fenced_heartbeats, self.relies_on_member_id) = (Partitions::new(), 0, false);
+        // Only a static member survives its process. Under KIP-848, it must have left to be replaced.
+        let is_classic = self.group.protocol() == Some(GroupProtocol::Classic);
+        if !self.group.client().is_some_and(|client| client.is_static && (is_classic || client.is_away)) {
+            self.group.remove_client();
+        }
+        self.hand_over();
+    }
+
+    pub(super) fn move_coordinator(&mut self) {
+        self.coordinator = 3 - self.coordinator;
+        self.history.add([], "the coordinator", format!("moves to broker {}", self.coordinator));
+    }
+
+    /// Lets the other member read each partition that it owns and that the client has released.
+    pub(super) fn hand_over(&mut self) {
+        for partition in self.group.owned_by_other().clone() {
+            if self.ledger(partition).is_due_to_other() {
+                let offset = self.ledger(partition).hand_over();
+                self.group.commit_as_other(partition, offset);
+                self.history.add([partition], "the other member", format!("commits {partition} offset {offset}"));
+            }
+        }
+    }
+
+    /// Notes that a request has arrived, whatever becomes of it.
+    pub(super) fn receive(&mut self, call: &Call) -> Traits {
+        if call.is_heartbeat() {
+            self.progress.count_heartbeat(Instant::now());
+        }
+        self.relies_on_member_id &= !call.is_leave();
+        let partitions: Partitions = match call {
+            Call::Commit(request) => {
+                offsets(request).filter(|(one, to)| *to > self.ledgers[one].committed).map(|(one, _)| one).collect()
+            }
+            Call::OffsetFetch(request) => match &request.partitions {
+                Some(named) => named.iter().filter_map(|one| one.partition.try_into().ok()).collect(),
+                None => Partition::all().collect(),
+            },
+            _ => Partitions::new(),
+        };
+        let is_behind = || self.group.client().is_none_or(|client| client.assigned != *self.group.target());
+        let (is_consumer_heartbeat, is_sync) =
+            (matches!(call, Call::Heartbeat(_)) && !call.is_leave(), matches!(call, Call::Sync(_)));
+        let reports_change = call.is_heartbeat() && call.owned().is_some_and(|owned| owned != self.reported);
+        let kinds = [
+            (RequestKind::Any, !matches!(call, Call::FindCoordinator)),
+            (RequestKind::FindCoordinator, matches!(call, Call::FindCoordinator)),
+            (RequestKind::Join, call.is_join()),
+            (RequestKind::Sync, is_sync),
+            (RequestKind::Heartbeat, call.is_heartbeat()),
+            (RequestKind::Assignment, is_sync || (is_consumer_heartbeat && is_behind())),
+            (RequestKind::Report, matches!(call, Call::Join(_)) || reports_change),
+            (RequestKind::Commit, matches!(call, Call::Commit(_)) && !partitions.is_empty()),
+            (RequestKind::OffsetFetch, matches!(call, Call::OffsetFetch(_))),
+            (RequestKind::Leave, call.is_leave()),
+        ];
+        Traits { kinds: kinds.into_iter().filter_map(|(kind, fits)| fits.then_some(kind)).collect(), partitions }
+    }
+
+    /// True if `call` commits a record that an idle application may be just about to print.
+    pub(super) fn may_be_printing(&self, call: &Call) -> bool {
+        let Call::Commit(request) = call else { return false };
+        !self.is_busy() && offsets(request).any(|(partition, to)| self.ledgers[&partition].may_be_printing(to))
+    }
+
+    /// Passes the request to the coordinator, and notes what it says about the client.
+    pub(super) fn handle(&mut self, call: &Call) -> Reply {
+        if call.is_fresh_join() {
+            self.ledgers.values_mut().for_each(Ledger::release);
+            if self.group.expire_predecessor(call) && self.relies_on_member_id {
+                let detail = "the client joined under a new member id without leaving, so its partitions stay with the \
+                              old id until that session expires";
+                self.judge(Err(Violation { harm: Harm::Stall, partition: None, detail: detail.to_owned() }));
+            }
+            self.relies_on_member_id = false;
+            self.hand_over();
+        }
+        let reply = match call {
+            Call::FindCoordinator => Reply::Coordinator(self.coordinator),
+            _ => self.group.handle(call),
+        };
+        match (call, &reply) {
+            (Call::Commit(request), Reply::Committed(response)) => self.commit(request, response),
+            (_, Reply::Heartbeat(_) | Reply::Joined(_) | Reply::Left(_)) => self.report(call),
+            _ => {}
+        }
+        reply
+    }
+
+    fn commit(&mut self, request: &OffsetCommitRequest, response: &CommitResponse) {
+        for (one, (.., error)) in request.partitions.iter().zip(&response.partitions) {
+            if let (Ok(partition), ErrorCode::None) = (one.partition.try_into(), error) {
+                let result = self.ledger(partition).commit(one.offset);
+                self.judge(result);
+            }
+        }
+    }
+
+    /// The coordinator has accepted a heartbeat, a join or a leave.
+    fn report(&mut self, call: &Call) {
+        self.reported = call.owned().unwrap_or_else(|| self.reported.clone());
+        self.relies_on_member_id = call.is_heartbeat();
+        let client = self.group.client().filter(|_| !call.is_leave());
+        let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
+        for (partition, ledger) in &mut self.ledgers {
+            match (self.reported.contains(partition), call.is_heartbeat()) {
+                (true, _) => ledger.claim(),
+                // Only a heartbeat that has the field can end a revocation.
+                (false, true) if pending.contains(partition) => {}
+                (false, true) => ledger.omit(),
+                (false, false) => ledger.release(),
+            }
+            if assigned.contains(partition) {
+                ledger.grant();
+            }
+        }
+        if call.is_join() {
+            self.check_settings(call);
+        }
+    }
+
+    /// Ends a scenario that needs a protocol or setting that the client does not use.
+    fn check_settings(&mut self, join: &Call) {
+        let (instance_id, rebalance_timeout_ms) = match join {
+            Call::Heartbeat(request) => (&request.instance_id, request.rebalance_timeout_ms),
+            Call::Join(request) => (&request.instance_id, request.rebalance_timeout_ms),
+            _ => unreachable!("only these requests join"),
+        };
+        if let Some(application) = &mut self.application {
+            application.has_joined = true;
+        }
+        if let Some(end) = super::skip_for(&self.scenario, self.group.protocol()) {
+            self.finish(end);
+        } else if self.scenario.static_member && instance_id.is_none() {
+            self.finish(End::not_reached("the program does not use $INSTANCE as its instance id"));
+        } else if self.scenario.max_poll_ms.is_some_and(|interval_ms| rebalance_timeout_ms != i32::from(interval_ms)) {
+            self.finish(End::not_reached("the program does not use $MAX_POLL_MS as its poll interval"));
+        }
+    }
+
+    /// The response is about to be sent, so the client can know its content.
+    pub(super) fn deliver(&mut self, call: &Call, traits: &Traits, reply: &Reply) {
+        if let Some(assigned) = reply.assignment() {
+            let current = self.group.client().map(|client| client.assigned).unwrap_or_default();
+            for (_, ledger) in
+                self.ledgers.iter_mut().filter(|(one, _)| !assigned.contains(one) && !current.contains(one))
+            {
+                ledger.withdraw();
+            }
+        }
+        let error = reply.error();
+        let is_fenced = matches!(
+            error,
+            Some(ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch | ErrorCode::IllegalGeneration)
+        );
+        self.relies_on_member_id &= !is_fenced;
+        if call.is_heartbeat() {
+            // A busy application may hold records that the client can no longer take back.
+            self.fenced_heartbeats = if is_fenced && !self.is_busy() { self.fenced_heartbeats + 1 } else { 0 };
+        }
+        if self.fenced_heartbeats >= FENCED_HEARTBEATS_LIMIT {
+            self.ledgers.values_mut().for_each(Ledger::release);
+        }
+        if let (Some(race), Some(error)) = (self.scenario.reached_if, error) {
+            self.progress.has_raced |= traits.kinds.contains(&race.request) && error.name() == race.error.to_string();
+        }
+        if error == Some(ErrorCode::UnreleasedInstanceId) {
+            self.finish(End::not_reached("Kafka rejects a static member that repeats its join (docs/fencing.md 7)"));
+        }
+    }
+}
+
+fn offsets(request: &OffsetCommitRequest) -> impl Iterator<Item = (Partition, i64)> {
+    request.partitions.iter().filter_map(|one| Some((one.partition.try_into().ok()?, one.offset)))
+}

@@ -1,0 +1,349 @@
+//! Plays a scenario's steps, and decides when a wait has lasted too long.
+//!
+//! A slow machine must not look like a stalled client. So a stall is counted in the client's own heartbeats, and wall
+//! time decides only if it sends none. A fixed wait only gives a client the chance to break a rule: load can hide a bug
+//! there, but cannot invent one.
+
+use std::collections::VecDeque;
+use std::time::{Duration, Instant};
+
+use super::application::Application;
+use super::history::list;
+use super::ledger::range;
+use super::rules::{End, Harm, Violation};
+use super::stage::Stage;
+use super::traps::Message;
+use crate::scenarios::{Condition, Partition, RequestKind, Scenario, Step};
+use crate::serve::Options;
+use crate::targets::FaultKind;
+
+/// The length of an `allow` step.
+const CHANCE: Duration = Duration::from_millis(1500);
+const STALL_HEARTBEATS: usize = 60;
+/// Those heartbeats must also take this share of `--step-timeout`, because a client may retry them without a pause.
+const STALL_SHARE: f64 = 0.4;
+/// A client that has not committed gets another record this often. Some commit only when they get the next one.
+const FEED_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A step, or one part of a step that waits more than once.
+#[derive(Clone, Debug)]
+enum Action {
+    Step(Step),
+    Join,
+    /// Waits until the application has received every record of the target.
+    ReadAll,
+    /// Appends a record to each partition of the target.
+    Feed,
+    /// Waits until the target's commits have reached the current ends.
+    CommitAll,
+    CommitUpTo(Vec<(Partition, i64)>),
+    /// Waits until the application is busy.
+    Trap(Partition),
+    /// Undoes whatever the scenario has left in place.
+    TidyUp,
+}
+
+pub(super) struct Progress {
+    /// The remaining actions, each with the number of its step.
+    actions: VecDeque<(usize, Action)>,
+    steps: usize,
+    started: Instant,
+    fed: Instant,
+    heartbeats: usize,
+    last_heartbeat: Instant,
+    start_timeout: Duration,
+    step_timeout: Duration,
+    /// The first reason why the scenario did not test what it is about.
+    missed: Option<String>,
+    pub(super) has_raced: bool,
+    /// Asks the thread that runs the scenario to start the program.
+    pub(super) needs_start: bool,
+}
+
+impl Progress {
+    pub(super) fn new(scenario: &Scenario, options: &Options<'_>) -> Self {
+        let settle = Action::Step(Step::Settle(Partition::initial()));
+        let (steps, now) = (scenario.steps.len(), Instant::now());
+        let start = [(0, Action::Join), (0, settle.clone())];
+        let middle = (1..).zip(scenario.steps.iter().cloned().map(Action::Step));
+        Self {
+            actions: start.into_iter().chain(middle).chain([(steps, Action::TidyUp), (steps, settle)]).collect(),
+            steps,
+            started: now,
+            fed: now,
+            heartbeats: 0,
+            last_heartbeat: now,
+            start_timeout: options.start_timeout,
+            step_timeout: options.step_timeout,
+            missed: None,
+            has_raced: false,
+            needs_start: true,
+        }
+    }
+
+    pub(super) fn count_heartbeat(&mut self, now: Instant) {
+        (self.heartbeats, self.last_heartbeat) = (self.heartbeats + 1, now);
+    }
+
+    pub(super) fn start_waiting(&mut self) {
+        let now = Instant::now();
+        (self.started, self.fed, self.last_heartbeat, self.heartbeats) = (now, now, now, 0);
+    }
+
+    fn is_silent(&self) -> bool {
+        self.last_heartbeat.elapsed() > self.step_timeout
+    }
+
+    fn has_lasted(&self) -> bool {
+        self.started.elapsed() > self.step_timeout.mul_f64(STALL_SHARE)
+    }
+
+    fn has_waited_enough(&self) -> bool {
+        (self.heartbeats >= STALL_HEARTBEATS && self.has_lasted()) || self.is_silent()
+    }
+}
+
+/// The state of an action after an attempt.
+enum Status {
+    Done,
+    /// The action continues with these.
+    Becomes(Vec<Action>),
+    Waits,
+    /// The client still has to do this. If it never does, it has stalled.
+    Due(Option<Partition>, String),
+    /// The scenario needs this, but a correct client may never do it. The string is the reason for "not reached".
+    Hoped(String),
+}
+
+impl Stage {
+    /// Plays actions until one has to wait.
+    pub(super) fn advance(&mut self) {
+        while self.end.is_none() && !self.progress.needs_start {
+            let Some((step, action)) = self.progress.actions.pop_front() else { return self.conclude() };
+            self.history.step = step;
+            let next = match self.attempt(&action) {
+                Status::Done => Vec::new(),
+                Status::Becomes(actions) => actions,
+                Status::Due(partition, duty) if self.progress.has_waited_enough() => {
+                    self.stall(partition, &duty);
+                    Vec::new()
+                }
+                // Some clients send no heartbeats while the application is busy.
+                Status::Hoped(reason)
+                    if self.progress.has_waited_enough() || (self.is_busy() && self.progress.has_lasted()) =>
+                {
+                    self.skip_to_the_end(reason);
+                    Vec::new()
+                }
+                Status::Waits | Status::Due(..) | Status::Hoped(_) => {
+                    return self.progress.actions.push_front((step, action));
+                }
+            };
+            for action in next.into_iter().rev() {
+                self.progress.actions.push_front((step, action));
+            }
+            self.progress.start_waiting();
+        }
+    }
+
+    fn conclude(&mut self) {
+        let race = self.scenario.reached_if.filter(|_| !self.progress.has_raced);
+        let race = race.map(|race| format!("no {} request got {}", race.request, race.error));
+        let missed = self.progress.missed.take().or(race).or(self.traps.pending_fault().map(never_sent));
+        self.finish(missed.map_or(End::Passed, |reason| End::not_reached(&reason)));
+    }
+
+    /// The final `settle` still runs, because a stall may be the reason why the client never did what was hoped.
+    fn skip_to_the_end(&mut self, reason: String) {
+        self.progress.missed.get_or_insert(reason);
+        let actions = [Action::TidyUp, Action::Step(Step::Settle(Partition::initial()))];
+        self.progress.actions = actions.map(|action| (self.progress.steps, action)).into();
+    }
+
+    fn stall(&mut self, partition: Option<Partition>, duty: &str) {
+        if self.is_busy() || self.traps.obstruct() || self.ledgers.values().any(|ledger| ledger.is_staged) {
+            return self.skip_to_the_end(format!("the scenario itself kept the client waiting, and it never {duty}"));
+        }
+        self.finish(End::Failed(Violation {
+            harm: Harm::Stall,
+            partition,
+            detail: format!("the client never {duty}"),
+        }));
+    }
+
+    fn running(&mut self) -> &mut Application {
+        self.application.as_mut().expect("no action is attempted during a start")
+    }
+
+    fn attempt(&mut self, action: &Action) -> Status {
+        let target = self.group.target().clone();
+        match action {
+            Action::Step(step) => self.step(step),
+            Action::Join if self.running().has_joined => Status::Done,
+            Action::Join => {
+                let limit = self.progress.start_timeout;
+                if self.progress.started.elapsed() > limit {
+                    let message = format!("the program did not join $GROUP within {} s", limit.as_secs_f64());
+                    let fault = self.running().fault(FaultKind::NotStarted, &message);
+                    self.finish(End::Broken(fault));
+                }
+                Status::Waits
+            }
+            Action::ReadAll => {
+                let unread = target.into_iter().find(|one| self.ledgers[one].next < self.ledgers[one].end());
+                unread.map_or(Status::Done, |partition| self.reading(partition))
+            }
+            Action::Feed => {
+                target.into_iter().for_each(|partition| self.ledger(partition).append(1));
+                Status::Done
+            }
+            Action::CommitAll => {
+                let ends = target.into_iter().map(|partition| (partition, self.ledgers[&partition].end()));
+                Status::Becomes(vec![Action::CommitUpTo(ends.collect()), Action::ReadAll])
+            }
+            Action::CommitUpTo(ends) => {
+                let Some(&(partition, end)) = ends.iter().find(|(one, end)| self.ledgers[one].committed < *end) else {
+                    return Status::Done;
+                };
+                if self.progress.fed.elapsed() > FEED_INTERVAL {
+                    self.progress.fed = Instant::now();
+                    self.ledger(partition).append(1);
+                }
+                Status::Due(Some(partition), format!("committed {partition} offset {end}"))
+            }
+            Action::Trap(_) if self.is_busy() => Status::Done,
+            Action::Trap(partition) if target.contains(partition) => self.reading(*partition),
+            Action::Trap(partition) => Status::Hoped(format!("the client does not own {partition}")),
+            Action::TidyUp => {
+                self.traps.deliver_all();
+                self.running().trap = None;
+                let has_transaction = self.ledgers.values().any(|ledger| ledger.is_staged);
+                let last = if self.running().is_closing { Step::Restart } else { Step::Resume };
+                let steps = [Step::Recover, last].into_iter().chain(has_transaction.then_some(Step::CommitTransaction));
+                Status::Becomes(steps.map(Action::Step).collect())
+            }
+        }
+    }
+
+    fn reading(&self, partition: Partition) -> Status {
+        let ledger = &self.ledgers[&partition];
+        Status::Due(Some(partition), format!("delivered {partition} {}", range(ledger.next, ledger.end())))
+    }
+
+    fn step(&mut self, step: &Step) -> Status {
+        match *step {
+            Step::Assign(ref target) => {
+                self.history.add([], "the assignor", format!("gives the client {}", list(target)));
+                self.group.assign(target.clone());
+                self.hand_over();
+            }
+            Step::Settle(ref target) => {
+                let assign = (target != self.group.target()).then(|| Step::Assign(target.clone()));
+                let steps = assign.into_iter().chain([Step::Await(Condition::Stable)]).map(Action::Step);
+                let rest = [Action::ReadAll, Action::Feed, Action::ReadAll, Action::CommitAll];
+                return Status::Becomes(steps.chain(rest).collect());
+            }
+            Step::Produce { partition, records } => {
+                let ledger = self.ledger(partition);
+                ledger.produced_at = ledger.end();
+                ledger.append(records);
+            }
+            Step::Busy(partition) => {
+                self.running().resume();
+                self.running().trap = Some((partition, self.ledgers[&partition].produced_at));
+                return Status::Becomes(vec![Action::Trap(partition)]);
+            }
+            Step::Resume | Step::Close => {
+                self.running().is_closing = matches!(step, Step::Close);
+                if self.is_busy() {
+                    let event =
+                        if matches!(step, Step::Close) { "closes the consumer" } else { "finishes its slow record" };
+                    self.history.add([], "the application", event.to_owned());
+                }
+                self.running().resume();
+            }
+            Step::Restart => {
+                self.history.add([], "the application", "restarts".to_owned());
+                self.traps.deliver_all();
+                self.progress.needs_start = true;
+                return Status::Becomes(vec![Action::Join]);
+            }
+            Step::Remove => {
+                self.history.add([], "the coordinator", "expires the client's session".to_owned());
+                self.group.remove_client();
+                self.hand_over();
+            }
+            Step::MoveCoordinator => self.move_coordinator(),
+            Step::HoldRequest(selector) => self.traps.hold(selector, Message::Request),
+            Step::HoldResponse(selector) => self.traps.hold(selector, Message::Response),
+            Step::Deliver(kind) => self.traps.deliver(kind),
+            Step::Fault(fault) => self.traps.add_fault(fault),
+            Step::Recover => {
+                self.progress.missed = self.progress.missed.take().or(self.traps.recover().map(never_sent))
+            }
+            Step::BeginTransaction(partition) => return self.begin_transaction(partition),
+            Step::CommitTransaction => {
+                self.history.add([], "the other member", "commits its transaction".to_owned());
+                self.group.commit_transaction();
+                self.ledgers.values_mut().for_each(|ledger| ledger.is_staged = false);
+            }
+            Step::Await(condition) => return self.check(condition),
+            Step::Allow(condition) if matches!(self.check(condition), Status::Done) => {}
+            Step::Allow(_) => return self.pause(CHANCE),
+            Step::Pause(duration_ms) => return self.pause(Duration::from_millis(duration_ms.into())),
+            Step::Repeat { .. } => unreachable!("the reader writes out every `repeat`"),
+        }
+        Status::Done
+    }
+
+    fn pause(&self, duration: Duration) -> Status {
+        if self.progress.started.elapsed() < duration { Status::Waits } else { Status::Done }
+    }
+
+    fn begin_transaction(&mut self, partition: Partition) -> Status {
+        if !self.group.owned_by_other().contains(&partition) || !self.ledger(partition).is_released() {
+            return Status::Hoped(format!("the other member does not own {partition}"));
+        }
+        let offset = self.ledger(partition).hand_over();
+        self.ledger(partition).is_staged = true;
+        self.group.commit_in_transaction(partition, offset);
+        self.history.add([partition], "the other member", format!("adds {partition} offset {offset} to a transaction"));
+        Status::Done
+    }
+
+    fn check(&mut self, condition: Condition) -> Status {
+        let (client, target) = (self.group.client(), self.group.target().clone());
+        let owns =
+            |one| client.as_ref().is_some_and(|client| client.assigned.contains(&one) || client.pending.contains(&one));
+        let is_member = client.as_ref().is_some_and(|client| !client.is_away);
+        let unreached = || Status::Due(None, format!("reached the assignment {}", list(&target)));
+        match condition {
+            Condition::Stable if client.as_ref().is_some_and(|it| it.is_stable && it.assigned == target) => {
+                Status::Done
+            }
+            Condition::Stable => unreached(),
+            Condition::Granted(partition) if owns(partition) => Status::Done,
+            Condition::Released(partition) if !owns(partition) => Status::Done,
+            Condition::Granted(partition) if target.contains(&partition) => unreached(),
+            Condition::Released(partition) if !target.contains(&partition) => unreached(),
+            Condition::Granted(partition) | Condition::Released(partition) => {
+                Status::Hoped(format!("the scenario does not move {partition}"))
+            }
+            Condition::Held(kind) if self.traps.has_caught(kind) => Status::Done,
+            Condition::Held(kind) => Status::Hoped(never_sent(kind)),
+            Condition::Faults => {
+                self.traps.pending_fault().map_or(Status::Done, |kind| Status::Hoped(never_sent(kind)))
+            }
+            Condition::Left if is_member => Status::Hoped("the client did not leave the group".to_owned()),
+            Condition::Left => Status::Done,
+            Condition::Exited if self.running().exit_status().is_some() => Status::Done,
+            // A program that ignores `close` keeps sending heartbeats.
+            Condition::Exited if self.progress.is_silent() => Status::Due(None, "finished closing".to_owned()),
+            Condition::Exited => Status::Hoped("the program does not exit after the line `close`".to_owned()),
+        }
+    }
+}
+
+fn never_sent(kind: RequestKind) -> String {
+    format!("the client sent no {kind} request at that point")
+}

@@ -1,0 +1,121 @@
+//! Translates `OffsetCommit` and `OffsetFetch` between the wire and [`Call`]s. `None` means that the response is lost.
+
+use fencepost_reference::coordinator::request::{self, CommitPartition, FetchedOffset, NamedPartition};
+use fencepost_reference::coordinator::{Epoch, ErrorCode};
+use kafka_protocol::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
+use kafka_protocol::messages::offset_fetch_response::{
+    OffsetFetchResponseGroup, OffsetFetchResponsePartition, OffsetFetchResponsePartitions, OffsetFetchResponseTopic,
+    OffsetFetchResponseTopics,
+};
+use kafka_protocol::messages::{
+    OffsetCommitRequest, OffsetCommitResponse, OffsetFetchRequest, OffsetFetchResponse, TopicName,
+};
+
+use super::Node;
+use super::group::{code, instance, text};
+use crate::serve::coordinator::{Call, GROUP, Reply};
+
+const FETCH_WITH_GROUP_ERROR: i16 = 2;
+const BATCHED_FETCH: i16 = 8;
+
+/// Builds the topics of an `OffsetFetch` response. Version 8 has new types with the same fields.
+macro_rules! topics {
+    ($offsets:expr, $topic:ident, $partition:ident) => {{
+        let by_topic = $offsets.chunk_by(|one, next| one.partition.topic == next.partition.topic);
+        let topics = by_topic.map(|offsets| {
+            let partitions = offsets.iter().map(|offset| {
+                $partition::default()
+                    .with_partition_index(offset.partition.partition)
+                    .with_committed_offset(offset.offset)
+                    .with_committed_leader_epoch(offset.leader_epoch)
+                    .with_metadata(Some(text(&offset.metadata)))
+                    .with_error_code(offset.error.code())
+            });
+            let name = TopicName(text(offsets[0].partition.topic.as_str()));
+            $topic::default().with_name(name).with_partitions(partitions.collect())
+        });
+        topics.collect()
+    }};
+}
+
+fn named<'a>(topics: impl Iterator<Item = (&'a TopicName, &'a Vec<i32>)>) -> Vec<NamedPartition> {
+    topics.flat_map(|(name, indices)| indices.iter().map(|&index| NamedPartition::new(name, index))).collect()
+}
+
+impl Node<'_> {
+    pub(super) fn commit(&self, request: &OffsetCommitRequest) -> Option<OffsetCommitResponse> {
+        let partitions = request.topics.iter().flat_map(|topic| {
+            topic.partitions.iter().map(|partition| CommitPartition {
+                leader_epoch: partition.committed_leader_epoch,
+                metadata: partition.committed_metadata.as_ref().map(ToString::to_string),
+                ..CommitPartition::new(&topic.name, partition.partition_index, partition.committed_offset)
+            })
+        });
+        let epoch = request.generation_id_or_member_epoch;
+        let reply = self.call(&Call::Commit(request::OffsetCommitRequest {
+            api_version: self.version,
+            instance_id: instance(request.group_instance_id.as_ref()),
+            ..request::OffsetCommitRequest::new(GROUP, &request.member_id, epoch, partitions.collect())
+        }))?;
+        let results = if let Reply::Committed(response) = &reply { response.partitions.as_slice() } else { &[] };
+        let mut codes = results.iter().map(|(.., error)| error.code());
+        let topics = request.topics.iter().map(|topic| {
+            let partitions = topic.partitions.iter().map(|partition| {
+                OffsetCommitResponsePartition::default()
+                    .with_partition_index(partition.partition_index)
+                    .with_error_code(codes.next().unwrap_or(code(&reply)))
+            });
+            OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_partitions(partitions.collect())
+        });
+        Some(OffsetCommitResponse::default().with_topics(topics.collect()))
+    }
+
+    pub(super) fn fetch_offsets(&self, request: &OffsetFetchRequest) -> Option<OffsetFetchResponse> {
+        let anonymous = |partitions| request::OffsetFetchRequest {
+            require_stable: request.require_stable,
+            ..request::OffsetFetchRequest::anonymous(GROUP, partitions)
+        };
+        let response = OffsetFetchResponse::default();
+        if self.version < BATCHED_FETCH {
+            let topics =
+                request.topics.as_ref().map(|all| named(all.iter().map(|one| (&one.name, &one.partition_indexes))));
+            let (code, offsets) = self.offsets(anonymous(topics))?;
+            let topics = topics!(offsets, OffsetFetchResponseTopic, OffsetFetchResponsePartition);
+            return Some(response.with_error_code(code).with_topics(topics));
+        }
+        let groups = request.groups.iter().map(|group| {
+            let topics =
+                group.topics.as_ref().map(|all| named(all.iter().map(|one| (&one.name, &one.partition_indexes))));
+            let (code, offsets) = self.offsets(request::OffsetFetchRequest {
+                member_id: group.member_id.as_ref().map(|id| id.as_str().into()),
+                member_epoch: Epoch(group.member_epoch),
+                ..anonymous(topics)
+            })?;
+            let topics = topics!(offsets, OffsetFetchResponseTopics, OffsetFetchResponsePartitions);
+            let response = OffsetFetchResponseGroup::default().with_group_id(group.group_id.clone());
+            Some(response.with_error_code(code).with_topics(topics))
+        });
+        Some(response.with_groups(groups.collect::<Option<_>>()?))
+    }
+
+    /// Returns the group's error code and the offsets. Since version 2, Kafka sends a group's error without partitions
+    /// (`OffsetFetchRequest#getErrorResponse`).
+    fn offsets(&self, request: request::OffsetFetchRequest) -> Option<(i16, Vec<FetchedOffset>)> {
+        let requested = request.partitions.clone().unwrap_or_default();
+        Some(match self.call(&Call::OffsetFetch(request))? {
+            Reply::Offsets(response) => (0, response.partitions),
+            refused if self.version >= FETCH_WITH_GROUP_ERROR => (code(&refused), Vec::new()),
+            refused => {
+                let error = refused.error().unwrap_or(ErrorCode::UnknownServerError);
+                let none = |partition| FetchedOffset {
+                    partition,
+                    offset: -1,
+                    leader_epoch: -1,
+                    metadata: String::new(),
+                    error,
+                };
+                (0, requested.into_iter().map(none).collect())
+            }
+        })
+    }
+}

@@ -1,0 +1,99 @@
+//! `serve --group` with a small correct member, with one planted bug for each rule, and with programs that misbehave.
+
+use crate::sandbox::{Sandbox, assert_contains};
+
+const MEMBER: &str = "python3 \"$CRATE/tests/data/naive_member.py\"";
+
+#[track_caller]
+fn serve(arguments: &str, exit: i32) -> String {
+    Sandbox::new().run(&format!("fencepost-conformance serve --group {arguments}"), exit)
+}
+
+#[test]
+fn a_correct_member_passes_under_both_protocols() {
+    let scenarios = "group/handover group/leave group/fenced 'group/*removed' 'group/*join*' 'group/revoke/*' --jobs 8";
+    let report = serve(&format!("{scenarios} -- {MEMBER} consumer"), 0);
+    assert_contains(&report, "22 planned = 16 passed + 0 failed + 6 inconclusive");
+    assert_contains(&report, "5  applies only to the classic protocol");
+    assert_contains(&report, "1  not reached: the program does not use $INSTANCE");
+    assert_contains(&serve(&format!("{scenarios} -- {MEMBER} eager"), 0), "22 planned = 20 passed + 0 failed");
+}
+
+#[test]
+fn each_rule_fails_on_its_planted_bug() {
+    let cases = [
+        (
+            "handover",
+            "consumer keeps-reading",
+            "read a released partition",
+            "got p1 offset 5, after the client had released p1",
+        ),
+        ("handover", "eager keeps-reading", "read a released partition", "JoinGroup (member-1, owns [])"),
+        ("handover", "eager commits-released", "rewound the committed offset", "committed p1 offset 5, although"),
+        (
+            "handover",
+            "consumer commits-first",
+            "committed ahead of the application",
+            "p0 offset 3, before the application got offset 2",
+        ),
+        ("handover", "consumer skips", "skipped records", "got p0 offset 3, although nobody had processed offset 2"),
+        ("busy-removed", "eager keeps-position", "repeated records", "although the previous owner had committed"),
+        ("open-transaction", "consumer", "repeated records", "OffsetFetch (require_stable=false)"),
+        ("handover --step-timeout 10", "eager never-rejoins", "stalled", "never reached the assignment [p0]"),
+        ("lost-grant", "consumer new-member-id", "stalled", "joined under a new member id without leaving"),
+        ("lost-grant", "eager exits", "exited after an error", "printed `error the connection was closed`"),
+        ("handover", "eager invents", "printed a record that it never fetched", "p0 offset 102"),
+    ];
+    std::thread::scope(|scope| {
+        for (scenario, bug, outcome, detail) in cases {
+            scope.spawn(move || {
+                let report = serve(&format!("group/{scenario} -- {MEMBER} {bug}"), 1);
+                assert_contains(&report, &format!("got       {outcome}"));
+                // Load can add records, so only the first offsets of a play are certain.
+                assert_contains(&report.replace(char::is_numeric, ""), &detail.replace(char::is_numeric, ""));
+            });
+        }
+    });
+}
+
+#[test]
+fn a_program_that_never_joins_passes_no_scenario() {
+    assert_contains(&serve("-- yes read 0 2", 2), "printed a record before it joined the group");
+    assert_contains(&serve("--start-timeout 0.2 -- yes error", 2), "did not join $GROUP within 0.2 s");
+    assert_contains(&serve("-- true", 2), "before it joined $GROUP");
+    assert_contains(&serve("-- ./missing", 2), "cannot start ./missing");
+}
+
+#[test]
+fn a_program_that_does_not_wait_reaches_no_busy_scenario() {
+    assert_contains(&serve(&format!("group/busy-revoke -- {MEMBER} eager never-waits"), 2), "does not wait for a line");
+}
+
+#[test]
+fn a_users_scenario_is_played_and_a_race_that_does_not_happen_is_not_reached() {
+    let sandbox = Sandbox::new();
+    let steps = "steps:\n  - move_coordinator\n  - settle: [2]\n";
+    sandbox.write("moves.yaml", &format!("id: mine/moves\ntitle: Moves\n{steps}"));
+    let race = "reached_if: { request: commit, error: FENCED_MEMBER_EPOCH }";
+    sandbox.write("race.yaml", &format!("id: mine/race\ntitle: Race\n{race}\n{steps}"));
+    let report = sandbox.run(&format!("fencepost-conformance serve --group . -v --repeat 2 -- {MEMBER} consumer"), 0);
+    assert_contains(&report, "mine/moves   pass");
+    assert_contains(&report, "mine/race   inconclusive   not reached: no commit request got FENCED_MEMBER_EPOCH");
+    sandbox.write("race.yaml", "id: mine/race\ntitle: Race\nsteps:\n  - assign: [7]\n");
+    assert_contains(&sandbox.run("fencepost-conformance serve --group race.yaml -- true", 2), "race.yaml: line 4");
+}
+
+#[test]
+fn an_expectation_list_allows_exactly_the_recorded_outcome() {
+    let sandbox = Sandbox::new();
+    let command = "fencepost-conformance serve --group group/lost-grant --expect list.yaml";
+    sandbox.run(&format!("{command} --update-expect -- {MEMBER} eager exits"), 3);
+    let list = sandbox.read("list.yaml");
+    assert_contains(&list, "pinned");
+    sandbox.write("list.yaml", &list.replace("not explained yet", "It gives up."));
+    assert_contains(
+        &sandbox.run(&format!("{command} --repeat 2 -- {MEMBER} eager exits"), 0),
+        "failed in 2 of 2 plays",
+    );
+    assert_contains(&sandbox.run(&format!("{command} -- {MEMBER} eager"), 3), "group/lost-grant passes");
+}
