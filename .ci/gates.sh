@@ -142,6 +142,11 @@ gate_broker-driver() { with_java broker-driver.sh; }
 gate_bootstrap() { with_java bootstrap-kafka.sh; }
 gate_clients() { with_java clients.sh; }
 gate_all-clients() { with_java clients.sh --real-cluster; }
+gate_rebalances() { with_java rebalances.sh; }
+gate_all-rebalances() {
+  needs "Go 1.26" have_go && needs "Node.js 22" install_node_22 || return 0
+  PATH=$tools/node/bin:$PATH with_java rebalances.sh --all
+}
 gate_live-logs() { with_java live-logs.sh; }
 gate_fuzz-kafka() { with_java fuzz-kafka.sh; }
 gate_fuzz-kafka-long() { with_java fuzz-kafka.sh 10000; }

@@ -22,6 +22,12 @@ install_chromium() {
   have chromium || { apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium >/dev/null; }
 }
 
+# @platformatic/kafka needs a newer Node.js than the other gates.
+install_node_22() {
+  node --version | grep -E '^v(2[2-9]|[3-9][0-9])' || [ -x "$tools/node/bin/node" ] ||
+    micromamba create -q -y -p "$tools/node" -c conda-forge 'nodejs>=22'
+}
+
 install_deny() {
   have cargo-deny || { have micromamba && micromamba create -q -y -p "$tools/conda" -c conda-forge cargo-deny; } ||
     cargo install --locked --quiet --root "$tools" cargo-deny

@@ -40,7 +40,9 @@ const FAULTS: [(&str, &str, &str); 3] = [
 ];
 
 fn generate((half, request, name): (&str, &str, &str), (fault, effect, title): (&str, &str, &str)) -> String {
-    let fault_step = format!("{{ fault: {{ request: {request}, effect: {effect} }} }}");
+    // An eager client also fetches the offsets of the partitions that it keeps.
+    let partition = if request == "offset_fetch" { "2" } else { "null" };
+    let fault_step = format!("{{ fault: {{ request: {request}, partition: {partition}, effect: {effect} }} }}");
     let steps = match (half, request) {
         ("revoke", "commit") => format!(
             "{{ hold_request: {{ request: commit }} }}, {{ produce: {{ partition: 1, records: 1 }} }}, \

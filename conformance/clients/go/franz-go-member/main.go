@@ -1,6 +1,7 @@
-// A group member for `serve --group` on franz-go. Usage: franz-go-member consumer|cooperative|eager [manual]
+// A group member for `serve --group` on franz-go. Usage: franz-go-member consumer|cooperative|eager [manual [unchecked]]
 //
-// By default it auto-commits. With `manual` it commits each record itself.
+// By default it auto-commits. With `manual` it commits each record itself, unless it has lost a partition since the poll.
+// `unchecked` leaves that check out.
 package main
 
 import (
@@ -11,12 +12,22 @@ import (
 	"log"
 	"os"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
 const interval = 200 * time.Millisecond
+
+// The number of times that the client has lost partitions.
+var revocations atomic.Int64
+
+func countRevocation(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
+	if len(partitions) > 0 {
+		revocations.Add(1)
+	}
+}
 
 func options(manual bool) []kgo.Opt {
 	all := []kgo.Opt{
@@ -38,7 +49,7 @@ func options(manual bool) []kgo.Opt {
 		all = append(all, kgo.InstanceID(instance))
 	}
 	if manual {
-		return append(all, kgo.DisableAutoCommit())
+		return append(all, kgo.DisableAutoCommit(), kgo.OnPartitionsRevoked(countRevocation), kgo.OnPartitionsLost(countRevocation))
 	}
 	// Without BlockRebalanceOnPoll, the client releases a partition while the application holds one of its records.
 	return append(all, kgo.BlockRebalanceOnPoll(), kgo.AutoCommitInterval(interval))
@@ -53,6 +64,7 @@ func main() {
 	defer client.Close()
 	input := bufio.NewScanner(os.Stdin)
 	for input.Text() != "close" {
+		before := revocations.Load()
 		poll, cancel := context.WithTimeout(context.Background(), interval)
 		polled := client.PollRecords(poll, 1)
 		cancel()
@@ -62,7 +74,7 @@ func main() {
 		for _, record := range polled.Records() {
 			fmt.Println("read", record.Partition, record.Offset)
 			input.Scan()
-			if !manual {
+			if !manual || revocations.Load() != before && !slices.Contains(os.Args, "unchecked") {
 				continue
 			}
 			if err := client.CommitRecords(context.Background(), record); err != nil {

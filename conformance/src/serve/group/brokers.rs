@@ -20,7 +20,7 @@ use crate::serve::player::lock;
 use crate::serve::server::Backend;
 
 /// How often a waiting thread looks at the stage.
-pub(super) const TICK: Duration = Duration::from_millis(5);
+pub(super) const TICK: Duration = Duration::from_millis(10);
 /// The time that an application gets to print a record that its library has already committed.
 const PRINT_LIMIT: Duration = Duration::from_secs(3);
 const LEADER: usize = 0;
@@ -48,8 +48,7 @@ impl Brokers {
 
     /// Waits as long as the scenario holds this message.
     fn pass<'a>(&'a self, mut stage: Guard<'a>, traits: &Traits, message: Message) -> Guard<'a> {
-        let Some(ticket) = stage.traps.catch(traits, message) else { return stage };
-        let kind = traits.kinds.last().expect("a hold has matched");
+        let Some((ticket, kind)) = stage.traps.catch(traits, message) else { return stage };
         let held = if message == Message::Request { "request" } else { "response" };
         stage.history.add(traits.partitions.clone(), "the network", format!("delays the {kind} {held}"));
         stage.advance();

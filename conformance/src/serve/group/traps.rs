@@ -43,13 +43,13 @@ impl Traps {
         self.holds.push(Hold { selector, message, caught: None });
     }
 
-    /// Returns a ticket if the message must wait.
-    pub(super) fn catch(&mut self, traits: &Traits, message: Message) -> Option<Ticket> {
+    /// If the message must wait, returns its ticket and the kind that the scenario calls it.
+    pub(super) fn catch(&mut self, traits: &Traits, message: Message) -> Option<(Ticket, RequestKind)> {
         let mut free = self.holds.iter_mut().filter(|hold| hold.caught.is_none() && hold.message == message);
         let hold = free.find(|hold| traits.fit(hold.selector))?;
         self.tickets += 1;
         hold.caught = Some(Ticket(self.tickets));
-        hold.caught
+        Some((Ticket(self.tickets), hold.selector.request))
     }
 
     pub(super) fn holds(&self, ticket: Ticket) -> bool {

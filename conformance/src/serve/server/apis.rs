@@ -49,7 +49,11 @@ pub(super) fn served() -> String {
 
 /// Returns the response frame. An error closes the connection, as in Kafka.
 pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Result<Bytes, CodecError> {
-    let (api, header) = codec::decode_request_header(&mut frame)?;
+    let unserved = |error| {
+        lock(&shared.traffic).is_unserved = true;
+        error
+    };
+    let (api, header) = codec::decode_request_header(&mut frame).map_err(unserved)?;
     let version = header.request_api_version;
     let is_offered = APIS.iter().any(|(key, versions)| *key == api && versions.contains(&version));
     let node = Node { shared, broker, version };
@@ -72,7 +76,7 @@ pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Resul
         (ApiKey::LeaveGroup, true) => handle(&header, frame, |request| node.leave(request)),
         (ApiKey::OffsetCommit, true) => handle(&header, frame, |request| node.commit(request)),
         (ApiKey::OffsetFetch, true) => handle(&header, frame, |request| node.fetch_offsets(request)),
-        _ => Err(CodecError::Malformed(format!("{api:?} version {version} is not served"))),
+        _ => Err(unserved(CodecError::Malformed(format!("{api:?} version {version} is not served")))),
     }
 }
 

@@ -80,7 +80,7 @@ pub(super) struct Traffic {
     pub(super) ignores_preferred_replica: bool,
     /// The latest request that suggests a wrong configuration.
     pub(super) rejected: Option<String>,
-    /// True if `rejected` is a request that a real broker might serve.
+    /// True if the client has used an API or version that the brokers do not offer.
     pub(super) is_unserved: bool,
     /// True if the client has sent a request for the records or offsets of a partition.
     pub(super) has_reached_a_partition: bool,
@@ -198,9 +198,7 @@ fn accept(listener: &TcpListener, broker: usize, shared: &Arc<Shared>) {
             move || {
                 let Err(error) = converse(&stream, broker, &shared);
                 if !matches!(error, CodecError::Closed | CodecError::Io(_)) {
-                    let mut traffic = lock(&shared.traffic);
-                    (traffic.rejected, traffic.is_unserved) =
-                        (Some(format!("a broker closed a connection: {error}")), true);
+                    lock(&shared.traffic).rejected = Some(format!("a broker closed a connection: {error}"));
                 }
                 let _ = stream.shutdown(Shutdown::Both);
             }

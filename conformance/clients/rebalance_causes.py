@@ -1,0 +1,194 @@
+"""The known cause of each failure in `serve --group`. A failure that none of them explains fails the check."""
+
+from dataclasses import dataclass
+from enum import Enum
+from fnmatch import fnmatchcase
+
+READ = "read a released partition"
+REWIND = "rewound the committed offset"
+AHEAD = "committed ahead of the application"
+SKIP = "skipped records"
+REPEAT = "repeated records"
+STALL = "stalled"
+EXIT = "exited after an error"
+
+
+class Kind(Enum):
+    BUG = "Bugs"
+    MISSING = "Missing features"
+    DOCUMENTED = "Documented behaviour"
+
+
+@dataclass(frozen=True)
+class Cause:
+    name: str
+    kind: Kind
+    programs: tuple[str, ...]
+    """Patterns for the program and its arguments."""
+    scenarios: tuple[str, ...]
+    """Patterns for the scenario ids, without `group/`."""
+    outcomes: tuple[str, ...]
+    text: str
+    witness: str | None = None
+    """A scenario that must fail. A race has none."""
+    confirmed: bool = False
+    """True if a real broker has shown it."""
+
+    def applies_to(self, program: str) -> bool:
+        return any(fnmatchcase(program, pattern) for pattern in self.programs)
+
+    def explains(self, program: str, scenario: str, outcome: str) -> bool:
+        fits = any(fnmatchcase(scenario, pattern) for pattern in self.scenarios)
+        return fits and self.applies_to(program) and outcome in self.outcomes
+
+    def loses_records(self) -> bool:
+        return AHEAD in self.outcomes or SKIP in self.outcomes
+
+
+OFFSET_FETCH_ERRORS = ("coordinator-moves", "coordinator-loads", "grant/offset-fetch/*")
+
+CAUSES = [
+    Cause(
+        "early auto-commit",
+        Kind.BUG,
+        ("java consumer",),
+        ("*",),
+        (AHEAD,),
+        "With `group.protocol=consumer`, the Java client can auto-commit a batch before the application has processed it. "
+        "A crash then loses the batch. It is a race, and can show in any scenario.",
+        confirmed=True,
+    ),
+    Cause(
+        "ignored offset error",
+        Kind.BUG,
+        ("aiokafka",),
+        OFFSET_FETCH_ERRORS,
+        (SKIP,),
+        "aiokafka ignores the group's error in an OffsetFetch response. It concludes that nothing is committed, and applies "
+        "its reset policy.",
+        "coordinator-moves",
+    ),
+    Cause(
+        "offset fetch not retried",
+        Kind.BUG,
+        ("librdkafka *",),
+        OFFSET_FETCH_ERRORS,
+        (STALL,),
+        "librdkafka reports a coordinator error in OffsetFetch once, and never fetches that partition. It stays in the "
+        "group, so no other member gets the partition (librdkafka issue 5586).",
+        "coordinator-moves",
+    ),
+    Cause(
+        "stuck after fencing",
+        Kind.BUG,
+        ("librdkafka consumer",),
+        ("*",),
+        (STALL,),
+        "librdkafka stops reading and never rejoins if a heartbeat gets FENCED_MEMBER_EPOCH and a commit in flight gets "
+        "STALE_MEMBER_EPOCH. It is a race that needs a delayed or lost heartbeat response.",
+    ),
+    Cause(
+        "old position kept",
+        Kind.BUG,
+        ("kafka-python",),
+        ("rejoin-unknown-member",),
+        (REWIND, REPEAT),
+        "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does not "
+        "fetch the offsets that another member has committed since.",
+        "rejoin-unknown-member",
+    ),
+    Cause(
+        "old assignment kept",
+        Kind.BUG,
+        ("kafkajs",),
+        ("lost-revocation", "lost-grant", "*/assignment/*"),
+        (READ, STALL, REWIND),
+        "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It reads a "
+        "revoked partition, and never reads a granted one.",
+        "lost-revocation",
+    ),
+    Cause(
+        "join not retried",
+        Kind.BUG,
+        ("kafkajs",),
+        ("join-coordinator-*",),
+        (STALL,),
+        "KafkaJS stops without an error if its new join gets COORDINATOR_LOAD_IN_PROGRESS.",
+        "join-coordinator-loads",
+    ),
+    Cause(
+        "old commit, new generation",
+        Kind.BUG,
+        ("kafka-go",),
+        ("busy-*", "commit-fails*", "removed", "revoke/commit/*"),
+        (REWIND, READ, REPEAT),
+        "kafka-go commits a record from before a rebalance under the new generation, so the coordinator accepts it "
+        "(kafka-go issue 1308).",
+        "busy-revoke",
+    ),
+    Cause(
+        "released partitions used",
+        Kind.BUG,
+        ("platformatic *",),
+        ("*",),
+        (READ, REWIND),
+        "@platformatic/kafka delivers and commits records of partitions that it has released. Under KIP-848 it also keeps "
+        "reading after UNKNOWN_MEMBER_ID, and does not rejoin.",
+        "busy-revoke",
+    ),
+    Cause(
+        "stream ends",
+        Kind.BUG,
+        ("platformatic consumer",),
+        ("*removed",),
+        (EXIT,),
+        "After a commit gets UNKNOWN_MEMBER_ID, @platformatic/kafka sends a request with a null string where the protocol "
+        "allows none, and the record stream ends with an error.",
+    ),
+    Cause(
+        "commit retried",
+        Kind.BUG,
+        ("franz-go-1.22.3 consumer manual",),
+        ("commit-fails-regrant",),
+        (REWIND,),
+        "franz-go 1.22.3 retries a commit after its partition was revoked and granted again. 1.22.4 fixes it.",
+        "commit-fails-regrant",
+    ),
+    Cause(
+        "partitions kept",
+        Kind.BUG,
+        ("franz-go-1.22.3 cooperative manual",),
+        ("*removed", "rejoin-unknown-member"),
+        (REPEAT, READ, REWIND),
+        "A cooperative member of franz-go 1.22.3 keeps its partitions after UNKNOWN_MEMBER_ID. 1.22.4 fixes it.",
+        "removed",
+    ),
+    Cause(
+        "no stable offsets",
+        Kind.MISSING,
+        ("aiokafka", "kafkajs", "kafka-go", "platformatic *"),
+        ("open-transaction",),
+        (REPEAT,),
+        "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous owner "
+        "commits in a transaction.",
+        "open-transaction",
+    ),
+    Cause(
+        "no automatic rejoin",
+        Kind.MISSING,
+        ("platformatic eager",),
+        ("*removed",),
+        (EXIT,),
+        "If the session has expired, the record stream can end with an error. The application must start a new one.",
+    ),
+    Cause(
+        "unchecked manual commit",
+        Kind.DOCUMENTED,
+        ("franz-go * manual unchecked",),
+        ("busy-*",),
+        (REWIND,),
+        "Without `BlockRebalanceOnPoll`, franz-go's `CommitRecords` can commit a partition that has moved. Its "
+        "documentation warns of this.",
+        "busy-removed",
+    ),
+]
