@@ -161,7 +161,7 @@ CAUSES = [
         ("*removed", "rejoin-unknown-member"),
         (REPEAT, READ, REWIND),
         "A cooperative member of franz-go 1.22.3 keeps its partitions after UNKNOWN_MEMBER_ID. 1.22.4 fixes it.",
-        "removed",
+        "rejoin-unknown-member",
     ),
     Cause(
         "no stable offsets",

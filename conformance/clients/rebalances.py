@@ -78,7 +78,7 @@ def render(results: dict[str, Outcomes]) -> str:
     rows = [["Program", "Passed", "Failed", "Not reached", *(kind.value for kind in Kind)]]
     rows.append(["---", *["---:"] * 3, *["---"] * len(Kind)])
     seen: dict[Cause | None, dict[str, None]] = {}
-    for program in PROGRAMS:
+    for program in (program for program in PROGRAMS if program in results):
         outcomes = results[program]
         causes = {name: cause_of(program, name, outcome) for name, outcome in failures(outcomes).items()}
         for name, found in causes.items():

@@ -107,6 +107,11 @@ impl Cluster {
         });
         let mut all: Vec<_> = self.offset_requests.iter().cloned().chain(shown).collect();
         all.sort_by_key(|(index, _)| *index);
+        // A commit after the last record may or may not arrive before the program is stopped.
+        if self.experience.is_over() {
+            let last = self.exchanges.iter().rposition(|exchange| !exchange.is_empty_fetch());
+            all.retain(|(index, _)| last.is_none_or(|last| *index <= last));
+        }
         all.into_iter().map(|(_, request)| request).collect()
     }
 

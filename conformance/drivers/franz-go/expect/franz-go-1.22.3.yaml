@@ -254,8 +254,16 @@
   step: '3'
   message: 'sends f1: expected to B: fetch at 1, leader epoch -1, got to A: fetch at 1, leader epoch 1'
   reason: metadata without an epoch, after one with, is ignored (README 6)
+- trace: consumer/s20/same-leader-returns
+  step: '6'
+  message: 'sends: expected nothing, got to A: fetch at 3, leader epoch 3'
+  reason: a truncation moves the position and the fetch without a policy too, and is told (README 1)
+- trace: consumer/commit/pair-restarts-after-growth
+  step: '8'
+  message: 'sends: expected nothing, got to C: fetch at 3, leader epoch 2'
+  reason: same cause as consumer/s20/same-leader-returns
 - pinned:
-    count: 386
+    count: 388
     compared:
     - consumer/*
     except:
@@ -302,7 +310,7 @@
       340b145c 34682837 34f55f2d 365cc255 36a4b4c2 36cd0e93 36f0b97c 36f29c4d 37963728 37fca9e3
       38c5d91f 38d7df67 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
       3cd22d5b 3cdd4ed9 3d21b0f2 3dfcafbb 3f339705
-      400a5d6e 411186b1 415fbafa 417d7336 42ca9fc7 42eec87d 43ce267a
+      400a5d6e 400f21a8 411186b1 415fbafa 417d7336 42ca9fc7 42eec87d 43ce267a
       452d4d82 4534a1d6 4610dc66 46157822 47a4911d
       4860808c 4a3f4785 4a81d514 4af7dccf
       4cdc02ae 4ceb107a 4de0bacc 4debe63e 4f964a01
@@ -337,7 +345,7 @@
       c0b231db c0f5a061 c2389c86 c37aa4b2 c3f8cf5f
       c4039ab2 c4e1d75e c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
       c8b0c7d0 c92c8405 c9cb78e0 cabe8d60 cacfa900
-      ccf0fbd6 cf164eac cf1b664f cfe1315c
+      ccf0fbd6 cf164eac cf1b664f cfbfb5eb cfe1315c
       d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d3a0a180
       d4863a05 d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4

@@ -194,7 +194,9 @@ impl Stage {
                 unread.map_or(Status::Done, |partition| self.reading(partition))
             }
             Action::Feed => {
-                target.into_iter().for_each(|partition| self.ledger(partition).append(1));
+                for partition in target {
+                    self.ledger(partition).append(1);
+                }
                 Status::Done
             }
             Action::CommitAll => {
@@ -279,7 +281,7 @@ impl Stage {
             Step::Deliver(kind) => self.traps.deliver(kind),
             Step::Fault(fault) => self.traps.add_fault(fault),
             Step::Recover => {
-                self.progress.missed = self.progress.missed.take().or(self.traps.recover().map(never_sent))
+                self.progress.missed = self.progress.missed.take().or(self.traps.recover().map(never_sent));
             }
             Step::BeginTransaction(partition) => return self.begin_transaction(partition),
             Step::CommitTransaction => {
