@@ -98,14 +98,16 @@ fn broker_step(
             None => handler.effect = handler.broker.time_out_with(setting, added, me, timer),
         },
         Action::Deliver(Envelope { src, msg, .. }) => {
-            handler.effect = handler.broker.receive_with(setting, added, me, src, msg)
+            handler.effect = handler.broker.receive_with(setting, added, me, src, msg);
         }
         Action::Drop(_) => unreachable!("no actor handles a lost message"),
     }
     if !handler.broker.up {
         fetches.clear();
     } else if handler.has_discarded_followers(&before) {
-        fetches.iter_mut().for_each(|fetch| fetch.is_orphan = true);
+        for fetch in fetches.iter_mut() {
+            fetch.is_orphan = true;
+        }
     }
     fetches.sort_unstable();
     handler.effect
@@ -131,7 +133,9 @@ impl Node {
             Done::Broker(effect) => effect.sends.to_vec(),
             Done::Controller(ruling) => ruling.sends.to_vec(),
         };
-        sends.into_iter().for_each(|(dst, msg)| out.send(to(dst), msg));
+        for (dst, msg) in sends {
+            out.send(to(dst), msg);
+        }
     }
 }
 
