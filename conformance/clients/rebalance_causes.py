@@ -54,8 +54,9 @@ CAUSES = [
         ("java consumer",),
         ("*",),
         (AHEAD,),
-        "With `group.protocol=consumer`, the Java client can auto-commit a batch before the application has processed it. "
-        "A crash then loses the batch. It is a race, and can show in any scenario.",
+        "With `group.protocol=consumer`, the Java client can auto-commit a batch before the application has processed"
+        " it. A crash then loses the batch. It is a race, and can show in any scenario "
+        "([finding](findings/early-auto-commit.md)).",
         confirmed=True,
     ),
     Cause(
@@ -64,8 +65,8 @@ CAUSES = [
         ("aiokafka",),
         OFFSET_FETCH_ERRORS,
         (SKIP,),
-        "aiokafka ignores the group's error in an OffsetFetch response. It concludes that nothing is committed, and applies "
-        "its reset policy.",
+        "aiokafka ignores the group's error in an OffsetFetch response. It concludes that nothing is committed, and "
+        "applies its reset policy.",
         "coordinator-moves",
     ),
     Cause(
@@ -74,8 +75,8 @@ CAUSES = [
         ("librdkafka *",),
         OFFSET_FETCH_ERRORS,
         (STALL,),
-        "librdkafka reports a coordinator error in OffsetFetch once, and never fetches that partition. It stays in the "
-        "group, so no other member gets the partition (librdkafka issue 5586).",
+        "librdkafka reports a coordinator error in OffsetFetch once, and never fetches that partition. It stays in "
+        "the group, so no other member gets the partition (librdkafka issue 5586).",
         "coordinator-moves",
     ),
     Cause(
@@ -84,8 +85,8 @@ CAUSES = [
         ("librdkafka consumer",),
         ("*",),
         (STALL,),
-        "librdkafka stops reading and never rejoins if a heartbeat gets FENCED_MEMBER_EPOCH and a commit in flight gets "
-        "STALE_MEMBER_EPOCH. It is a race that needs a delayed or lost heartbeat response.",
+        "librdkafka stops reading and never rejoins if a heartbeat gets FENCED_MEMBER_EPOCH and a commit in flight "
+        "gets STALE_MEMBER_EPOCH. It is a race that needs a delayed or lost heartbeat response.",
     ),
     Cause(
         "old position kept",
@@ -93,8 +94,8 @@ CAUSES = [
         ("kafka-python",),
         ("rejoin-unknown-member",),
         (REWIND, REPEAT),
-        "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does not "
-        "fetch the offsets that another member has committed since.",
+        "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does"
+        " not fetch the offsets that another member has committed since.",
         "rejoin-unknown-member",
     ),
     Cause(
@@ -103,8 +104,8 @@ CAUSES = [
         ("kafkajs",),
         ("lost-revocation", "lost-grant", "*/assignment/*"),
         (READ, STALL, REWIND),
-        "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It reads a "
-        "revoked partition, and never reads a granted one.",
+        "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It "
+        "reads a revoked partition, and never reads a granted one.",
         "lost-revocation",
     ),
     Cause(
@@ -132,8 +133,8 @@ CAUSES = [
         ("platformatic *",),
         ("*",),
         (READ, REWIND),
-        "@platformatic/kafka delivers and commits records of partitions that it has released. Under KIP-848 it also keeps "
-        "reading after UNKNOWN_MEMBER_ID, and does not rejoin.",
+        "@platformatic/kafka delivers and commits records of partitions that it has released. Under KIP-848 it also "
+        "keeps reading after UNKNOWN_MEMBER_ID, and does not rejoin.",
         "busy-revoke",
     ),
     Cause(
@@ -142,8 +143,8 @@ CAUSES = [
         ("platformatic consumer",),
         ("*removed",),
         (EXIT,),
-        "After a commit gets UNKNOWN_MEMBER_ID, @platformatic/kafka sends a request with a null string where the protocol "
-        "allows none, and the record stream ends with an error.",
+        "After a commit gets UNKNOWN_MEMBER_ID, @platformatic/kafka sends a request with a null string where the "
+        "protocol allows none, and the record stream ends with an error.",
     ),
     Cause(
         "commit retried",
@@ -169,8 +170,8 @@ CAUSES = [
         ("aiokafka", "kafkajs", "kafka-go", "platformatic *"),
         ("open-transaction",),
         (REPEAT,),
-        "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous owner "
-        "commits in a transaction.",
+        "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous "
+        "owner commits in a transaction.",
         "open-transaction",
     ),
     Cause(

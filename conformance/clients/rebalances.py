@@ -39,13 +39,15 @@ def run(program: str, scenarios: list[str], jobs: int) -> Outcomes:
     if process.returncode not in (0, 1):
         sys.exit(f"{process.stdout}\nserve could not test {program}")
     report, outcomes = json.loads(process.stdout), {}
-    print(f"{program}: {report['totals']['passed']} passed, {report['totals']['failed']} failed, {report['seconds']:.0f} s")
+    totals = report["totals"]
+    print(f"{program}: {totals['passed']} passed, {totals['failed']} failed, {report['seconds']:.0f} s")
     for trace in report["traces"]:
         scenario, why = trace["id"].removeprefix("group/"), trace.get("why", {})
         if trace["verdict"] == "failed":
             outcomes[scenario] = why["differences"][0]["got"]
             if not cause_of(program, scenario, outcomes[scenario]):
-                print(scenario, *(f"  {event['doing']} -> {event['answered']}" for event in why["before"][-20:]), sep="\n")
+                events = (f"  {event['doing']} -> {event['answered']}" for event in why["before"][-20:])
+                print(scenario, *events, sep="\n")
         elif trace["verdict"] == "passed" or why["reason"].startswith(NOT_REACHED):
             outcomes[scenario] = NOT_REACHED if why else PASSED
     return outcomes

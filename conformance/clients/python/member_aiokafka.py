@@ -9,7 +9,8 @@ from member_settings import SETTINGS
 
 
 async def main() -> None:
-    async with AIOKafkaConsumer(environ["TOPIC"], rebalance_timeout_ms=SETTINGS["max_poll_interval_ms"], **SETTINGS) as consumer:
+    timeout_ms = SETTINGS["max_poll_interval_ms"]
+    async with AIOKafkaConsumer(environ["TOPIC"], rebalance_timeout_ms=timeout_ms, **SETTINGS) as consumer:
         order = ""
         while order != "close":
             try:

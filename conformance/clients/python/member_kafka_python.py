@@ -2,8 +2,8 @@
 
 from os import environ
 
-from kafka import KafkaConsumer  # type: ignore[import-not-found, unused-ignore]
-from kafka.errors import KafkaError  # type: ignore[import-not-found, unused-ignore]
+from kafka import KafkaConsumer  # type: ignore[import-not-found, import-untyped, unused-ignore]
+from kafka.errors import KafkaError  # type: ignore[import-not-found, import-untyped, unused-ignore]
 from member_settings import SETTINGS
 
 

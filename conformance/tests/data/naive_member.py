@@ -98,7 +98,8 @@ class Member:
             self.id = ""
             return
         generation, self.id = response.take("i"), [response.text() for _ in range(3)][-1]
-        response = call(self.coordinator, SYNC, 0, string(GROUP) + struct.pack(">i", generation) + string(self.id) + bytes(4))
+        body = string(GROUP) + struct.pack(">i", generation) + string(self.id) + bytes(4)
+        response = call(self.coordinator, SYNC, 0, body)
         if not response.error("h"):
             self.epoch, count = generation, response.take(f"{len(TOPIC) + 12}xi")
             self.own([response.take("i") for _ in range(count)])
