@@ -25,7 +25,7 @@ use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATIO
 /// A scenario mostly waits, so this may exceed the number of cores.
 const DEFAULT_JOBS: u8 = 4;
 
-/// Test whether an unmodified consumer notices that its log was truncated, or rebalances safely
+/// Test an unmodified consumer against truncated logs and rebalances
 ///
 /// Serves scripted brokers on 127.0.0.1 and runs COMMAND once per trace, with BOOTSTRAP, TOPIC, GROUP,
 /// RESET and ISOLATION in its environment. The program must print `read OFFSET VALUE` for each record
@@ -38,7 +38,7 @@ const DEFAULT_JOBS: u8 = 4;
 ///
 /// Examples:
 ///   fencepost-conformance serve 'consumer/fetch/*' --junit report.xml -- python3 consumer.py
-///   fencepost-conformance serve --group 'group/lost-*' --repeat 3 -- python3 member.py
+///   fencepost-conformance serve --group 'group/lost-*' --repeat 2 -- python3 member.py
 ///
 /// The exit codes are those of `replay`. A program that crashes or never connects gives 2.
 #[derive(Debug, Args)]

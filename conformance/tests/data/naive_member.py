@@ -1,6 +1,6 @@
-"""A small, correct group member on raw sockets. Usage: naive_member.py consumer|eager [BUG]
+"""A small, correct group member on raw sockets. Usage: naive_member.py [consumer|eager [BUG]]
 
-The optional argument plants a bug; search this file for `BUG`.
+The last argument plants a bug; search this file for `BUG`.
 """
 
 import io
@@ -14,7 +14,7 @@ from os import environ
 FETCH, OFFSET_COMMIT, OFFSET_FETCH, FIND_COORDINATOR = 1, 8, 9, 10
 JOIN, HEARTBEAT, SYNC, CONSUMER_HEARTBEAT = 11, 12, 14, 68
 COORDINATOR_ERRORS, UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH = (14, 15, 16), 25, 110
-PROTOCOL, BUG = (*sys.argv[1:], "")[:2]
+PROTOCOL, BUG = (*(sys.argv[1:] or ["consumer"]), "")[:2]
 TOPIC, GROUP, BOOTSTRAP = environ["TOPIC"], environ["GROUP"], int(environ["BOOTSTRAP"].split(":")[1])
 TOPIC_ID = b"fencepost-topic1"
 
