@@ -140,6 +140,9 @@ with_java() {
 
 gate_broker-driver() { with_java broker-driver.sh; }
 gate_bootstrap() { with_java bootstrap-kafka.sh; }
+gate_stock-kafka() { with_java stock-kafka.sh 3.9.1 4.4.0; }
+gate_older-stock-kafka() { with_java stock-kafka.sh 4.0.2 4.1.2; }
+gate_configured-kafka() { with_java stock-kafka.sh quota reauthentication old-transactions; }
 gate_clients() { with_java clients.sh; }
 gate_all-clients() { with_java clients.sh --real-cluster; }
 gate_rebalances() { with_java rebalances.sh; }
@@ -161,6 +164,12 @@ gate_kfake() {
   needs "Go 1.26" have_go || return 0
   build_release
   bash .ci/checks/bootstrap-kfake.sh
+}
+
+gate_other-brokers() {
+  needs_java && needs "Go 1.26" have_go || return 0
+  build_release
+  conformance/brokers/survey.py --check kafka-4.4.0 librdkafka-mock kfake nisshi
 }
 
 gate_explorer() {

@@ -23,6 +23,9 @@ use crate::targets::{Hello, Settings};
 /// the rules of this one.
 const OLDEST_FENCING: &str = "kafka-4.0";
 
+/// Fixes that a release lacks although its variant has them: the release, the report, and the mutant that reverts it.
+const LATER_FIXES: [(&str, &str, &str); 1] = [("4.0", "KAFKA-18202", "new-transaction-takes-any-sequence")];
+
 /// A Kafka release, such as `kafka-4.4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Release {
@@ -39,6 +42,25 @@ impl Release {
     /// The variant of `protocol` that this release implements.
     pub(crate) fn variant(self, protocol: Protocol) -> Option<&'static str> {
         Protocol::ALL.into_iter().zip(self.variants).find(|(known, _)| *known == protocol)?.1
+    }
+
+    /// The fix that this release lacks, if the reference fails in the same way without it.
+    fn missing_fix(
+        self,
+        document: &Document,
+        verdict: &Verdict,
+        hello: &Hello,
+        settings: Settings<'_>,
+    ) -> Option<&'static str> {
+        let Verdict::Failed(failure) = verdict else { return None };
+        let hello = Hello { variants: settings.variant.map(str::to_owned).into_iter().collect(), ..hello.clone() };
+        LATER_FIXES.into_iter().filter(|(release, ..)| *release == self.version).find_map(|(_, report, mutant)| {
+            let settings = Settings { slip: Some(mutant), ..settings };
+            let reverted = replay_annotated(document, &hello, &mut Reference::default(), settings).replay.verdict;
+            let is_alike =
+                matches!(reverted, Verdict::Failed(it) if it.at == failure.at && it.message() == failure.message());
+            (is_alike && meets(document, &hello, Settings { slip: None, ..settings })).then_some(report)
+        })
     }
 
     /// Judges one trace. `play` replays a trace on the target that `hello` describes.
@@ -59,6 +81,9 @@ impl Release {
         let verdict = written.replay.verdict.clone();
         if matches!(verdict, Verdict::Inconclusive(_) | Verdict::Broken(_)) {
             return written;
+        }
+        if let Some(report) = self.missing_fix(document, &verdict, hello, settings) {
+            return Replay::inconclusive(format!("the trace needs the fix for {report}, which {self} lacks")).into();
         }
         let meets =
             |document: &Document, variant| meets(document, hello, Settings { variant: Some(variant), ..settings });

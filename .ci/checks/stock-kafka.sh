@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# stock-kafka.sh CASE...: one Kafka node with default settings must pass `replay --bootstrap` against its own release.
+# A case is a release such as 3.9.1, or one of `quota`, `reauthentication` and `old-transactions`. They run side by side.
+set -euo pipefail
+program=${FENCEPOST_CONFORMANCE:?}
+script=$(realpath "$0")
+with_broker=$(dirname "$script")/../../conformance/brokers/with_broker.py
+newest=4.4.0
+
+# replay RELEASE [OPTION...]
+replay() {
+  "$program" replay --bootstrap "$BOOTSTRAP" --compatible-with "$1" --jobs 32 --step-timeout 60 --start-timeout 180 \
+    --clean-timeout 180 --json report.json "${@:2}"
+  python3 - <<'PYTHON'
+import json
+report = json.load(open("report.json"))
+passed = [trace["id"] for trace in report["traces"] if trace["verdict"] == "passed"]
+for prefix, least in [("fencing/classic-group/", 60), ("compaction/", 20), ("consumer/", 20)]:
+    assert sum(name.startswith(prefix) for name in passed) >= least, f"fewer than {least} traces of {prefix} passed"
+assert not any(note.startswith("Left on the cluster") for note in report["notes"])
+PYTHON
+}
+
+run_case() {
+  local password jaas
+  case $1 in
+  quota) "$with_broker" "kafka-$newest" -- bash "$script" --with-quota ;;
+  old-transactions) "$with_broker" "kafka-$newest" transaction.version=0 -- bash "$script" --replay "$newest" ;;
+  reauthentication)
+    password=$(openssl rand -hex 12)
+    jaas="org.apache.kafka.common.security.plain.PlainLoginModule required username=\"u\" password=\"$password\""
+    printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN "sasl.jaas.config=$jaas;" >client.properties
+    "$with_broker" "kafka-$newest" connections.max.reauth.ms=5000 sasl.enabled.mechanisms=PLAIN \
+      sasl.mechanism.inter.broker.protocol=PLAIN \
+      "listener.name.sasl_plaintext.plain.sasl.jaas.config=$jaas user_u=\"$password\";" \
+      -- bash "$script" --replay "$newest" --command-config client.properties
+    ;;
+  *) "$with_broker" "kafka-$1" -- bash "$script" --replay "$1" ;;
+  esac
+}
+
+case ${1:?name at least one case} in
+--replay) replay "${@:2}" ;;
+--with-quota)
+  java -cp "${KAFKA_JARS:?}/*" -Dorg.slf4j.simpleLogger.defaultLogLevel=error "$(dirname "$script")/FetchQuota.java"
+  replay "$newest"
+  ;;
+*)
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  declare -A jobs
+  for name; do
+    mkdir "$work/$name"
+    (cd "$work/$name" && run_case "$name") >"$work/$name/output" 2>&1 &
+    jobs[$name]=$!
+  done
+  status=0
+  for name; do
+    wait "${jobs[$name]}" || status=1
+    echo "-- $name"
+    cat "$work/$name/output"
+  done
+  exit "$status"
+  ;;
+esac
