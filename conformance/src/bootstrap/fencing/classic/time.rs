@@ -189,12 +189,12 @@ impl Members {
             // A heartbeat could restart the session, so send none until the timer is overdue.
             self.pause(MARGIN * 2)?;
         }
-        let is_gone = self.poll(GRACE, |members| match members.link.member_ids()? {
-            Some(ids) => Ok(!ids.contains(&member.id)),
-            None => {
-                let code = members.link.heartbeat(member.id.clone(), member.instance.clone(), i32::MAX)?;
-                Ok(code == ResponseError::UnknownMemberId.code())
+        let is_gone = self.poll(GRACE, |members| {
+            if let Some(ids) = members.link.member_ids()? {
+                return Ok(!ids.contains(&member.id));
             }
+            let code = members.link.heartbeat(member.id.clone(), member.instance.clone(), i32::MAX)?;
+            Ok(code == ResponseError::UnknownMemberId.code())
         })?;
         let stays = || Error::Response("(the member is still in the group after its session timeout)".to_owned());
         is_gone.then_some(()).ok_or_else(stays)

@@ -115,8 +115,9 @@ impl Clients {
 fn sync(coordinator: &mut Coordinator, request: &ClassicRequest) -> Ticket {
     let (group_id, member_id) = (GROUP.into(), id(&request.member));
     // The trace chooses the leader: the sender if it has an assignment, and otherwise any other member.
-    let members = coordinator.classic_group(&group_id).into_iter().flat_map(|group| group.members().keys());
-    if let Some(leader) = members.cloned().find(|other| (*other == member_id) == request.assignment.is_some()) {
+    let mut members = coordinator.classic_group(&group_id).into_iter().flat_map(|group| group.members().keys());
+    let leader = members.find(|other| (**other == member_id) == request.assignment.is_some()).cloned();
+    if let Some(leader) = leader {
         coordinator.appoint_classic_leader(&group_id, leader);
     }
     let encode = |partitions| serde_json::to_vec(partitions).expect("partitions are strings");
