@@ -77,6 +77,8 @@ pub(super) struct CompactedTopic<'a> {
     dated: Vec<i64>,
     /// The offsets of the sentinels, in ascending order.
     sentinels: Vec<i64>,
+    /// True if the trace has written records that its high watermark has not reached. The broker's has.
+    has_uncommitted: bool,
 }
 
 impl<'a> CompactedTopic<'a> {
@@ -108,6 +110,7 @@ impl<'a> CompactedTopic<'a> {
         Ok(Self {
             resources,
             partition,
+            has_uncommitted: false,
             cleaner,
             short_reads,
             uses_protocol_1,
@@ -287,6 +290,9 @@ impl Session<Compaction> for CompactedTopic<'_> {
         };
         let nothing = |()| Answered::Nothing;
         let answered = match operation {
+            Operation::Read(_) | Operation::LookUp(_) | Operation::LookUpMaxTimestamp(_) if self.has_uncommitted => {
+                Err(Error::unsupported("--bootstrap cannot hold back the high watermark"))
+            }
             Operation::Append(append) => self.append(append).map(Answered::Answer),
             Operation::EndTransaction(end) => self.end_transaction(end).map(Answered::Answer),
             Operation::Read(read) if read.batches.is_none() => self.read(read).map(Answered::Answer),
@@ -297,10 +303,13 @@ impl Session<Compaction> for CompactedTopic<'_> {
             // `clean` rolls the segment, and `acks=all` keeps the high watermark at the log end.
             Operation::Roll(_) => Ok(Answered::Nothing),
             Operation::HighWatermark(offset) if *offset >= self.trace_offset(self.partition.high_watermark()?) => {
+                self.has_uncommitted = false;
                 Ok(Answered::Nothing)
             }
             _ => Err(Error::unsupported("--bootstrap does not support this operation")),
         };
+        self.has_uncommitted |=
+            answered.is_ok() && matches!(operation, Operation::Append(_) | Operation::EndTransaction(_));
         answered.map(Reply::new)
     }
 }

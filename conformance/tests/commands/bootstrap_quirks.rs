@@ -66,6 +66,16 @@ fn a_follower_gets_time_to_apply_the_leader_epoch_that_its_metadata_shows() {
 }
 
 #[test]
+fn a_read_behind_a_lagging_high_watermark_is_inconclusive() {
+    let test = Test::new();
+    let trace = test.sandbox.run(&format!("fencepost-conformance show {COMPACTION} --format yaml"), 0);
+    // The clock does not move, so the trace only loses the step that commits its records.
+    let lagging = trace.replace("high_watermark: 3", "clock_ms: 864000000");
+    std::fs::write(test.sandbox.path("lagging.yaml"), lagging).unwrap();
+    assert_contains(&test.replay("lagging.yaml", 2), "cannot hold back the high watermark");
+}
+
+#[test]
 fn a_lost_committed_epoch_fails_and_only_real_responses_are_counted() {
     let test = Test::new();
     assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 answers compared.");
