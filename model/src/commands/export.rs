@@ -14,9 +14,9 @@ use crate::registry::{Registry, matches};
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
-  fencepost-model export --directory traces                            # write all traces of format version 0
+  fencepost-model export --directory traces                            # write all schema 0 traces
   fencepost-model export --directory traces 'consumer/lost-suffix/*'   # write some and remove none
-  fencepost-model export --directory traces 'fencing/classic-group/*'  # these have format version 1
+  fencepost-model export --directory traces 'fencing/classic-group/*'  # these have schema 1
   fencepost-model export --directory traces 'consumer/lost-suffix/*' --check --prove-all")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ExportArgs {

@@ -62,7 +62,9 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::ProposalNotAwaited => oracle(isr::an_obsolete_proposal_in_flight_blocks_the_next),
         Slip::SameEpochResetsRemotes => oracle(isr::an_isr_change_keeps_the_followers_positions),
         Slip::MinIsrNotChecked => oracle(isr::acks_all_is_rejected_below_the_minimum_isr),
-        Slip::PendingSurvivesDemotion => oracle(isr::losing_leadership_fails_waiting_produce_requests),
+        Slip::PendingSurvivesDemotion | Slip::LeaderKeepsRole => {
+            oracle(isr::losing_leadership_fails_waiting_produce_requests)
+        }
         Slip::StaleControllerFences => oracle(isr::a_stale_controller_returns_not_controller),
         Slip::PartitionEpochIgnored => oracle(isr::a_proposal_with_an_old_partition_epoch_is_rejected),
         Slip::ValidLeaderReplaced => oracle(isr::a_valid_leader_stays),
@@ -71,7 +73,6 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::SwapLosesEmptyEpoch => oracle(future::an_epoch_without_records_survives_the_swap),
         Slip::RegistersUnfenced => oracle(isr::an_unfenced_broker_cannot_register_again),
         Slip::WatermarkAtLogEnd => oracle(following::a_fetched_record_is_not_yet_committed),
-        Slip::LeaderKeepsRole => oracle(isr::losing_leadership_fails_waiting_produce_requests),
         Slip::AppendKeepsLastEpoch => oracle(following::a_new_leader_writes_in_its_own_epoch),
         Slip::OldMetadataApplied => oracle(isr::metadata_overtaken_by_a_response_is_dropped),
         // `Slip` is non-exhaustive. The test fails for a mutant without a claim.

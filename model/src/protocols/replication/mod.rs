@@ -77,7 +77,6 @@ pub mod properties;
 mod recovery;
 pub mod replica_state;
 mod setting;
-mod split_fetch;
 mod truncation;
 
 use std::sync::Arc;
@@ -85,12 +84,12 @@ use std::sync::Arc;
 use self::actors::{Actor, ActorState, Part};
 use self::bounds::Setting;
 use self::broker::Effect;
+pub(crate) use self::checker::SplitFetch;
 pub use self::checker::labels;
 use self::controller::Ruling;
 use self::labels::Trail;
 use self::setting::added::{self, Added};
 pub use self::setting::{bounds, mutant, rules};
-pub(crate) use self::split_fetch::SplitFetch;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, WorldState};
 

@@ -4,6 +4,7 @@ mod hashing;
 pub mod labels;
 mod lean;
 mod reads;
+mod split_fetch;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -11,7 +12,8 @@ use std::fmt;
 use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
-pub(super) use self::reads::{View, merge_entries, progress};
+use self::reads::{View, merge_entries, progress};
+pub(crate) use self::split_fetch::SplitFetch;
 use super::actors::{Actor, ActorState, Actors, Part};
 use super::broker::Broker;
 use super::controller::Controller;

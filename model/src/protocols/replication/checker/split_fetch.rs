@@ -16,21 +16,21 @@ use fencepost_fixtures::trace::TraceId;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
-use super::actors::{ActorState, Actors};
-use super::broker::{Broker, Effect, Handler};
-use super::checker::View;
-use super::display::{scene, text};
-use super::leader::ReadFetch;
-use super::log::MAX_BROKERS;
-use super::message::{Fetched, Msg, Timer};
-use super::properties::{CLAIMS, CONDITIONS};
-use super::{Done, Replication};
+use super::View;
 use crate::engine::condition::Condition;
 use crate::engine::path::States;
 use crate::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
 use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState, index_of, to};
+use crate::protocols::replication::actors::{ActorState, Actors};
+use crate::protocols::replication::broker::{Broker, Effect, Handler};
+use crate::protocols::replication::display::{scene, text};
+use crate::protocols::replication::leader::ReadFetch;
+use crate::protocols::replication::log::MAX_BROKERS;
+use crate::protocols::replication::message::{Fetched, Msg, Timer};
+use crate::protocols::replication::properties::{CLAIMS, CONDITIONS, is_periodic};
+use crate::protocols::replication::{Done, Replication, configurations};
 
 /// The slot of a broker's first fetch in progress.
 #[expect(clippy::cast_possible_truncation, reason = "there are four brokers")]
@@ -373,9 +373,9 @@ impl Reads for SplitFetch {
     fn hints(&self) -> Hints<Self> {
         Hints {
             network_views_combine: true,
-            is_busy: |timer| finished_by(*timer).is_some() || !super::properties::is_periodic(*timer),
-            progress: |state| super::checker::progress(&state.actor),
-            merge_entries: Some(|to, from| super::checker::merge_entries(&mut to.actor, &from.actor)),
+            is_busy: |timer| finished_by(*timer).is_some() || !is_periodic(*timer),
+            progress: |state| super::progress(&state.actor),
+            merge_entries: Some(|to, from| super::merge_entries(&mut to.actor, &from.actor)),
             lean: None,
         }
     }
@@ -393,10 +393,7 @@ impl Reads for SplitFetch {
 
 impl Catalogue for SplitFetch {
     fn configurations() -> Vec<Configuration<Self>> {
-        super::configurations::with_split_fetches()
-            .into_iter()
-            .map(|configuration| configuration.map(Self::around))
-            .collect()
+        configurations::with_split_fetches().into_iter().map(|configuration| configuration.map(Self::around)).collect()
     }
 
     fn goals() -> Vec<Goal> {
