@@ -169,7 +169,7 @@ gate_kfake() {
 gate_other-brokers() {
   needs_java && needs "Go 1.26" have_go || return 0
   build_release
-  conformance/brokers/survey.py --check kafka-4.4.0 librdkafka-mock kfake nisshi
+  conformance/brokers/survey_brokers.py --check kafka-4.4.0 librdkafka-mock kfake nisshi
 }
 
 gate_explorer() {
