@@ -94,7 +94,7 @@ final class ClassicGroupClients {
             .findFirst().ifPresent(leader -> appoint(group, leader)));
         var context = Requests.context(ApiKeys.SYNC_GROUP, body);
         var request = requests.sync(body, memberId);
-        body.path("assignment").fields().forEachRemaining(share ->
+        body.path("assignment").properties().forEach(share ->
             request.assignments().add(ClassicRequests.share(members.id(share.getKey()), share.getValue())));
         var response = new CompletableFuture<SyncGroupResponseData>();
         Reply thrown = coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
