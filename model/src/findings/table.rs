@@ -40,7 +40,7 @@ pub static FINDINGS: &[Finding] = &[
             fix: "When the leader epoch rises by more than one, replace the followers' Replica objects. Resetting \
                 their positions is not enough, because a fetch in progress can restore them.",
             related: &["KAFKA-7164"],
-            cluster: &["3.9.2", "4.4.0"],
+            cluster: &["3.9.2", "4.0.2", "4.4.0"],
             demo: Some("lost-ack"),
             ..USUAL
         },
@@ -142,7 +142,7 @@ pub static FINDINGS: &[Finding] = &[
                 partition.",
             ),
             fix: "Load only the aborted transactions that end at or after the first dirty offset.",
-            cluster: &["3.9.2", "4.4.0"],
+            cluster: &["3.9.2", "4.0.2", "4.4.0"],
             demo: Some("deleted-key"),
             ..USUAL
         },
