@@ -172,6 +172,7 @@ impl Coordinator {
     /// Applies our fix for late commits to [`CommitCheck::AssignmentEpoch`](super::CommitCheck::AssignmentEpoch): while a
     /// member's epoch is below that of the target assignment, it may commit only for its own partitions
     /// (docs/findings/late-commit-after-second-revocation.md). The fix survives a failover.
+    #[doc(hidden)]
     pub fn check_ownership_while_behind(&mut self) {
         self.ownership_while_behind = true;
     }
