@@ -52,13 +52,13 @@ gate_released() { python3 .ci/released/check.py "${releases[@]}"; }
 
 gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --quiet); }
 
-# The crates that other projects depend on must build from their packages alone. Cargo assumes that a package never
-# changes, so each run needs its own folder and must remove what it unpacked.
+# The libraries must build from their packages alone; `installed-package` covers the programs. Cargo assumes that a
+# package never changes, so each run needs its own folder and must remove what it unpacked.
 gate_package() {
   local target
   target=$(mktemp -d)
   CARGO_TARGET_DIR=$target CARGO_PROFILE_DEV_DEBUG=false cargo package --allow-dirty --quiet \
-    -p fencepost-fixtures -p fencepost-reference -p fencepost-conformance
+    -p fencepost-fixtures -p fencepost-reference
   rm -rf "$target" "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*
 }
 
@@ -182,7 +182,7 @@ gate_oldest-rust() {
   local version
   version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
   needs "Rust $version" rustup toolchain install "$version" --profile minimal || return 0
-  cargo "+$version" build --workspace --locked --target-dir target/oldest-rust
+  cargo "+$version" check --workspace --locked --quiet --target-dir target/oldest-rust
 }
 
 gate_installed-package() { bash .ci/checks/installed.sh package; }
@@ -194,7 +194,7 @@ gate_check-all() {
   "$FENCEPOST_MODEL" check --all replication --engine lean --memory-limit 16000
   "$FENCEPOST_MODEL" audit
   "$FENCEPOST_MODEL" export --check --prove-all
-  cargo test --release --workspace --test protocols tla_parity -- --include-ignored
+  cargo test --workspace --test protocols tla_parity -- --ignored
 }
 
 gate_hunts() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs both programs from HEAD, removes the sources, and runs them in an empty folder.
 # The argument is `git` (install from a git URL) or `package` (install from the output of `cargo package`).
-# The programs stay in target/installed/bin.
+# The programs from git stay in target/installed/bin.
 set -euo pipefail
 work=$(mktemp -d)
 name=fencepost-install-$$
@@ -10,6 +10,7 @@ trap '[ -z "${server:-}" ] || kill "$server"; remove_sources; rm -rf "$work"' EX
 
 git clone --quiet . "$work/$name"
 root=$PWD/target/installed
+[ "$1" = git ] || root=$work/installed
 install=(cargo install --quiet --force --root "$root" --target-dir "$root")
 if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
@@ -20,7 +21,8 @@ else
     tar -xmzf "$work/$name/target/package/fencepost-$crate"-*.crate --strip-components 1 -C "$work/packages/$crate"
   done
   for crate in model conformance; do
-    "${install[@]}" --path "$work/packages/$crate" \
+    # A package lacks the workspace's profiles, so a release build would optimise every dependency.
+    CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" \
       --config "patch.crates-io.fencepost-fixtures.path='$work/packages/fixtures'" \
       --config "patch.crates-io.fencepost-reference.path='$work/packages/reference'"
   done
