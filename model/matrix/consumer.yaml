@@ -821,6 +821,7 @@ rows:
     P5-zombie: 8
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -831,6 +832,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -845,6 +847,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -858,6 +861,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -870,6 +874,7 @@ rows:
     P5-told: 16
   vacuous:
   - P5-CL
+  - P5-range
   - P5-errors
   - P5-state
   - P5-once
@@ -880,6 +885,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-errors
   - P5-state
   - P5-once
@@ -999,6 +1005,7 @@ rows:
   vacuous:
   - P5-CL
   - P5-calm
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -1008,6 +1015,7 @@ rows:
   fails: {}
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked
@@ -1018,6 +1026,7 @@ rows:
     P5-ALO: 16
   vacuous:
   - P5-CL
+  - P5-range
   - P5-exception
   - P5-once
   - P5-blocked

@@ -157,13 +157,19 @@ impl Client {
         self.faults & fault::RANGE != 0
     }
 
-    /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has read nothing and no truncation
-    /// was reported (P5-range). An error from a follower proves nothing, so the property also judges that.
+    /// True if the application relies on no record, and no truncation was reported. After a restart, a position
+    /// still relies on the record before it, if an earlier instance read that record.
+    pub(super) fn has_nothing_to_lose(&self) -> bool {
+        !self.warned && self.view == Log::default() && !self.seen.has_any(self.position.offset - 1)
+    }
+
+    /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has nothing to lose (P5-range).
+    /// An error from a follower proves nothing, so the property also judges that.
     pub(super) fn note_out_of_range(&mut self, setting: &Setting, from: u8) {
         if !self.warned && from == setting.bounds.preferred && from != self.position.leader {
             self.faults |= fault::FOLLOWER_RANGE;
         }
-        if !self.warned && self.view == Log::default() {
+        if self.has_nothing_to_lose() {
             self.faults |= fault::RANGE;
         }
     }

@@ -220,7 +220,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
             // An out-of-range error is no false alarm once the application has read a record or a truncation was
             // reported, so only earlier states test this property. A follower's error can be false at any time.
             let client = &state.actors.client;
-            let is_blameless = client.position.offset > 0 && client.view.word() == 0 && !client.warned;
+            let is_blameless = client.position.offset > 0 && client.has_nothing_to_lose();
             let could_fail = is_blameless || awaits_former_replica(world, state);
             (could_fail || !without(state, fault::RANGE) || obeys_follower(state)) && !has_jumped(world, state)
         },
