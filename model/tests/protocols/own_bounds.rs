@@ -56,7 +56,8 @@ fn a_seek_beyond_the_consumed_records_leaves_a_condition() {
 #[test]
 fn a_position_from_before_a_restart_is_rightly_out_of_range_after_a_truncation() {
     let start = Start { read: 2, ..UNREAD.start };
-    let bounds = ConsumerBounds { start, restarts: 1, seeks: 1, targets: &[Target::Offset(2)], ..UNREAD };
+    let targets = &[Target::Offset(2)];
+    let bounds = ConsumerBounds { start, appends: [0, 2, 0], restarts: 1, seeks: 1, targets, ..UNREAD };
     let violated = violated(models::consumer("strict", bounds));
     assert!(violated.contains(&"P5-told") && !violated.contains(&"P5-range"), "{violated:?}");
 }
