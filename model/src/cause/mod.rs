@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
-//! | `limits` | the known violations of the fixed variants |
+//! | `limits` | the known violations without a finding |
 //! | `terms` | conditions on bounds and settings |
 
 mod case;
@@ -29,8 +29,8 @@ pub(crate) enum Cause {
     Design(Repair),
     /// Only several changes together remove the violation.
     Several,
-    /// The fixed variant has the violation too, for this stated reason.
-    Limit(&'static str),
+    /// The violation has this stated reason, and no finding. Without a repair, the fixed variant has it too.
+    Limit(&'static str, Option<Repair>),
     Unknown,
 }
 
@@ -39,7 +39,8 @@ impl Cause {
         match self {
             Self::Finding(finding) => Repair::of(finding),
             Self::Design(repair) => Some(repair.clone()),
-            Self::Several | Self::Limit(_) | Self::Unknown => None,
+            Self::Limit(_, repair) => repair.clone(),
+            Self::Several | Self::Unknown => None,
         }
     }
 
@@ -47,9 +48,16 @@ impl Cause {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
 
+    pub(crate) fn is_known(&self) -> bool {
+        matches!(self, Self::Finding(_) | Self::Limit(..))
+    }
+
     /// The cause of a violation that `repair` removes. Where findings share a fix, the one that is known to
     /// violate the property wins, and then the one with the most conditions that the bounds meet.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
+        if let Some(reason) = limits::known_limit(&case.custom, case.property, Some(repair)) {
+            return Self::Limit(reason, Some(repair.clone()));
+        }
         let fit = |finding: &Finding| (finding.properties.contains(&case.property_id()), case.custom.allows(finding));
         let conditions =
             |finding: &Finding| if fit(finding).1 { finding.notes.needs.split_whitespace().count() } else { 0 };
@@ -58,7 +66,7 @@ impl Cause {
         // A fix can postpone a known limit until the bounds no longer reach it.
         let is_typical = best.is_some_and(|finding| fit(finding) == (true, true));
         match (best, Self::of_fixed_variant(&case.custom, case.property)) {
-            (Some(_), limit @ Self::Limit(_)) if !is_typical => limit,
+            (Some(_), limit @ Self::Limit(..)) if !is_typical => limit,
             (Some(finding), _) => Self::Finding(finding),
             (None, _) => Self::Design(repair.clone()),
         }
@@ -66,11 +74,7 @@ impl Cause {
 
     /// The cause of a violation that no repair removes.
     pub(crate) fn of_fixed_variant(custom: &Custom, property: usize) -> Self {
-        let subject = &custom.subject;
-        let name = subject.property_name(subject.properties()[property].id);
-        let base = Name::of(subject.name().split(':').next().unwrap_or_default());
-        let value_of = |key: &str| if key == "bounds" { Some(base.bounds.into()) } else { custom.bound(key) };
-        limits::known_limit(custom.protocol, name, &value_of).map_or(Self::Unknown, Self::Limit)
+        limits::known_limit(custom, property, None).map_or(Self::Unknown, |reason| Self::Limit(reason, None))
     }
 }
 
@@ -115,13 +119,14 @@ impl Lab<'_> {
         };
         let limit =
             Shipped::named(custom.protocol).is_some_and(is_fixed).then(|| Cause::of_fixed_variant(custom, property));
-        let finding = || {
+        let repairable = || {
             let case = self.case(name.clone(), property, &custom.subject.internal()?.script(path))?;
             let repairs = Repair::all(custom);
-            let mut fixes = repairs.iter().filter(|repair| repair.findings(custom.protocol).next().is_some());
-            fixes.any(|fix| !self.survives(&case, [fix])).then(|| self.cause(&self.lowered(case)).finding())?
+            let mut fixes = repairs.iter().filter(|repair| Cause::of_repair(repair, &case).is_known());
+            let cause = fixes.any(|fix| !self.survives(&case, [fix])).then(|| self.cause(&self.lowered(case)))?;
+            (cause.is_known() && (cause.finding().is_some() || cause.repair().is_some())).then_some(cause)
         };
-        finding().map(Cause::Finding).or(limit).unwrap_or(Cause::Unknown)
+        repairable().or(limit).unwrap_or(Cause::Unknown)
     }
 }
 

@@ -156,7 +156,7 @@ impl Outcome {
                 line["name"] = json!(run.property_name(id));
                 match run.causes.get(id) {
                     Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
-                    Some(Cause::Limit(reason)) => line["known_limit"] = json!(reason),
+                    Some(Cause::Limit(reason, _)) => line["known_limit"] = json!(reason),
                     _ => {}
                 }
             }

@@ -36,7 +36,7 @@ fn title(Entry { cause, case }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
-        Cause::Limit(reason) => format!("Known limit: {reason}"),
+        Cause::Limit(reason, _) => format!("Known limit: {reason}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
     }
 }
@@ -49,7 +49,7 @@ fn details(Entry { cause, case }: &Entry, program: &str) -> String {
     sentences.extend(
         story
             .as_ref()
-            .filter(|_| !matches!(cause, Cause::Limit(_)))
+            .filter(|_| !matches!(cause, Cause::Limit(..)))
             .and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
     );
     sentences.extend(match cause {
@@ -167,6 +167,6 @@ fn verdict(entry: &Entry) -> Value {
         "cause": entry.name(),
         "new": entry.is_new(),
         "finding": entry.cause.finding().map(|finding| finding.name),
-        "known_limit": if let Cause::Limit(reason) = entry.cause { Some(reason) } else { None },
+        "known_limit": if let Cause::Limit(reason, _) = entry.cause { Some(reason) } else { None },
     })
 }

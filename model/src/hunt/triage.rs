@@ -32,7 +32,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        !matches!(self.cause, Cause::Finding(_) | Cause::Limit(_))
+        !self.cause.is_known()
     }
 
     /// The bounds that differ from the least ones.
@@ -62,7 +62,7 @@ fn name(cause: &Cause, case: &Case) -> String {
         Cause::Finding(finding) => finding.name.to_owned(),
         Cause::Design(Repair::Mutant(mutant)) => mutant.clone(),
         Cause::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
-        Cause::Limit(reason) => {
+        Cause::Limit(reason, _) => {
             let words = reason.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
             ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
         }
@@ -76,7 +76,7 @@ fn harm(cause: &Cause, case: &Case) -> usize {
     match cause {
         Cause::Finding(finding) if !case.custom.allows(finding) => usize::MAX,
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
-        Cause::Limit(_) => 0,
+        Cause::Limit(_, None) => 0,
         _ => harm_rank(case.custom.protocol, id),
     }
 }
@@ -167,7 +167,7 @@ impl Hunt<'_> {
         // The search may find a shorter violation with another cause. Then the original one is kept.
         let same_cause = |other: &Case| name(&self.lab.cause(other), other) == name(&cause, other);
         let mut case = Some(self.lab.shrunk(lowered.clone())).filter(same_cause).unwrap_or(lowered);
-        let time = if matches!(cause, Cause::Limit(_)) { PROOF_TIME / 10 } else { PROOF_TIME };
+        let time = if matches!(cause, Cause::Limit(_, None)) { PROOF_TIME / 10 } else { PROOF_TIME };
         let limits = || Limits { states: None, deadline: Some(Instant::now() + time), ..self.lab.limits.clone() };
         // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
         // another cause has a shorter violation in these bounds, which `show` would print instead.

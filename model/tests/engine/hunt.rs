@@ -41,6 +41,14 @@ fn a_changed_rule_is_the_cause_and_a_pinned_key_keeps_its_value() {
 }
 
 #[test]
+fn a_stated_violation_of_kafka_is_not_new() {
+    let (folder, cause) = (Folder::new(), "limit-the-consumer-keeps-its-position-when");
+    let hunt = format!("hunt consumer/4.4 --set recreations=1 --set unclean=0 --until {cause} --time-limit 600");
+    expect(&folder, &format!("{hunt} --report r.json"), 1, &["Known limit: The consumer keeps", "topic=topic-id"]);
+    assert_eq!(entry(&folder, cause)["new"], false);
+}
+
+#[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
     let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
     expect(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --time-limit 1", 0, &words);
@@ -75,6 +83,14 @@ fn check_names_a_finding_only_if_its_fix_removes_the_violation() {
     // Two findings share this fix, and the bounds that the violation needs tell them apart.
     assert_eq!(causes("h2:commits=2", "finding"), ["late-commit-after-smaller-subscription"]);
     assert_eq!(causes("fencing/no-fencing/general:targets=1:commits=1", "finding"), [Value::Null]);
+    // The late commit's fix also removes this violation, which has a stated cause of its own.
+    let repeated_join = "fencing/kafka-4.4/static-leave-and-lost-answer:commits=0:transactions=0:fetches=0";
+    assert_eq!(causes(repeated_join, "finding"), [Value::Null]);
+    assert!(
+        causes(repeated_join, "known_limit")
+            .iter()
+            .any(|cause| cause.as_str().is_some_and(|cause| cause.starts_with("H5")))
+    );
     assert_eq!(
         causes("fencing/fixed/general:outside=1:max_size=1", "known_limit"),
         ["The group is full, which is fatal for the client."]

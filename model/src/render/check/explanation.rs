@@ -52,7 +52,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let arguments = format!("{} --violates {name}", verdict.configuration);
     let mut out = match run.causes.get(verdict.property.as_str()) {
         Some(Cause::Finding(finding)) => format!("Finding {}: {}\n", finding.name, finding.title),
-        Some(Cause::Limit(reason)) => format!("Known limit:  {reason}\n"),
+        Some(Cause::Limit(reason, _)) => format!("Known limit:  {reason}\n"),
         _ => String::new(),
     };
     let _ = writeln!(out, "Explore it:   {program} explore {arguments}");

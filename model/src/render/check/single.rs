@@ -32,7 +32,7 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
         };
         let _ = match run.causes.get(verdict.property.as_str()) {
             Some(Cause::Finding(finding)) => writeln!(head, "    {line}: finding {}", finding.name),
-            Some(Cause::Limit(_)) => writeln!(head, "    {line}: a known limit"),
+            Some(Cause::Limit(..)) => writeln!(head, "    {line}: a known limit"),
             _ => writeln!(head, "    {line}"),
         };
     }
