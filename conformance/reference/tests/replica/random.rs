@@ -80,6 +80,15 @@ fn a_record_that_is_acknowledged_just_before_a_power_cut_survives() {
 }
 
 #[test]
+fn a_fetch_that_is_served_just_before_a_power_cut_is_no_violation() {
+    let [write, deliver] = [Op::Produce(0, false), Op::Deliver(0)];
+    let start = [Op::Stop(103), Op::Apply(8, 0), Op::PowerOff(62, 10), write, write, write];
+    let fetches = [Op::Start(43, Loss::Nothing), write, Op::Poll(0), deliver, deliver, deliver, write, deliver];
+    let ops = [&start[..], &fetches, &[Op::Checkpoint(216), deliver]].concat();
+    assert_eq!(run(&Setting::new(2, 1, oracle()), &ops), Ok(()));
+}
+
+#[test]
 fn replicas_keep_committed_records_and_converge_on_a_real_file_system() {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));

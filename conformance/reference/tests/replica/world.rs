@@ -26,7 +26,7 @@ use fencepost_reference::storage::fs::{RealFs, SharedFs};
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
 
 /// One step of a schedule.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Copy)]
 pub(crate) enum Op {
     Deliver(u8),
     Lose(u8),
@@ -299,7 +299,8 @@ impl World {
             Some(Content::FetchReply(Ok(FetchReply { found: Fetched::Records(_), .. }))) | None => true,
             Some(_) => false,
         };
-        let leader = self.state(id).map(|state| state.log).unwrap_or_default();
+        // The leader can lose its power right after the fetch.
+        let Some(leader) = self.state(id).map(|state| state.log) else { return Ok(()) };
         let is_prefix = ghost.len() <= leader.len() && ghost.iter().zip(&leader).all(|(a, b)| a == b);
         if agrees && !is_prefix && self.rules.truncation == Truncation::OnFetch {
             return Err(format!("P3: {id} serves {:?} whose log is no prefix: {ghost:?} and {leader:?}", request.from));
