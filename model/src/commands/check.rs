@@ -226,7 +226,7 @@ fn check(
             warn(&format!("the symbolic search does not apply to {}, because {reason}", subject.name()));
         } else if flags.engine == Engine::Lean && !space.is_some_and(|space| space.can_be_lean()) {
             warn(&format!(
-                "--engine lean needs replication with batch=255 and no moves, so {} keeps all its states",
+                "--engine lean needs replication with batch=255, no moves and no mutant that reads what it drops, so {} keeps all its states",
                 subject.name()
             ));
         }

@@ -4,17 +4,23 @@
 
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
-use crate::protocols::replication::bounds::{Bounds, Metadata};
+use crate::protocols::replication::bounds::Metadata;
 use crate::protocols::replication::controller::{Image, NOBODY};
 use crate::protocols::replication::log::{Epoch, MAX_BROKERS, UNDEFINED};
 use crate::protocols::replication::replica_state::Role;
+use crate::protocols::replication::setting::added::AddedMutant;
 
 /// Stands for any partition epoch that is newer than the broker's.
 const NEWER: Epoch = 100;
 
-/// With a limited batch, the number of unapplied records matters, so none can be dropped.
-pub(super) fn applies(bounds: &Bounds) -> bool {
-    bounds.batch == u8::MAX && bounds.moves == 0 && bounds.metadata == Metadata::Log
+/// With a limited batch, the number of unapplied records matters, so none can be dropped. A leader that keeps its
+/// role reads the partition epoch of its successor's record.
+pub(super) fn applies(model: &Replication) -> bool {
+    let bounds = &model.setting.bounds;
+    bounds.batch == u8::MAX
+        && bounds.moves == 0
+        && bounds.metadata == Metadata::Log
+        && !model.added.has(AddedMutant::LeaderKeepsRole)
 }
 
 /// `unapplied` holds the records that the broker `me` can still apply.

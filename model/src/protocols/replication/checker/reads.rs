@@ -113,7 +113,7 @@ impl Reads for Replication {
             is_busy: |timer| !is_periodic(*timer),
             progress,
             merge_entries: Some(merge_entries),
-            lean: lean::applies(&self.setting.bounds).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),
+            lean: lean::applies(self).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),
         }
     }
 
