@@ -3349,7 +3349,7 @@ rows:
   - L7
 - configuration: compaction/delete-horizon-repaired+emptied-marker-fails/many-passes
   unique: 37205
-  generated: 58996
+  generated: 58991
   fails:
     L5: 12
   vacuous:
@@ -3366,14 +3366,18 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+empty-output-fails/transaction-protocol-1
-  unique: 136336
-  generated: 230954
+  unique: 134474
+  generated: 217366
   fails:
     L5: 4
   vacuous:
+  - S2
   - S3
   - S3'
+  - S5
   - S6
+  - S7
+  - S8
   - S15
   - S16'
   - S17
@@ -3384,7 +3388,7 @@ rows:
   - L7
 - configuration: compaction/delete-horizon-repaired+segment-must-fit/map-of-one
   unique: 6789
-  generated: 12660
+  generated: 10275
   fails:
     L5: 4
   vacuous:
@@ -3845,8 +3849,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+checkpoint-below-the-start-taken/deleted-segments
-  unique: 814
-  generated: 1795
+  unique: 810
+  generated: 1785
   fails:
     L5: 10
   vacuous:
@@ -3870,8 +3874,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/delete-horizon-repaired+start-inside-the-active-segment-fails/deleted-records
-  unique: 3074
-  generated: 7349
+  unique: 2743
+  generated: 6160
   fails:
     L5: 3
   vacuous:

@@ -4,11 +4,12 @@ use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::engine::protocol::{Exported as _, Protocol as _};
 use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation};
+use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation, Setting};
 use fencepost_model::protocols::compaction::configurations::{ORACLE, rules};
 use fencepost_model::protocols::compaction::labels::Trail;
 use fencepost_model::protocols::compaction::message::{Msg, Timer};
 use fencepost_model::protocols::compaction::mutant::Mutant;
+use fencepost_model::protocols::compaction::recovery::Moment;
 use fencepost_model::protocols::compaction::{Compaction, export};
 use stateright::Model as _;
 
@@ -28,7 +29,11 @@ struct Run {
 
 impl Run {
     fn new(bounds: Bounds, timers: &[Timer]) -> Self {
-        let world = World::new(crate::models::compaction(ORACLE, bounds));
+        Self::of(crate::models::compaction(ORACLE, bounds), timers)
+    }
+
+    fn of(model: Compaction, timers: &[Timer]) -> Self {
+        let world = World::new(model);
         let mut run = Self { walk: vec![(world.init_states().remove(0), None)], world };
         for &timer in timers {
             assert!(run.offers(timer), "{timer:?} is not enabled");
@@ -154,5 +159,17 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
             panic!("{name} is not a compaction behaviour");
         };
         assert_eq!(export::meets(&behaviour, rules(&header.variant).unwrap(), Mutant::None), Ok(true), "{name}");
+    }
+}
+
+#[test]
+fn a_failed_round_stops_cleaning_and_retention_until_a_restart() {
+    let bounds = Bounds { map_least: 1, map_most: 1, deletes: true, crashes: true, ..Bounds::BASE };
+    let setting = Setting { rules: rules(ORACLE).unwrap(), mutant: Mutant::SegmentMustFit, bounds };
+    let (clean, restart) = (Timer::Clean { entries: 1 }, Timer::Crash { moment: Moment::Between, replays: false });
+    let timers = [VALUE, TOMBSTONE, Timer::Roll, clean, restart];
+    for (steps, offered) in [(3, true), (4, false), (5, true)] {
+        let run = Run::of(Compaction::new(setting), &timers[..steps]);
+        assert_eq!([run.offers(clean), run.offers(Timer::DeleteOldest)], [offered; 2], "after {steps} steps");
     }
 }

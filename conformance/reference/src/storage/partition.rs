@@ -409,10 +409,12 @@ impl Partition {
     }
 
     /// Applies retention, and returns the number of deleted segments. Does nothing while the partition is being
-    /// cleaned, paused or uncleanable.
+    /// cleaned or paused. The cleaner applies a compacted log's retention, so it also skips that log if it is uncleanable.
     pub fn retain(&mut self) -> Result<usize, LogError> {
         let partition = self.log.partition();
-        if self.manager.state(partition).is_some() || self.manager.is_uncleanable(partition) {
+        if self.manager.state(partition).is_some()
+            || self.log.config().compact && self.manager.is_uncleanable(partition)
+        {
             return Ok(0);
         }
         let deleted = self.log.delete_old_segments(self.now)?;

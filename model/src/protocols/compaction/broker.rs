@@ -76,7 +76,8 @@ pub struct Broker {
     pub world: World,
     /// Ghost state: the history that compaction removes from the log.
     pub truth: Truth,
-    /// Ghost state: the properties that this replica's steps have violated, one bit each.
+    /// Ghost state: the properties that this replica's steps have violated, one bit each. The highest bit is set
+    /// while the partition is uncleanable.
     pub wrong: u32,
 }
 
@@ -204,6 +205,7 @@ impl Broker {
             }
             Timer::Alter => self.world.retention = bounds.altered.unwrap_or(bounds.retention),
             Timer::Forget => {
+                self.restart_cleaner();
                 self.log.checkpoint = NONE;
                 self.edit_past_rounds(SmallVec::clear);
                 self.world.forgets += 1;
@@ -359,7 +361,7 @@ impl Broker {
 
     /// Restarts the broker after a crash that lost the log from offset `lost` on.
     fn load(&mut self, setting: &Setting, added: &Added, lost: u8, replays: bool, trail: &mut Trail) {
-        self.round = None;
+        self.restart_cleaner();
         let end = self.log.end;
         self.log.recover_end(lost, self.clock);
         if added.bounds.snapshots {

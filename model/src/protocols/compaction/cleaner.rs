@@ -13,7 +13,28 @@ use super::recopy::{Output, Pass, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
 
+/// The one bit of `Broker::wrong` that is not ghost state. The released struct cannot gain a field.
+const UNCLEANABLE: u32 = 1 << 31;
+
 impl Broker {
+    /// True if the cleaner skips this log, both to compact it and to delete its old segments
+    /// (`LogCleanerManager#isUncleanablePartition`). Without `compact`, the log manager deletes them instead.
+    pub(super) fn is_uncleanable(&self) -> bool {
+        self.wrong & UNCLEANABLE != 0 && self.world.compacts
+    }
+
+    fn fail_round(&mut self) {
+        self.note_cleaner_failure();
+        self.round = None;
+        self.wrong |= UNCLEANABLE;
+    }
+
+    /// The cleaner keeps its round and its uncleanable partitions only in memory.
+    pub(super) fn restart_cleaner(&mut self) {
+        self.round = None;
+        self.wrong &= !UNCLEANABLE;
+    }
+
     pub(super) fn start_round(&mut self, setting: &Setting, trail: &mut Trail) {
         self.round = round::start(setting, &mut self.log, self.clock, trail);
         self.note_round_start();
@@ -22,9 +43,7 @@ impl Broker {
     pub(super) fn build_map(&mut self, setting: &Setting, added: &Added, entries: u8, trail: &mut Trail) {
         let Some(round) = &mut self.round else { return };
         if !round::build_map(setting, &self.log, round, entries, trail) {
-            self.note_cleaner_failure();
-            self.round = None;
-            return;
+            return self.fail_round();
         }
         // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
         // Mutant: `CleanSegmentsSkipped` starts at the first dirty offset.
@@ -68,9 +87,7 @@ impl Broker {
     pub(super) fn clean_group(&mut self, setting: &Setting, added: &Added, trail: &mut Trail) {
         let Some((output, mut round)) = self.rewritten(setting, added, trail) else { return };
         if output.failed {
-            self.note_cleaner_failure();
-            self.round = None;
-            return;
+            return self.fail_round();
         }
         let before = self.log.clone();
         swap(&mut self.log, &output);

@@ -143,8 +143,8 @@ fn faults(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMu
             *moment == Moment::Between || within
         });
         for moment in moments {
-            // Outside a round, a crash changes only what the producer snapshots decide.
-            if broker.round.is_some() || added.bounds.snapshots {
+            // Outside a round, a crash changes only the producers' state or an uncleanable partition.
+            if broker.round.is_some() || added.bounds.snapshots || broker.is_uncleanable() {
                 each(Timer::Crash { moment, replays: false });
             }
             if bounds.replays {
@@ -177,7 +177,8 @@ fn faults(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMu
     // The model does not send the log start offset to the follower. The leader therefore deletes only records that are
     // stable and replicated.
     let deletable = if bounds.replicas > 1 { log.stable().min(broker.replicated) } else { log.high };
-    if bounds.deletes && broker.round.is_none() && log.segments.len() > 1 && log.segments[1].base <= deletable {
+    let retains = bounds.deletes && broker.round.is_none() && !broker.is_uncleanable();
+    if retains && log.segments.len() > 1 && log.segments[1].base <= deletable {
         each(Timer::DeleteOldest);
     }
     if bounds.deletes_records && may_change {

@@ -198,6 +198,7 @@ impl Interpreter {
                 let to = self.within_log(place, (*to).max(self.replica(place)?.broker.log.start.into()))?;
                 self.time_out(place, Timer::DeleteRecords { to })?;
             }
+            Operation::DeleteSegments(_) if self.replica(place)?.broker.is_uncleanable() => {}
             Operation::DeleteSegments(_) => {
                 let start = self.replica(place)?.broker.log.start;
                 while self.replica(place)?.broker.log.segments.get(1).is_some_and(|segment| segment.base <= start) {
@@ -358,7 +359,7 @@ impl Interpreter {
         let percent = self.dirty_percent;
         let (replica, setting) = self.replica_mut(place)?;
         let broker = &replica.broker;
-        if broker.round.is_some() || !broker.world.compacts {
+        if broker.round.is_some() || !broker.world.compacts || broker.is_uncleanable() {
             return Ok(None);
         }
         if replica.has_stable_offset_in_a_gap() {
