@@ -94,6 +94,8 @@ gate_fixtures() {
 gate_agreement() {
   build_release
   python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+  # Mutants in bounds where the two implementations of the planted bug can easily differ.
+  xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
 }
 
 # questions ARGUMENT...: asks the checker random questions.

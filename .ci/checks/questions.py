@@ -68,11 +68,13 @@ class Protocol:
     fixed: str
     keys: dict[str, Json]
     rules: dict[str, Json]
+    mutants: bool
 
     @staticmethod
-    def read(model: str, name: str) -> "Protocol":
+    def read(model: str, name: str, *, mutants: bool) -> "Protocol":
         listing = run(model, "check", "--list", name, codes=(0,)).stdout.splitlines()
         configurations = [line.split()[1].split("/") for line in listing if "/tla-parity/" not in line]
+        configurations = [parts for parts in configurations if "+" in parts[1] or not mutants]
         variants = [line.split()[0] for line in run(model, "variants", name, codes=(0,)).stdout.splitlines()[1:]]
         fixed = run(model, "check", "--list", f"{name}/fixed/{configurations[0][2]}", codes=(0,)).stdout.split("/")[1]
         schemas = json.loads(run(model, "check", "--print-schema", codes=(0,)).stdout)["anyOf"]
@@ -82,12 +84,14 @@ class Protocol:
             {key: schema for key, schema in sections[section]["properties"].items() if len(schema) > 1}
             for section in ("set", "rules")
         )
-        return Protocol(name, configurations, variants, fixed, keys, rules)
+        return Protocol(name, configurations, variants, fixed, keys, rules, mutants)
 
     def draw(self, model: str, rng: random.Random) -> str:
         """Returns a question that the checker accepts. After a refusal it takes back one change, and tries again."""
         _, own, bounds = rng.choice(self.configurations)
         variant = rng.choice([self.fixed, self.fixed, own.split("+")[0], rng.choice(self.variants)])
+        if self.mutants:
+            variant, bounds = own, rng.choice([bounds, rng.choice(self.configurations)[2]])
         many = rng.choice([False, True])
         keys = rng.sample(list(self.keys), len(self.keys) // 2 if many else rng.randint(1, 4))
         changes = {key: value(self.keys[key], rng, small=many) for key in keys}
@@ -191,11 +195,12 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=200, help="questions")
     parser.add_argument("--walks", type=int, default=200, help="random walks per question, to find violations")
     parser.add_argument("--traces", type=int, default=8, help="random traces per question, to replay")
+    parser.add_argument("--mutants", action="store_true", help="ask about the mutants instead of the variants")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
     args = parser.parse_args()
     print(f"seed {args.seed}, {args.count} questions", flush=True)
-    protocols = [Protocol.read(args.model, name) for name in args.protocols]
+    protocols = [Protocol.read(args.model, name, mutants=args.mutants) for name in args.protocols]
     with ThreadPoolExecutor(args.jobs) as pool:
         totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(args.count)))
     print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))

@@ -59,9 +59,13 @@ impl Client {
     ) {
         let rules = self.setup.rules;
         let topic = self.metadata.topic();
+        // Mutant: `OldBrokersAsked` and `OldBrokersAwait` start validation with a broker that cannot complete it.
+        let ignores_version =
+            self.setup.old_brokers && (self.slips(Slip::OldBrokersAsked) || self.slips(Slip::OldBrokersAwait));
         let Some(partition) = &mut self.partition else { return };
         let position = Position { offset, offset_epoch: epoch, leader, topic };
-        let asks = validates && rules.detection == Detection::Validation && position.can_be_validated();
+        let can_ask = position.can_be_validated() || ignores_version && epoch.is_some();
+        let asks = validates && rules.detection == Detection::Validation && can_ask;
         partition.position = Some(position);
         partition.state = if asks { FetchState::AwaitValidation } else { FetchState::Fetching };
         partition.reset = None;
@@ -158,6 +162,9 @@ impl Client {
             OnLeader::Fetch => FetchState::Fetching,
             OnLeader::Validate => FetchState::AwaitValidation,
         };
+        if partition.state == FetchState::AwaitReset {
+            position.topic = self.metadata.topic();
+        }
         if position.leader != leader {
             position.leader = leader;
             partition.preferred = partition.preferred.filter(|_| keeps_preferred);

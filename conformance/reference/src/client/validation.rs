@@ -133,6 +133,8 @@ pub fn on_validation_reply(
     };
     let Some(position) = asked.position else { return OnValidationReply::Ignore };
     let same = asked.state == FetchState::AwaitValidation && position.is_that_of(asked.sent);
+    // Mutant: `LateValidationUsed` compares only the leader epoch (KAFKA-8429).
+    let is_used_late = rules.slips(Slip::LateValidationUsed) && position.leader.epoch == asked.sent.leader.epoch;
     let policy = by_policy(asked.policy);
     let other_epoch = rules.confirmation == Confirmation::EndOffsetAndEpoch && Some(end.epoch) != position.offset_epoch;
     // An epoch that ends exactly at the position contains every consumed record.
@@ -142,8 +144,7 @@ pub fn on_validation_reply(
     let parts = below.then_some(end);
     match () {
         // A seek, reset or leader change since the request makes the response obsolete.
-        // Mutant: `LateValidationUsed` applies it anyway (KAFKA-8429).
-        () if !same && !rules.slips(Slip::LateValidationUsed) => OnValidationReply::Ignore,
+        () if !same && !is_used_late => OnValidationReply::Ignore,
         // The leader has no epoch as high as ours, so it lacks our last record. The divergence is unknown.
         () if !end.is_defined() || end.epoch == LeaderEpoch::NONE => match (rules.undefined, policy) {
             // The franz-go client takes an undefined end offset to mean that the broker has no leader epochs, and keeps

@@ -294,8 +294,7 @@ impl Process {
     /// request is needed.
     fn truncate_by(&mut self, entry: FetchEntry, end: EpochEnd) -> Result<(Offset, bool), LogError> {
         let rules = self.setup.rules;
-        let own =
-            OwnLog { epochs: self.log.epochs().cache(), log_end: self.log.end_offset(), entry_offset: entry.offset };
+        let own = OwnLog::of(&self.log, entry.offset, end, rules.slip);
         let target = truncation_target(own, end, rules.truncation, rules.slip);
         let offset = self.truncate(target.offset)?;
         if target.finished {

@@ -193,8 +193,7 @@ impl Process {
         let (offset, finished) = match (truncation, log.epochs().latest()) {
             (Some(truncation), Some(latest)) => {
                 let end = self.end_of_epoch(latest);
-                let own =
-                    OwnLog { epochs: log.epochs().cache(), log_end: log.end_offset(), entry_offset: entry.offset };
+                let own = OwnLog::of(log, entry.offset, end, rules.slip);
                 let target = truncation_target(own, end, truncation, rules.slip);
                 (target.offset, target.finished)
             }

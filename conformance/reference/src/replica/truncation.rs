@@ -5,6 +5,7 @@ use super::names::{LeaderEpoch, Offset};
 use super::rules::Truncation;
 use super::slip::Slip;
 use crate::storage::epoch_cache::{EpochCache, EpochEnd};
+use crate::storage::log::Log;
 
 /// The follower's log before the truncation.
 #[derive(Debug, Clone, Copy)]
@@ -17,6 +18,18 @@ pub struct OwnLog<'a> {
     /// The offset to truncate to if leader epochs give no result. It is the high watermark, or for a future replica the
     /// offset to which the current replica truncated.
     pub entry_offset: Offset,
+}
+
+impl<'a> OwnLog<'a> {
+    /// The state of `log`, whose fetcher started at `entry_offset`, when it receives `reply`.
+    pub(super) fn of(log: &'a Log, entry_offset: Offset, reply: EpochEnd, slip: Option<Slip>) -> Self {
+        // Mutant: these fall back to the high watermark, even if the fetcher started at another offset.
+        let slips =
+            [Slip::NoEpochMeansHighWatermark, Slip::NoEpochBoundedByHighWatermark, Slip::NoOwnEpochMeansHighWatermark];
+        let reads_high_watermark = reply.is_defined() && slip.is_some_and(|slip| slips.contains(&slip));
+        let entry_offset = if reads_high_watermark { log.high_watermark() } else { entry_offset };
+        Self { epochs: log.epochs().cache(), log_end: log.end_offset(), entry_offset }
+    }
 }
 
 /// The result of one truncation step.

@@ -84,7 +84,7 @@ pub enum Mutation {
     SupersededTombstoneWaits,
     /// A record with an empty value is treated as a tombstone (B4).
     EmptyValueIsTombstone,
-    /// A tombstone without a delete horizon is removed immediately (B5).
+    /// A tombstone is removed as soon as it is in the offset map (B5).
     #[strum(serialize = "tombstones-dropped-at-once")]
     UnstampedTombstoneDropped,
     /// A tombstone is removed before its delete horizon (B6).

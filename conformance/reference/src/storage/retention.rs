@@ -245,14 +245,15 @@ pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn Off
         // Only tombstones get this far. Formats v0 and v1 cannot store a delete horizon, so their tombstones expire by
         // the segment's modification time.
         (_, true, _) => pass.young_file,
+        // Mutant: removes the tombstone before any consumer or replica can see it.
+        _ if slip(Mutation::UnstampedTombstoneDropped) => false,
         // A replica that missed the tombstone would keep the deleted key (docs/compaction.md 6.2).
         _ if record.offset >= pass.replicated => true,
         // Kafka before KIP-534 and that KIP's rejected designs have no delete horizons, and expire tombstones by their
         // own rules.
         _ if !pass.rules.removal.has_horizons() => stays_by_rejected_rule(record, pass),
         // The tombstone has no delete horizon yet, so keep it. `judge_output` then sets the horizon on its batch.
-        // Mutant: `UnstampedTombstoneDropped` removes the tombstone before any consumer can see it.
-        (_, false, None) => !slip(Mutation::UnstampedTombstoneDropped),
+        (_, false, None) => true,
         // Keep the tombstone until its delete horizon, because a consumer that read an older value may not have reached
         // it yet.
         // Mutant: `TombstoneIgnoresHorizon` removes it anyway.

@@ -102,7 +102,7 @@ impl Coordinator {
         }
         if let Some((member, generation)) = commit.identity {
             let skipped = match mutant {
-                Mutant::MemberNotChecked => !setting.bounds.is_static(member),
+                Mutant::MemberNotChecked => self.instance_holder(setting, member).is_none(),
                 Mutant::InstanceNotChecked => self.instance_holder(setting, member).is_some(),
                 _ => false,
             };

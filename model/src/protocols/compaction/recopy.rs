@@ -347,7 +347,8 @@ impl Pass<'_> {
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
             self.note_removal(&batch, output);
-            return None;
+            let kept = setting.mutant == Mutant::MarkersMapped && self.keeps_header(&batch, source, trail);
+            return kept.then(|| batch.emptied());
         }
         if batch.is_empty() {
             // An earlier round already emptied this marker, so it stays only as long as its header is needed.

@@ -209,10 +209,14 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
             if aborted && !batch.is_empty() {
                 trail.mark(Label::MapAborted);
             }
-            if mutant == Mutant::MarkersMapped && batch.is_control() && batch.base >= round.from {
+            if mutant == Mutant::MarkersMapped && batch.is_control() && !batch.is_empty() && batch.base >= round.from {
                 // Mutant: a marker enters the map, with its type as the key.
-                let slot = MAX_KEYS + usize::from(batch.kind() == Kind::Abort);
-                round.map[slot] = batch.base;
+                if mapped == entries {
+                    return true;
+                }
+                let slot = &mut round.map[MAX_KEYS + usize::from(batch.kind() == Kind::Abort)];
+                mapped += u8::from(*slot == NONE);
+                *slot = batch.base;
             }
             // An aborted record must not supersede a committed one.
             // Mutant: `AbortedMapped` maps it anyway.

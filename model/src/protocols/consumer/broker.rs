@@ -170,7 +170,7 @@ impl Broker {
         if at == EpochEnd::UNDEFINED {
             trail.mark(Label::EndUndefined);
             // Mutant: `FutureEpochEndsAtLogEnd` claims to have an epoch that it has never seen.
-            if setting.has(Mutant::FutureEpochEndsAtLogEnd) && epoch > self.epochs.latest() {
+            if setting.has(Mutant::FutureEpochEndsAtLogEnd) && (0..epoch).contains(&self.epochs.latest()) {
                 at = EpochEnd { epoch, end };
             }
         } else {

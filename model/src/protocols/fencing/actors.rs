@@ -212,7 +212,7 @@ impl Broker {
         }
         if let Some(answer) = answer {
             // Mutant: `AnswersEarly` acknowledges a commit before it is replicated, so a fail-over can lose it.
-            let early = setting.mutant == Mutant::AnswersEarly && matches!(msg, Msg::Commit(_));
+            let early = setting.mutant == Mutant::AnswersEarly && matches!(msg, Msg::Commit(_) | Msg::TxnCommit(_));
             match &mut self.held {
                 // A success waits until all writes so far are replicated, so that it survives a fail-over. An error is
                 // sent at once.

@@ -186,7 +186,10 @@ impl Controller {
         } else {
             next.shutting |= bit(broker);
         }
-        self.change(setting, &mut next, self.now.isr & !bit(broker), None, trail);
+        // The controller visits only the partitions that have the broker in their ISR.
+        if self.now.isr & bit(broker) != 0 {
+            self.change(setting, &mut next, self.now.isr & !bit(broker), None, trail);
+        }
         next
     }
 

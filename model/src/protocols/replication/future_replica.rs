@@ -178,8 +178,8 @@ impl Handler<'_> {
             future.log.end_at(to);
         }
         future.epochs.truncate_from_end(future.log.end);
-        future.high = future.high.min(future.log.end);
         if cut {
+            future.high = future.high.min(future.log.end);
             self.mark(Label::FutureCut);
         }
     }

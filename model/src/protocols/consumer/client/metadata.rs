@@ -29,6 +29,9 @@ impl Client {
             self.history = Epochs::default();
             if !matches!(self.state, State::Fetching | State::AwaitValidation) {
                 self.topic = heard.topic;
+                if setting.has(Mutant::ResetHasPosition) {
+                    self.on_new_leader(setting, effect);
+                }
                 return;
             }
             if let Some(strategy) = setting.bounds.reset {

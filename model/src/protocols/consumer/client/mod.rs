@@ -262,6 +262,11 @@ impl Client {
             self.reset_by_policy(setting, strategy, &mut effect.trail);
         }
         let (leader, leader_epoch) = self.current_leader(setting);
+        // Mutant: an old broker needs no validation, so the missing position counts as valid (KAFKA-10123).
+        let skips_reset = setting.has(Mutant::ResetHasPosition) && setting.bounds.old_brokers && leader != NOBODY;
+        if skips_reset && self.state == State::AwaitReset {
+            self.validate(setting, self.position, &mut effect.trail);
+        }
         match self.state {
             State::Initializing => {
                 self.idle = true;

@@ -22,7 +22,8 @@ impl Client {
         self.end_search(setting);
         (position.leader, position.leader_epoch) = self.current_leader(setting);
         // Mutant: `VersionIgnored` and `OldBrokersAwait` wait for a validation that old brokers cannot perform.
-        let slip = setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait);
+        let slip =
+            setting.bounds.old_brokers && (setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait));
         // Validation needs the record's epoch for the lookup, and the leader's epoch to fence a stale broker.
         let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || slip);
         let awaits = setting.rules.detection == Detection::Validation && known;

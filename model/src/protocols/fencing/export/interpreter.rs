@@ -234,7 +234,8 @@ impl Interpreter {
         match decision {
             Err(error) => reply.error = Some(error),
             Ok(answer) => {
-                let early = self.setting.mutant == Mutant::AnswersEarly && matches!(operation, Operation::Commit(_));
+                let early = self.setting.mutant == Mutant::AnswersEarly
+                    && matches!(operation, Operation::Commit(_) | Operation::TxnCommit(_));
                 let writes = !matches!(operation, Operation::Heartbeat(_) | Operation::Fetch(_));
                 if let Some(held) = self.held.as_mut().filter(|_| lagged || writes) {
                     held.note_write(&self.coordinator);
@@ -330,16 +331,18 @@ impl Interpreter {
         Ok((request, id, refused))
     }
 
+    /// The model's coordinator recognises a replaced static member by its member index, but the interpreter numbers
+    /// members differently. So it detects that case itself, and plants an equivalent bug.
+    fn setting_for(&self, request: &CommitRequest) -> Setting {
+        let slips = self.setting.mutant == Mutant::ReplacedAccepted && self.replaced.contains(&request.slot);
+        Setting { mutant: if slips { Mutant::UnknownAccepted } else { self.setting.mutant }, ..self.setting }
+    }
+
     fn commit(&mut self, commit: &Commit, trail: &mut Trail) -> Result<Decision, String> {
         let Commit { member, epoch, offsets, instance, version, .. } = commit;
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { version: *version, instance: instance.is_some(), ..request };
-        // The model's coordinator recognises a replaced static member by its member index, but the interpreter numbers
-        // members differently. So it detects that case itself, and plants an equivalent bug.
-        let slips = self.setting.mutant == Mutant::ReplacedAccepted && self.replaced.contains(&request.slot);
-        let mutant = if slips { Mutant::UnknownAccepted } else { self.setting.mutant };
-        let setting = Setting { mutant, ..self.setting };
-        let decision = self.coordinator.commit(&setting, &self.rules, &request, id, trail);
+        let decision = self.coordinator.commit(&self.setting_for(&request), &self.rules, &request, id, trail);
         Ok(decision
             .map(|()| Some(Answer { committed: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
@@ -351,7 +354,7 @@ impl Interpreter {
         }
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { transactional: true, version: *version, instance: instance.is_some(), ..request };
-        let decision = self.coordinator.stage(&self.setting, &self.rules, &request, id, trail);
+        let decision = self.coordinator.stage(&self.setting_for(&request), &self.rules, &request, id, trail);
         Ok(decision
             .map(|()| Some(Answer { staged: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
