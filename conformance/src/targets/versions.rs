@@ -28,15 +28,23 @@ macro_rules! convert_target {
 
             fn step(&mut self, input: &Input<'_, $outer>) -> Result<Reply<$outer>, Fault> {
                 let &Input { trace, at, broker, observe, .. } = input;
+                let (own_setup, own_operation, own_content);
                 let action = match input.action {
                     Action::Observe => Action::Observe,
-                    Action::Setup(setup) => Action::Setup(&fit($inward(setup))?),
-                    Action::Operation(operation) => Action::Operation(&fit($inward(operation))?),
+                    Action::Setup(setup) => {
+                        own_setup = fit($inward(setup))?;
+                        Action::Setup(&own_setup)
+                    }
+                    Action::Operation(operation) => {
+                        own_operation = fit($inward(operation))?;
+                        Action::Operation(&own_operation)
+                    }
                 };
                 let message = match input.message {
                     None => None,
                     Some(Delivery { from, label, reply_to, content }) => {
-                        Some(Delivery { from, label, reply_to, content: &fit($inward(content))? })
+                        own_content = fit($inward(content))?;
+                        Some(Delivery { from, label, reply_to, content: &own_content })
                     }
                 };
                 let reply = self.0.step(&Input { trace, at, broker, action, message, observe })?;
