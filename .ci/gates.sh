@@ -218,7 +218,9 @@ gate_agreement-fresh() {
 gate_random-tests() {
   local seed=${PROPTEST_RNG_SEED:-$SRANDOM}
   echo "PROPTEST_RNG_SEED=$seed"
-  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=${PROPTEST_CASES:-5000} cargo test --workspace --no-fail-fast
+  # The tests on real files wait for the disk, so they keep their own number of cases.
+  PROPTEST_RNG_SEED=$seed cargo test --workspace --test storage _on_real_files
+  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=${PROPTEST_CASES:-5000} cargo test --workspace --no-fail-fast -- --skip _on_real_files
 }
 
 gate_older-kafka() {
