@@ -89,7 +89,8 @@ fn counts_and_paths_depend_on_neither_the_engine_nor_the_threads() {
 
 #[test]
 fn the_lean_engine_keeps_the_metadata_that_a_mutant_reads() {
-    let (code, text) = Folder::new().run("check replication/fixed+leader-keeps-role/one-election --engine lean");
+    let (code, text) =
+        Folder::new().run("check replication/proposal-kept+leader-keeps-role/one-election --engine lean");
     assert_eq!(code, 0, "{text}");
 }
 

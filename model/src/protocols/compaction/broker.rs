@@ -38,7 +38,8 @@ pub struct World {
     pub cuts: u8,
     /// The number of changes to `cleanup.policy` so far.
     pub policies: u8,
-    /// The number of times that the cleaner's checkpoint has been lost.
+    /// The number of times that the cleaner's checkpoint has been lost. The highest bit is set while the partition is
+    /// uncleanable.
     pub forgets: u8,
     /// True if `cleanup.policy` includes `compact`.
     pub compacts: bool,
@@ -76,8 +77,7 @@ pub struct Broker {
     pub world: World,
     /// Ghost state: the history that compaction removes from the log.
     pub truth: Truth,
-    /// Ghost state: the properties that this replica's steps have violated, one bit each. The highest bit is set
-    /// while the partition is uncleanable.
+    /// Ghost state: the properties that this replica's steps have violated, one bit each.
     pub wrong: u32,
 }
 

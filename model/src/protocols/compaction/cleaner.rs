@@ -13,26 +13,30 @@ use super::recopy::{Output, Pass, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
 
-/// The one bit of `Broker::wrong` that is not ghost state. The released struct cannot gain a field.
-const UNCLEANABLE: u32 = 1 << 31;
+/// This bit of `World::forgets` marks the partition uncleanable, because the released struct cannot gain a field.
+const UNCLEANABLE: u8 = 1 << 7;
 
 impl Broker {
     /// True if the cleaner skips this log, both to compact it and to delete its old segments
     /// (`LogCleanerManager#isUncleanablePartition`). Without `compact`, the log manager deletes them instead.
     pub(super) fn is_uncleanable(&self) -> bool {
-        self.wrong & UNCLEANABLE != 0 && self.world.compacts
+        self.world.forgets & UNCLEANABLE != 0 && self.world.compacts
+    }
+
+    pub(super) fn lost_checkpoints(&self) -> u8 {
+        self.world.forgets & !UNCLEANABLE
     }
 
     fn fail_round(&mut self) {
         self.note_cleaner_failure();
         self.round = None;
-        self.wrong |= UNCLEANABLE;
+        self.world.forgets |= UNCLEANABLE;
     }
 
     /// The cleaner keeps its round and its uncleanable partitions only in memory.
     pub(super) fn restart_cleaner(&mut self) {
         self.round = None;
-        self.wrong &= !UNCLEANABLE;
+        self.world.forgets = self.lost_checkpoints();
     }
 
     pub(super) fn start_round(&mut self, setting: &Setting, trail: &mut Trail) {

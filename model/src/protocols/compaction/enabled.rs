@@ -166,7 +166,7 @@ fn faults(setting: &Setting, added: &Added, broker: &Broker, each: &mut dyn FnMu
     if bounds.altered.is_some_and(|retention| world.retention != retention) {
         each(Timer::Alter);
     }
-    if broker.round.is_none() && world.forgets < bounds.forgets && log.checkpoint != NONE {
+    if broker.round.is_none() && broker.lost_checkpoints() < bounds.forgets && log.checkpoint != NONE {
         each(Timer::Forget);
     }
     // Kafka's periodic check removes all expired producers at once, so one event is enough.
