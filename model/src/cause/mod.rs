@@ -123,8 +123,8 @@ impl Lab<'_> {
             let case = self.case(name.clone(), property, &custom.subject.internal()?.script(path))?;
             let repairs = Repair::all(custom);
             let mut fixes = repairs.iter().filter(|repair| Cause::of_repair(repair, &case).is_known());
-            let cause = fixes.any(|fix| !self.survives(&case, [fix])).then(|| self.cause(&self.lowered(case)))?;
-            (cause.is_known() && (cause.finding().is_some() || cause.repair().is_some())).then_some(cause)
+            let found = fixes.any(|fix| !self.survives(&case, [fix])).then(|| self.cause(&self.lowered(case)));
+            found.filter(|found| matches!(found, Cause::Finding(_) | Cause::Limit(_, Some(_))))
         };
         repairable().or(limit).unwrap_or(Cause::Unknown)
     }
