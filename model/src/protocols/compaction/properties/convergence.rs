@@ -11,11 +11,13 @@ use crate::protocols::compaction::{Compaction, log_selection, round};
 /// Returns true if no write or clock tick is left, and no log is being cleaned or is eligible for cleaning.
 fn quiet(world: &World<Compaction>, state: &State) -> bool {
     let setting = &world.protocol.setting;
-    state.actors.brokers().all(|broker| {
+    state.actors.brokers().enumerate().all(|(id, broker)| {
+        // The second replica has a clock and a cleaner only with `follower_cleans`.
+        let is_passive = id > 0 && !setting.bounds.follower_cleans;
+        let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_some();
         broker.round.is_none()
             && broker.log.end >= setting.bounds.offsets
-            && broker.clock == setting.bounds.clock
-            && round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_none()
+            && (is_passive || broker.clock == setting.bounds.clock && (broker.is_uncleanable() || !is_eligible()))
             && !log_selection::other_is_written(setting, broker)
             && !log_selection::turn_with(setting, &world.protocol.added, broker).other
     })
