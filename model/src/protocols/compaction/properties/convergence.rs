@@ -3,7 +3,7 @@
 use super::State;
 use crate::engine::world::World;
 use crate::protocols::compaction::batch::NONE;
-use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::{Compaction, log_selection, round};
@@ -14,9 +14,11 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
     state.actors.brokers().enumerate().all(|(id, broker)| {
         // The second replica has a clock and a cleaner only with `follower_cleans`.
         let is_passive = id > 0 && !setting.bounds.follower_cleans;
+        // The first leader does not fetch after it resigns.
+        let has_resigned = id == 0 && broker.role == Role::Follower;
         let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_some();
         broker.round.is_none()
-            && broker.log.end >= setting.bounds.offsets
+            && (has_resigned || broker.log.end >= setting.bounds.offsets)
             && (is_passive || broker.clock == setting.bounds.clock && (broker.is_uncleanable() || !is_eligible()))
             && !log_selection::other_is_written(setting, broker)
             && !log_selection::turn_with(setting, &world.protocol.added, broker).other
