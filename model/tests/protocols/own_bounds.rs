@@ -63,6 +63,14 @@ fn a_position_from_before_a_restart_is_rightly_out_of_range_after_a_truncation()
 }
 
 #[test]
+fn a_position_from_a_deleted_topic_is_rightly_reported_as_truncated() {
+    let start = Start { read: 2, ..UNREAD.start };
+    let bounds =
+        ConsumerBounds { start, appends: [0; 3], recreations: 1, metadata: 2, commits: 1, restarts: 1, ..UNREAD };
+    assert_eq!(violated(models::consumer("strict", bounds)), NONE);
+}
+
+#[test]
 fn a_read_uncommitted_consumer_may_read_an_open_transaction() {
     let bounds = ConsumerBounds { unclean: 0, transactions: 1, ..ConsumerBounds::BASE };
     assert_eq!(violated(models::consumer("strict", bounds)), NONE);

@@ -129,21 +129,28 @@ impl Client {
         }
     }
 
-    /// Records that a truncation was reported by an exception, a reset or a move backwards. If the leader's `log` is
-    /// given, checks that a consumed record was really lost (P5-calm).
-    pub(super) fn note_loss(&mut self, log: Option<Log>) {
+    /// Records that a truncation was reported by an exception, a reset or a move backwards.
+    pub(super) fn note_loss(&mut self) {
+        self.warned = true;
+    }
+
+    /// Like [`Self::note_loss`]. If the leader's `log` is given, checks that a consumed record was really lost (P5-calm).
+    pub(super) fn note_failed_validation(&mut self, setting: &Setting, log: Option<Log>) {
         if let Some(log) = log {
-            let before = self.position.offset - 1;
-            let own = Record::new(self.position.epoch, Kind::Plain, self.topic);
-            // After a seek to an old position, the record before it may be missing from `view`, the log as the
-            // application believes it to be. Losing that record counts too.
-            let gone = self.seen.has(before, own) && log.get(before).is_none_or(|record| record.epoch() != own.epoch());
+            // After a seek or a restart, the record before the position may be missing from `view`, the log as the
+            // application believes it to be. Losing that record counts too. The position does not name its topic.
+            let (before, epoch) = (self.position.offset - 1, self.position.epoch);
+            let has_read = |record: Record| record.epoch() == epoch && self.seen.has(before, record);
+            // If the topic can be recreated, the model has room for only four leader epochs per topic.
+            let last_topic = if epoch < 4 { setting.bounds.recreations } else { 0 };
+            let gone = (0..=last_topic).any(|topic| has_read(Record::new(epoch, Kind::Plain, topic)))
+                && !log.get(before).is_some_and(has_read);
             let lost = (0..8).any(|at| self.differs(log, at)) || gone;
             if !lost && !self.warned {
                 self.faults |= fault::CALM;
             }
         }
-        self.warned = true;
+        self.note_loss();
     }
 
     /// Records the result of `findOffsets`. The application now relies on its reads below `offset`, and on no others.

@@ -69,12 +69,12 @@ impl Client {
                     FetchError::FetchesAgain | FetchError::Drops => {}
                     FetchError::Resets(strategy) => {
                         self.note_out_of_range(setting, from);
-                        self.note_loss(None);
+                        self.note_loss();
                         self.reset_by_policy(setting, strategy, &mut effect.trail);
                     }
                     FetchError::Throws => {
                         self.note_out_of_range(setting, from);
-                        self.note_loss(None);
+                        self.note_loss();
                         self.idle = true;
                         self.throw(Thrown::OutOfRange(self.position.offset), effect);
                     }

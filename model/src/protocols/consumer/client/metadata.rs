@@ -37,7 +37,7 @@ impl Client {
             if let Some(strategy) = setting.bounds.reset {
                 effect.trail.mark(Label::TopicLost);
                 self.topic = heard.topic;
-                self.note_loss(None);
+                self.note_loss();
                 return self.reset_by_policy(setting, strategy, &mut effect.trail);
             }
             // The topic was recreated, so forget the position's leader: even the same broker and epoch now count as a
@@ -59,7 +59,7 @@ impl Client {
     /// recurs until the application seeks.
     pub(super) fn report_lost_topic(&mut self, effect: &mut Effect) {
         effect.trail.mark(Label::TopicLost);
-        self.note_loss(None);
+        self.note_loss();
         self.state = State::AwaitValidation;
         (self.waits, self.asking) = (true, NOBODY);
         self.throw(Thrown::Truncation(self.position.offset, self.position.epoch, EpochEnd::UNDEFINED), effect);

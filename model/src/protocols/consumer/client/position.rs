@@ -145,7 +145,7 @@ impl Client {
             Reaction::MovesTo { offset, epoch, again } => {
                 // The application can notice a truncation only if the offset moves back.
                 if offset < self.position.offset {
-                    self.note_loss(log);
+                    self.note_failed_validation(setting, log);
                 }
                 self.note_silent_move(setting);
                 effect.moved = Some(offset);
@@ -157,7 +157,7 @@ impl Client {
                 self.state = if again { State::AwaitValidation } else { State::Fetching };
             }
             Reaction::Resets(strategy) => {
-                self.note_loss(log);
+                self.note_failed_validation(setting, log);
                 self.history = Epochs::default();
                 self.reset_by_policy(setting, strategy, &mut effect.trail);
             }
@@ -169,7 +169,7 @@ impl Client {
                 }
                 self.end_search(setting);
                 self.note_reported_position(offset);
-                self.note_loss(log);
+                self.note_failed_validation(setting, log);
                 // The state stays `AwaitValidation`, so the request is repeated after the request timeout.
                 self.throw(Thrown::Truncation(offset, epoch, parts), effect);
             }
