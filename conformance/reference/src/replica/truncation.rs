@@ -73,15 +73,13 @@ pub fn truncation_target(
         // (normally the high watermark).
         () if one_answer && own.epochs.latest().is_none() => done(own.entry_offset),
         // KIP-101: trust the leader's offset, although it may be the end of an epoch that we do not have.
+        // An old leader (version 0) also returns only an offset.
         // Mutant: `OwnEpochsIgnored` does this in every variant.
-        () if one_answer || slips(Slip::OwnEpochsIgnored) => done(reply.end_offset.min(own.log_end)),
-        // An old leader (version 0) returns only an offset.
-        () if reply.epoch == LeaderEpoch::NONE => match slip {
+        () if one_answer || slips(Slip::OwnEpochsIgnored) || reply.epoch == LeaderEpoch::NONE => match slip {
             // Mutant: falls back to the high watermark, which lags and can remove committed records.
             Some(Slip::NoEpochMeansHighWatermark) => done(own.entry_offset),
             // Mutant: limits the leader's offset by the high watermark, with the same risk.
             Some(Slip::NoEpochBoundedByHighWatermark) => done(reply.end_offset.min(own.log_end).min(own.entry_offset)),
-            // Use the offset as KIP-101 does.
             _ => done(reply.end_offset.min(own.log_end)),
         },
         // Mutant: falls back to the high watermark although the leader returned an offset.

@@ -103,6 +103,12 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
     (from, log.segments[log.segment_of(bound)].base)
 }
 
+/// Returns the range whose segments count as dirty, given a round's first dirty offset and upper bound.
+pub(super) fn dirty_range(setting: &Setting, log: &Log, (from, bound): (u8, u8)) -> (u8, u8) {
+    // Mutant: `EmptyRangeCleaned` counts the active segment if the first dirty offset is inside it.
+    (from, if setting.mutant == Mutant::EmptyRangeCleaned && from > log.active() { from } else { bound })
+}
+
 /// Returns the first dirty offset and the upper bound if the log is eligible for cleaning (`docs/compaction.md` 2.1).
 #[must_use]
 pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Option<(u8, u8)> {
@@ -116,7 +122,10 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
     // Mutant: a first dirty offset inside the active segment leaves nothing to clean, but two mutants pick the log
     // anyway.
     let inside = from > log.active() && from <= log.end && log.can_roll();
-    if inside && matches!(setting.mutant, Mutant::EmptyRangeCleaned | Mutant::StartInsideActive) {
+    let is_dirty = || log_selection::worth(setting, log, dirty_range(setting, log, (from, bound)), clock).is_some();
+    if inside
+        && (setting.mutant == Mutant::StartInsideActive || setting.mutant == Mutant::EmptyRangeCleaned && is_dirty())
+    {
         return Some((from, log.active()));
     }
     let passed = |batch: &Batch| match batch.horizon {

@@ -368,6 +368,7 @@ impl Interpreter {
         // The model computes the dirty ratio from batch counts, but a trace uses bytes. No log has a ratio above 100
         // per cent.
         let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
+        let range = round::dirty_range(setting, &broker.log, range);
         let dirty = replica.is_dirtier_than(setting.rules.tombstones, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
         self.run(place, Timer::StartRound)
