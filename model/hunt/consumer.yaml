@@ -17,7 +17,7 @@ faults:
   late leaders: ["late_hearing=true:unclean=1"]
   lost connections: [fails=1, fails=2]
   restarts: ["commits=1:restarts=1", "commits=2:restarts=2"]
-  seeks: ["seeks=1:targets=beginning,offset-1,divergence,divergence-offset", "seeks=2:targets=beginning,end,stored"]
+  seeks: ["seeks=1:targets=beginning,offset-1,divergence,divergence-offset", "seeks=2:commits=1:targets=beginning,end,stored,nearest"]
   no reset policy: [reset=none]
   a reset to the end: [reset=latest]
   a read replica: ["preferred=B:follows=1"]

@@ -2,6 +2,7 @@ sizes:
 - writes=1,1,0,0
 - min_isr=2:start.leader=B:start.records=1:writes=1,1,0,0
 - start.isr=A:writes=2,1,0,0
+- start.records=1:writes=2,2,0,0
 - brokers=3:min_isr=2:start.isr=A,B,C:start.leader=B:writes=0,1,0,0
 - brokers=3:min_isr=2:start.isr=A,B:writes=1,0,0,0
 - brokers=3:min_isr=2:start.isr=A,B,C:writes=2,1,0,0
@@ -27,7 +28,7 @@ faults:
   fetch timeouts: [expires=true]
   eligible leader replicas: [elr=true]
   batches of two: ["pairs=A,B,C,D:writes=2"]
-  moves between disks: [moves=B, "moves=A,B:outages=1"]
+  moves between disks: [moves=B, "moves=A,B", "moves=A,B:outages=1"]
 off:
   unclean: unclean elections
   damages: damaged epoch checkpoints

@@ -151,6 +151,14 @@ fn between(least: &Value, value: &Value) -> Vec<Value> {
     let mut values = Vec::from_iter((least != value).then(|| least.clone()));
     match (least, value) {
         (Value::Array(least), Value::Array(items)) => {
+            // A value for all brokers also covers those that do not exist, and is valid without them only as a whole.
+            for length in 1..items.len() {
+                let rest = items.iter().enumerate().skip(length).filter_map(|(index, item)| {
+                    if item.is_u64() { Some(&least[index]) } else { least.contains(item).then_some(item) }
+                });
+                let lower: Vec<_> = items[..length].iter().chain(rest).cloned().collect();
+                values.extend((lower != *items).then(|| lower.into()));
+            }
             for (index, item) in items.iter().enumerate() {
                 let mut lower = items.clone();
                 match item.as_u64() {
@@ -171,4 +179,18 @@ fn between(least: &Value, value: &Value) -> Vec<Value> {
     }
     values.dedup();
     values
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::between;
+
+    #[test]
+    fn a_value_for_all_brokers_can_drop_several_at_once() {
+        assert!(between(&json!([0, 0, 0, 0]), &json!([2, 2, 2, 2])).contains(&json!([2, 2, 0, 0])));
+        assert!(between(&json!([]), &json!(["A", "B", "C", "D"])).contains(&json!(["A", "B"])));
+        assert!(between(&json!([1, 0]), &json!([1, 0])).is_empty());
+    }
 }

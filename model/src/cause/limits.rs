@@ -4,8 +4,21 @@ use super::{Repair, terms};
 use crate::registry::custom::Custom;
 use crate::registry::names::Name;
 
+pub(crate) struct Limit {
+    pub(crate) cause: &'static str,
+    /// The names of the violated properties, separated by commas.
+    properties: &'static str,
+}
+
 /// Returns the stated cause of a violation that `repair` removes, or that nothing removes if it is `None`.
 pub(super) fn known_limit(custom: &Custom, property: usize, repair: Option<&Repair>) -> Option<&'static str> {
+    let property = custom.subject.property_name(custom.subject.properties()[property].id);
+    let limit = possible_limits(custom, repair).find(|limit| limit.properties.split(',').any(|name| name == property));
+    limit.map(|limit| limit.cause)
+}
+
+/// The limits that these bounds allow and that `repair` removes, or that nothing removes if it is `None`.
+pub(crate) fn possible_limits(custom: &Custom, repair: Option<&Repair>) -> impl Iterator<Item = Limit> {
     let text = match custom.protocol {
         "fencing" => include_str!("../../causes/fencing.txt"),
         "compaction" => include_str!("../../causes/compaction.txt"),
@@ -15,26 +28,20 @@ pub(super) fn known_limit(custom: &Custom, property: usize, repair: Option<&Repa
         _ => "",
     };
     let rule = match repair {
-        Some(Repair::Rule { key, value }) => format!("{key}={value}"),
-        Some(Repair::Mutant(_)) => return None,
-        None => String::new(),
+        Some(Repair::Rule { key, value }) => Some(format!("{key}={value}")),
+        Some(Repair::Mutant(_)) => None,
+        None => Some(String::new()),
     };
-    let subject = &custom.subject;
-    let property = subject.property_name(subject.properties()[property].id);
-    let base = Name::of(subject.name().split(':').next().unwrap_or_default());
-    let value_of = |key: &str| if key == "bounds" { Some(base.bounds.into()) } else { custom.bound(key) };
+    let base = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
+    let value_of = move |key: &str| if key == "bounds" { Some(base.bounds.into()) } else { custom.bound(key) };
     let mut cause = "";
-    for line in text.lines() {
-        let (violation, fix) = line.split_once(" -> ").unwrap_or((line, ""));
+    text.lines().filter_map(move |line| {
         if let Some(comment) = line.strip_prefix("# ") {
             cause = comment;
-        } else if let Some((properties, needs)) = violation.split_once(' ')
-            && fix == rule
-            && properties.split(',').any(|name| name == property)
-            && terms::meet(needs, &value_of)
-        {
-            return Some(cause);
+            return None;
         }
-    }
-    None
+        let (violation, fix) = line.split_once(" -> ").unwrap_or((line, ""));
+        let (properties, needs) = violation.split_once(' ')?;
+        (Some(fix) == rule.as_deref() && terms::meet(needs, &value_of)).then_some(Limit { cause, properties })
+    })
 }

@@ -13,6 +13,7 @@ mod repair;
 pub(crate) mod terms;
 
 pub(crate) use case::{Case, Lab};
+pub(crate) use limits::possible_limits;
 pub(crate) use repair::{Repair, repaired};
 
 use crate::engine::path::Indices;
@@ -50,6 +51,11 @@ impl Cause {
 
     pub(crate) fn is_known(&self) -> bool {
         matches!(self, Self::Finding(_) | Self::Limit(..))
+    }
+
+    /// The known limit that a violation with a new cause resembles. The repair may only move that limit to larger bounds.
+    pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static str> {
+        limits::known_limit(&case.custom, case.property, None).filter(|_| matches!(self, Self::Design(_)))
     }
 
     /// The cause of a violation that `repair` removes. Where findings share a fix, the one that is known to

@@ -113,7 +113,10 @@ impl Arguments {
         let design: String = std::iter::once(self.design.clone()).chain(flags).collect();
         let (terminal, mut last) = (std::io::stderr().is_terminal(), Instant::now());
         let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
-        let outcome = hunt.run(design, &mut |line| {
+        let outcome = hunt.run(design, &mut |line, news| {
+            for entry in news {
+                let _ = bar.suspend(|| write!(std::io::stderr(), "{}", report::entry_text(entry, program())));
+            }
             bar.set_message(line.to_owned());
             if !terminal && last.elapsed() >= PROGRESS_INTERVAL {
                 let _ = writeln!(std::io::stderr(), "{line}");

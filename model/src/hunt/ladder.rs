@@ -1,7 +1,8 @@
 //! Orders the exhaustive searches: no fault, then one, then two, and so on.
 //!
 //! A set of faults is searched only after all its subsets have been exhausted, and their times estimate its own. Cheap
-//! searches with few faults go first, and all sizes get equal time. A search that exceeds its time returns later with more.
+//! searches with few kinds of fault go first, and all sizes get equal time. A search that exceeds its time returns later with
+//! more. Part of the time is reserved for the fewest faults, because thousands of cheap larger sets would otherwise go first.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -10,6 +11,8 @@ use std::time::Duration;
 const LEAST_TIME: Duration = Duration::from_millis(40);
 /// One more fault takes about this many times as long, and a repeated search gets this many times its last time.
 const GROWTH: u32 = 4;
+/// One part in this many is reserved for the fewest faults.
+const RESERVED: u32 = 3;
 
 /// The index of a size, and the level of each fault.
 pub(super) type Point = (usize, Vec<usize>);
@@ -30,20 +33,53 @@ impl Rung {
     }
 }
 
+/// The waiting searches of one size.
+#[derive(Clone, Default)]
+struct Queue {
+    /// For each number of faults, the searches by their cost.
+    by_faults: BTreeMap<usize, BinaryHeap<Reverse<(Duration, Rung)>>>,
+    spent: Duration,
+    /// The time that was granted to searches ahead of cheaper ones.
+    granted: Duration,
+}
+
+impl Queue {
+    fn push(&mut self, rung: Rung) {
+        let levels = &rung.point.1;
+        let (faults, kinds) = (levels.iter().sum(), levels.iter().map(|level| u32::from(*level > 0)).sum::<u32>());
+        let cost =
+            rung.estimate.max(LEAST_TIME / GROWTH).saturating_mul(3_u32.saturating_pow(kinds + u32::from(rung.late)));
+        self.by_faults.entry(faults).or_default().push(Reverse((cost, rung)));
+    }
+
+    fn pop(&mut self) -> Option<Rung> {
+        let firsts = || self.by_faults.iter().filter_map(|(faults, heap)| Some((&heap.peek()?.0, *faults)));
+        let (((_, first), fewest), (_, mut faults)) = (firsts().next()?, firsts().min()?);
+        if fewest < faults && self.granted + first.time() <= self.spent / RESERVED {
+            (self.granted, faults) = (self.granted + first.time(), fewest);
+        }
+        let Reverse((_, rung)) = self.by_faults.get_mut(&faults)?.pop()?;
+        Some(rung)
+    }
+
+    fn is_empty(&self) -> bool {
+        self.by_faults.values().all(BinaryHeap::is_empty)
+    }
+}
+
 pub(super) struct Ladder {
     /// The number of levels of each fault.
     levels: Vec<usize>,
-    /// For each size, the searches by their cost, and the time spent.
-    waiting: Vec<BinaryHeap<Reverse<(Duration, Rung)>>>,
-    spent: Vec<Duration>,
+    /// One queue per size.
+    waiting: Vec<Queue>,
     running: Vec<Point>,
     exhausted: BTreeMap<Point, Duration>,
 }
 
 impl Ladder {
     pub(super) fn new(sizes: usize, levels: Vec<usize>) -> Self {
-        let (waiting, spent) = (vec![BinaryHeap::new(); sizes], vec![Duration::ZERO; sizes]);
-        let mut ladder = Self { levels, waiting, spent, running: Vec::new(), exhausted: BTreeMap::new() };
+        let waiting = vec![Queue::default(); sizes];
+        let mut ladder = Self { levels, waiting, running: Vec::new(), exhausted: BTreeMap::new() };
         for size in 0..sizes {
             ladder.add(Rung {
                 point: (size, vec![0; ladder.levels.len()]),
@@ -58,21 +94,17 @@ impl Ladder {
     /// Adds a search, or returns one that must run again.
     pub(super) fn add(&mut self, rung: Rung) {
         self.skip(&rung);
-        let faults = u32::try_from(rung.point.1.iter().sum::<usize>()).unwrap_or(u32::MAX);
-        let cost =
-            rung.estimate.max(LEAST_TIME / GROWTH).saturating_mul(3_u32.saturating_pow(faults + u32::from(rung.late)));
-        self.waiting[rung.point.0].push(Reverse((cost, rung)));
+        self.waiting[rung.point.0].push(rung);
     }
 
     pub(super) fn take(&mut self) -> Option<Rung> {
-        let open = self.waiting.iter_mut().zip(&self.spent).filter(|(waiting, _)| !waiting.is_empty());
-        let Reverse((_, rung)) = open.min_by_key(|(_, spent)| **spent)?.0.pop()?;
+        let rung = self.waiting.iter_mut().filter(|queue| !queue.is_empty()).min_by_key(|queue| queue.spent)?.pop()?;
         self.running.push(rung.point.clone());
         Some(rung)
     }
 
     pub(super) fn charge(&mut self, rung: &Rung, time: Duration) {
-        self.spent[rung.point.0] += time;
+        self.waiting[rung.point.0].spent += time;
     }
 
     /// Gives up a search whose bounds are invalid, together with those that include its faults.
@@ -132,7 +164,23 @@ mod tests {
                 ladder.finish(&rung, Duration::ZERO);
             }
         }
-        assert_eq!(order, [[0, 0], [0, 1], [1, 0], [0, 2], [1, 1]]);
+        assert_eq!(order, [[0, 0], [0, 1], [0, 2], [1, 0], [1, 1]]);
         assert!(ladder.is_done());
+    }
+
+    #[test]
+    fn a_slow_single_fault_does_not_wait_for_all_the_fast_sets() {
+        let (mut ladder, slow) = (Ladder::new(1, vec![1; 25]), Duration::from_millis(500));
+        for _ in 0..1000 {
+            let rung = ladder.take().expect("there are millions of sets");
+            let needed = if rung.point.1[0] == 1 { slow } else { Duration::from_millis(5) };
+            ladder.charge(&rung, needed.min(rung.time()));
+            if needed <= rung.time() {
+                ladder.finish(&rung, needed);
+            } else {
+                ladder.add(Rung { estimate: rung.time(), late: true, ..rung });
+            }
+        }
+        assert!(ladder.exhausted().any(|point| point.1[0] == 1));
     }
 }

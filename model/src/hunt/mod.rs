@@ -17,6 +17,7 @@ mod plan;
 pub(crate) mod report;
 mod triage;
 
+use std::collections::HashSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -27,7 +28,7 @@ use self::ladder::{Ladder, Rung};
 use self::plan::{Change, Plan};
 pub(crate) use self::triage::Entry;
 use self::triage::Found;
-use crate::cause::{Case, Lab, Repair, harm_rank, repaired};
+use crate::cause::{Case, Cause, Lab, Repair, harm_rank, repaired};
 use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::simulate::Random;
@@ -90,7 +91,11 @@ struct Work {
 
 impl<'a> Hunt<'a> {
     /// The bounds in `question` are pinned.
-    pub(crate) fn new(registry: &'a Registry, mut question: Question, options: Options) -> Result<Self, QuestionError> {
+    pub(crate) fn new(
+        registry: &'a Registry,
+        mut question: Question,
+        mut options: Options,
+    ) -> Result<Self, QuestionError> {
         question.walks = Some(Question::EXHAUSTIVE);
         let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
         if least.subject.internal().is_none() {
@@ -104,6 +109,7 @@ impl<'a> Hunt<'a> {
         };
         let custom =
             build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
+        options.until = options.until.map(|until| triage::cause_named(&until, &custom)).transpose()?;
         let limits = Limits { states: Some(EXPERIMENT_STATES), deadline: None, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
         let work = Work { ladder, tally: Tally::default(), spent: Default::default(), panicked: None };
@@ -119,21 +125,23 @@ impl<'a> Hunt<'a> {
         })
     }
 
-    /// Calls `progress` with a line of text about ten times per second.
-    pub(crate) fn run(self, design: String, progress: &mut dyn FnMut(&str)) -> Outcome {
-        let start = Instant::now();
+    /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
+    pub(crate) fn run(self, design: String, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
+        let (start, mut announced) = (Instant::now(), HashSet::new());
         std::thread::scope(|scope| {
             let hunt = &self;
             let workers: Vec<_> =
                 (0..).take(self.options.threads).map(|number| scope.spawn(move || hunt.worker(number))).collect();
             while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
                 std::thread::sleep(Duration::from_millis(100));
-                let names: Vec<_> = self.found().entries.iter().map(Entry::name).collect();
-                let found = if names.is_empty() { "no violation".to_owned() } else { names.join(", ") };
-                progress(&format!("{} s: {}; {found}", start.elapsed().as_secs(), self.work().tally));
+                let mut entries = self.entries();
+                let line =
+                    format!("{} s: {}; {}", start.elapsed().as_secs(), self.work().tally, report::names(&entries));
+                entries.retain(|entry| entry.is_new() && announced.insert(entry.name()));
+                progress(&line, &entries);
             }
         });
-        let (mut entries, work) = (self.found().entries.clone(), self.work());
+        let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
             let place = entry.cause.finding().map(crate::findings::Finding::rank);
             (!entry.is_new(), place.is_none(), place, entry.harm())
@@ -148,6 +156,12 @@ impl<'a> Hunt<'a> {
             seed: self.options.seed,
             cut: work.panicked.as_ref().map(|name| format!("{} in {name}", Cut::Panicked)).or(interrupted),
         }
+    }
+
+    /// Leaves out the known limits of the fixes that the hunt itself has applied.
+    fn entries(&self) -> Vec<Entry> {
+        let is_reported = |entry: &&Entry| !(entry.needs_fixes && matches!(entry.cause, Cause::Limit(..)));
+        self.found().entries.iter().filter(is_reported).cloned().collect()
     }
 
     fn found(&self) -> MutexGuard<'_, Found> {
@@ -194,9 +208,9 @@ impl<'a> Hunt<'a> {
                 (Some(entry), _) => self.follow_up(&entry, &question, &levels, &mut random),
                 (None, Some(rung)) => self.exhaust(rung, &question, &custom),
                 (None, None) => {
-                    // Some walks keep a cause, to find another finding with the same fix.
+                    // Some walks keep a cause, to find another one with the same fix.
                     let keeps = random.choose(2) == Some(0);
-                    let fixes = self.fixes(&|found, repair| keeps && found.hides_finding(repair, &custom));
+                    let fixes = self.fixes(&|found, repair| keeps && found.hides_cause(repair, &custom));
                     self.sample(&question, &fixes, None, &levels, &mut random);
                 }
             };
@@ -227,7 +241,7 @@ impl<'a> Hunt<'a> {
     }
 
     fn exhaust(&self, mut rung: Rung, question: &Question, custom: &Custom) {
-        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_finding(repair, custom));
+        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, custom));
         let ((question, custom), limits) = (self.with_fixes(question, &fixes), self.limited_to(rung.time()));
         let same_bounds = self.work().tally.time_of(&custom);
         let Some(space) = custom.subject.state_space().filter(|_| same_bounds.is_none()) else {

@@ -16,9 +16,25 @@ use crate::render::check::{paragraph, wrapped};
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let mut out = format!("{}\n", headline(outcome));
     for (number, entry) in (1..).zip(&outcome.entries) {
-        let _ = write!(out, "\n{number}. {}\n{}", title(entry), details(entry, program));
+        let _ = write!(out, "\n{number}. {}", entry_text(entry, program));
     }
     out + "\n" + &coverage(outcome)
+}
+
+pub(crate) fn entry_text(entry: &Entry, program: &str) -> String {
+    format!("{}\n{}", title(entry), details(entry, program))
+}
+
+/// What a hunt has found so far, for its progress line.
+pub(super) fn names(entries: &[Entry]) -> String {
+    let listed = entries.iter().filter(|entry| !matches!(entry.cause, Cause::Limit(..)));
+    let mut names: Vec<_> = listed.map(Entry::name).collect();
+    match entries.len() - names.len() {
+        0 => {}
+        1 => names.push("1 known limit".to_owned()),
+        limits => names.push(format!("{limits} known limits")),
+    }
+    if names.is_empty() { "no violation".to_owned() } else { names.join(", ") }
 }
 
 fn headline(outcome: &Outcome) -> String {
@@ -32,7 +48,7 @@ fn headline(outcome: &Outcome) -> String {
     format!("{}: {found} in {:.0} s, with seed {}.{cut}", outcome.design, outcome.seconds, outcome.seed)
 }
 
-fn title(Entry { cause, case }: &Entry) -> String {
+fn title(Entry { cause, case, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
@@ -41,7 +57,7 @@ fn title(Entry { cause, case }: &Entry) -> String {
     }
 }
 
-fn details(Entry { cause, case }: &Entry, program: &str) -> String {
+fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String {
     let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let mut sentences = vec![format!("{} fails in {steps} steps{length}.", subject.property_title(id))];
@@ -57,6 +73,9 @@ fn details(Entry { cause, case }: &Entry, program: &str) -> String {
         Cause::Unknown if !case.custom.rules.is_empty() => Some("The fixed variant has it too.".to_owned()),
         _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
     });
+    let limit = cause.similar_limit(case);
+    sentences.extend(limit.map(|reason| format!("That may only delay a known limit: {reason}")));
+    sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
     format!(
         "{}  {program} show {} --violates {}\n",
         paragraph(&sentences.join(" ")),

@@ -9,10 +9,12 @@ use std::time::{Duration, Instant};
 
 use super::Hunt;
 use super::plan::Change;
-use crate::cause::{Case, Cause, Repair, harm_rank, repaired};
+use crate::cause::{Case, Cause, Repair, harm_rank, possible_limits, repaired};
 use crate::engine::limits::Limits;
-use crate::findings::FINDINGS;
+use crate::findings::{FINDINGS, Finding};
+use crate::registry::UnknownName;
 use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
 
 /// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
 const PROOF_TIME: Duration = Duration::from_secs(3);
@@ -23,6 +25,8 @@ const FOLLOW_UPS: u32 = 150;
 pub(crate) struct Entry {
     pub(crate) cause: Cause,
     pub(crate) case: Case,
+    /// True if the violation was seen only with the fixes of other causes, and not in the user's design.
+    pub(crate) needs_fixes: bool,
 }
 
 impl Entry {
@@ -40,9 +44,9 @@ impl Entry {
         Change(Question::parse(self.case.custom.subject.name()).expect("it is a name").bounds)
     }
 
-    /// Lower is more telling: a worse harm, and then a path that is known to be the shortest.
+    /// Lower is more telling: a worse harm, and then a path of the user's design that is known to be the shortest.
     pub(super) fn harm(&self) -> (usize, bool) {
-        (harm(&self.cause, &self.case), !self.case.shortest && self.cause.repair().is_some())
+        (harm(&self.cause, &self.case), self.needs_fixes || !self.case.shortest && self.cause.repair().is_some())
     }
 
     /// If a more telling violation of the cause may exist, returns the index of its property.
@@ -60,24 +64,53 @@ fn name(cause: &Cause, case: &Case) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => finding.name.to_owned(),
-        Cause::Design(Repair::Mutant(mutant)) => mutant.clone(),
-        Cause::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
-        Cause::Limit(reason, _) => {
-            let words = reason.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-            ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
-        }
+        Cause::Design(repair) => repair_name(repair),
+        Cause::Limit(reason, _) => limit_name(reason),
         Cause::Several | Cause::Unknown => property.to_owned(),
     }
 }
 
-/// Lower is worse. A finding's own properties come first, and a violation outside its usual conditions comes last.
+fn limit_name(reason: &str) -> String {
+    let words = reason.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
+}
+
+fn repair_name(repair: &Repair) -> String {
+    match repair {
+        Repair::Mutant(mutant) => mutant.clone(),
+        Repair::Rule { key, .. } => format!("rule-{key}"),
+    }
+}
+
+/// Checks the argument of `--until`, and replaces a finding's short id by its name.
+pub(super) fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
+    let name = Finding::named(name).map_or(name, |finding| finding.name);
+    let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
+    let repairs: Vec<_> = Repair::all(custom).iter().map(repair_name).collect();
+    let properties = custom.subject.properties();
+    let known: Vec<_> = findings
+        .map(|finding| finding.name)
+        .chain(repairs.iter().map(String::as_str))
+        .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
+        .chain(["new"])
+        .collect();
+    if known.contains(&name) || name.starts_with("limit-") {
+        Ok(name.to_owned())
+    } else {
+        Err(UnknownName::new("cause", name, known.into_iter().map(str::to_owned)))
+    }
+}
+
+/// Lower is worse. A finding's own properties come first. A violation comes last if it is outside the finding's usual
+/// conditions, or if it may be a known limit.
 fn harm(cause: &Cause, case: &Case) -> usize {
     let id = case.property_id();
     match cause {
         Cause::Finding(finding) if !case.custom.allows(finding) => usize::MAX,
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
         Cause::Limit(_, None) => 0,
-        _ => harm_rank(case.custom.protocol, id),
+        _ if cause.similar_limit(case).is_some() => usize::MAX,
+        _ => harm_rank(case.custom.protocol, id).min(usize::MAX - 1),
     }
 }
 
@@ -110,17 +143,22 @@ impl Found {
         entries.fold(0, |bits, entry| bits | 1 << entry.case.property)
     }
 
-    /// True if the repair also fixes a finding that was not found yet, and that these bounds allow.
-    pub(super) fn hides_finding(&self, repair: &Repair, custom: &Custom) -> bool {
+    /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
+    /// The repair of a new cause may also remove the code that a mutant is planted in.
+    pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
         let mut missing = repair.findings(custom.protocol).filter(|finding| self.entry(finding.name).is_none());
+        let is_new = || repair.findings(custom.protocol).next().is_none();
+        let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
         missing.any(|finding| custom.allows(finding))
+            || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
+            || possible_limits(custom, Some(repair)).any(|limit| self.entry(&limit_name(limit.cause)).is_none())
     }
 
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
     fn is_news(&mut self, guess: &Cause, case: &Case) -> bool {
         let name = name(guess, case);
         let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (harm(guess, case), false));
-        let certain = guess.repair().is_some_and(|repair| !self.hides_finding(&repair, &case.custom));
+        let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.custom));
         let repeats = self.repeats.entry((name, case.property)).or_default();
         *repeats += 1;
         repeats.is_power_of_two() && !(known && certain)
@@ -172,6 +210,7 @@ impl Hunt<'_> {
         // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
         // another cause has a shorter violation in these bounds, which `show` would print instead.
         let own = Question { bounds: case.question.bounds.clone(), ..self.question.clone() };
+        let mut needs_fixes = false;
         if !(case.shortest && applied.is_empty()) {
             case = match self.lab.searched(own.clone(), case.property, &limits()) {
                 Some(shortest) if same_cause(&shortest) => shortest,
@@ -181,10 +220,13 @@ impl Hunt<'_> {
                     .searched(repaired(&own, applied), case.property, &limits())
                     .filter(same_cause)
                     .unwrap_or(case),
-                None => self.lab.moved(&case, own).unwrap_or(case),
+                None => self.lab.moved(&case, own).unwrap_or_else(|| {
+                    needs_fixes = true;
+                    case
+                }),
             };
         }
-        Some(Entry { cause, case })
+        Some(Entry { cause, case, needs_fixes })
     }
 
     fn record(&self, entry: Entry) {

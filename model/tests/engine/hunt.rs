@@ -18,7 +18,9 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
     let flags = "--time-limit 600 --report r.json --junit j --markdown m --save saved";
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
-    expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Never enabled"]);
+    let text = expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Never enabled"]);
+    // Besides the numbered entry of the result, the cause is printed as soon as it is found.
+    assert!(text.contains("\n1. NEW: ") && text.contains("\nNEW: "), "{text}");
     assert!(read(&folder, "j").contains("<failure") && read(&folder, "m").contains("FAILED"));
     let found = entry(&folder, "revoked-at-once");
     let [name, property] = ["configuration", "name"].map(|key| found[key].as_str().expect("text"));
@@ -49,6 +51,24 @@ fn a_stated_violation_of_kafka_is_not_new() {
 }
 
 #[test]
+fn a_limit_of_a_fix_is_not_reported_for_a_design_without_that_fix() {
+    let design = "compaction/fixed:watch=true:grain=steps:crashes=true:reader=read_committed:retention=2";
+    let hunt = format!("hunt {design}:offsets=2:rolls=1:clock=3:producers=0 --time-limit 600");
+    let (folder, until) = (Folder::new(), "--until limit-the-fix-stamps-only-tombstones-below");
+    expect(&folder, &format!("{hunt} {until}"), 1, &["The fix stamps only"]);
+    let text = expect(&folder, &format!("{hunt} {until} --rule stamp=mapped"), 1, &["length-of-the-round"]);
+    assert!(!text.contains("The fix stamps only"), "{text}");
+}
+
+#[test]
+fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
+    let design = "compaction/fixed:offsets=1:rolls=1:clock=2:retention=1:producers=0:watch=true:replicas=1";
+    let hunt = format!("hunt {design} --rule tombstones=checkpoint-list --until new --time-limit 600");
+    let text = expect(&Folder::new(), &hunt, 1, &["NEW: idle-log-drops-tombstones"]);
+    assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains("only delay a known limit: No cleaning"));
+}
+
+#[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
     let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
     expect(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --time-limit 1", 0, &words);
@@ -63,6 +83,8 @@ fn a_hunt_names_the_cause_of_bad_input() {
         ("fencing/kafka-9", "no variant"),
         ("fencing/fixed --set member=2", "did you mean members"),
         ("replication/4.4 --set min.insync.replicas=9", "1 to 4"),
+        ("replication/4.4 --until lost-acks", "did you mean lost-ack"),
+        ("fencing/4.4 --until lost-ack", "no cause `lost-ack`"),
         ("fencing/fixed --save /dev/null/d", "/dev/null/d"),
     ] {
         expect(&Folder::new(), &format!("hunt {arguments}"), 2, &[cause]);
