@@ -120,6 +120,13 @@ fn check_names_a_finding_only_if_its_fix_removes_the_violation() {
 }
 
 #[test]
+fn a_round_that_a_policy_change_aborts_is_a_known_limit_of_the_fix() {
+    let bounds = "offsets=2:keys=2:rolls=1:clock=2:map_least=1:grain=steps:policies=2:watch=true:round_events=true";
+    let check = format!("check compaction/fixed/general:{bounds} --format summary");
+    expect(&Folder::new(), &check, 1, &["tombstone-removed (L2) fails in 16 steps: a known limit"]);
+}
+
+#[test]
 fn releases_and_findings_work_as_names() {
     let folder = Folder::new();
     for (name, listed) in [
