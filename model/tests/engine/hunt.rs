@@ -127,6 +127,19 @@ fn a_round_that_a_policy_change_aborts_is_a_known_limit_of_the_fix() {
 }
 
 #[test]
+fn a_seek_that_cancels_the_validation_after_a_restart_is_a_known_limit() {
+    let bounds = "start.epoch=5:start.ends=2,1,0:start.read=2:unclean=1:appends=0,2,0:metadata=2:commits=1:restarts=1";
+    let check = format!("check consumer/fixed/general:{bounds}:seeks=1:targets=offset-2-epoch-6 --format summary");
+    expect(&Folder::new(), &check, 1, &["A seek replaces a position before its validation"]);
+}
+
+#[test]
+fn a_mutant_is_found_although_the_fix_of_another_cause_disables_it() {
+    let hunt = "hunt consumer/list-offsets-epoch+lists-current-epoch --until lists-current-epoch --time-limit 600";
+    expect(&Folder::new(), &format!("{hunt} --threads 1"), 1, &["lists-current-epoch."]);
+}
+
+#[test]
 fn releases_and_findings_work_as_names() {
     let folder = Folder::new();
     for (name, listed) in [
