@@ -31,11 +31,11 @@ def mutants(protocol: str) -> dict[str, list[str]]:
     return designs
 
 
-def findings(model: str, protocol: str) -> list[str]:
-    table = subprocess.check_output([model, "findings", "--markdown"], text=True)
-    modelled = re.findall(r"\]\(([\w-]+)\.md\).*\| yes \|", table)
-    listed = {name: subprocess.check_output([model, "check", "--list", name], text=True) for name in modelled}
-    return [name for name, line in listed.items() if line.split()[1].startswith(protocol)]
+def findings(protocol: str) -> list[str]:
+    """Returns the findings that the protocol's model shows, most harmful first."""
+    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/findings").glob("*.json")}
+    modelled = [name for name, keys in files.items() if keys["protocol"] == protocol and "configuration" in keys]
+    return sorted(modelled, key=lambda name: files[name]["rank"])
 
 
 def hunt(args: argparse.Namespace, design: str, cause: str) -> dict[str, Any]:
@@ -65,7 +65,7 @@ def main() -> int:
 
     def missed_findings(protocol: str) -> list[str]:
         found: set[str] = set()
-        names = findings(args.model, protocol)
+        names = findings(protocol)
         # The least harmful first: its hunt meets most of the others.
         for name in reversed(names):
             if name not in found:

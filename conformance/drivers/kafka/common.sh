@@ -14,6 +14,9 @@ fail() {
 # Runs the replayer in the repository's root, where Cargo finds the workspace. Relative paths in its options start there.
 conformance() { (cd "$drivers/../.." && exec "$drivers/fencepost-conformance" "$@"); }
 
+# Reads the findings' data files. See fixes/catalogue.py for the queries.
+catalogue() { python3 -B "$drivers/kafka/fixes/catalogue.py" "$@"; }
+
 # Java ignores an entry that does not exist. A typing error would then test the release instead of the user's build.
 add_entry() {
   local entry=${1%/\*} jar before=$own_classes

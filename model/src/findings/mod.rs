@@ -1,11 +1,14 @@
-//! The bugs that fencepost has found in released Kafka. One table feeds the `findings` command, the browser pages and
-//! `docs/findings/README.md`.
-
-mod table;
+//! The bugs that fencepost has found in released Kafka. Each has a data file in `model/findings`, which `build.rs`
+//! embeds. The README there describes the keys.
 
 use serde::Serialize;
 
-pub use table::FINDINGS;
+/// The findings for which the model has a counterexample, most harmful first.
+#[allow(clippy::needless_update, reason = "a file may have every key")]
+pub static FINDINGS: &[Finding] = include!(concat!(env!("OUT_DIR"), "/modelled.rs"));
+
+/// The findings that no model shows.
+static UNMODELLED: &[Finding] = include!(concat!(env!("OUT_DIR"), "/unmodelled.rs"));
 
 /// The latest Kafka release that the models describe.
 pub(crate) const LATEST_RELEASE: &str = "4.4";
@@ -36,7 +39,11 @@ pub struct Finding {
 /// What an operator or a Kafka committer needs to know about a finding.
 #[derive(Debug, Serialize)]
 pub(crate) struct Notes {
+    /// Orders the findings by harm. Lower is worse.
+    rank: u16,
     pub(crate) protocol: &'static str,
+    /// The events that a path must have before it is attributed to this finding.
+    pub(crate) trigger: &'static [&'static str],
     /// The one rule that fixes the bug, and its fixed value.
     pub(crate) rule: Option<(&'static str, &'static str)>,
     /// Terms on bounds and Kafka settings, without which the bug cannot happen. `model/causes/README.md` has the syntax.
@@ -53,7 +60,61 @@ pub(crate) struct Notes {
     pub(crate) cluster: &'static [&'static str],
     /// The argument of `conformance/drivers/kafka-broker/demo`, if a script shows the bug on running brokers.
     pub(crate) demo: Option<&'static str>,
+    /// The ids of the features in Kafka's history that the bug needs.
+    pub(crate) features: &'static [&'static str],
+    /// The first release that has the bug, if it came later than those features.
+    pub(crate) since: Option<&'static str>,
+    /// True if the bug is in the Java client, so that the client's release matters instead of the broker's.
+    pub(crate) client: bool,
+    /// The settings that each prevent the bug.
+    pub(crate) ruled_out_by: &'static [&'static str],
+    /// The settings that each make the bug rarer or milder.
+    pub(crate) rarer_with: &'static [&'static str],
+    /// The settings that people expect to prevent the bug, but that do not.
+    pub(crate) despite: &'static [&'static str],
+    // Only the scripts in `conformance/drivers` read the remaining keys.
+    reproduce: &'static [&'static [&'static str]],
+    patch: Option<&'static str>,
+    patch_variant: Option<&'static str>,
+    patch_protocol: Option<&'static str>,
 }
+
+/// The values of the keys that a file leaves out.
+const EMPTY: Finding = Finding {
+    name: "",
+    alias: None,
+    title: "",
+    impact: "",
+    configuration: "",
+    smaller_configuration: None,
+    properties: &[],
+    path: "",
+    notes: Notes {
+        rank: 0,
+        protocol: "",
+        trigger: &[],
+        rule: None,
+        needs: "",
+        conditions: "",
+        cause: "",
+        workaround: None,
+        fix: "",
+        related: &[],
+        classes: &[],
+        cluster: &[],
+        demo: None,
+        features: &[],
+        since: None,
+        client: false,
+        ruled_out_by: &[],
+        rarer_with: &[],
+        despite: &[],
+        reproduce: &[],
+        patch: None,
+        patch_variant: None,
+        patch_protocol: None,
+    },
+};
 
 impl Finding {
     /// Looks a finding up by its name or short id, in any letter case.
@@ -66,10 +127,11 @@ impl Finding {
 
     /// All findings, most harmful first. Unlike [`FINDINGS`], they include those that no model shows.
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
-        FINDINGS.iter().flat_map(|modelled| {
-            let next = table::UNMODELLED.iter().filter(|(after, _)| *after == modelled.name);
-            [modelled].into_iter().chain(next.map(|(_, finding)| finding))
-        })
+        let mut all: Vec<_> = FINDINGS.iter().collect();
+        for finding in UNMODELLED {
+            all.insert(all.partition_point(|other| other.notes.rank <= finding.notes.rank), finding);
+        }
+        all.into_iter()
     }
 
     /// Its position in [`Self::all`].

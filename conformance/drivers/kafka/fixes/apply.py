@@ -2,13 +2,12 @@
 
 A fix is an edit script in this folder. It holds only our own lines, and edits a file from Kafka's sources jars:
 
-  findings NAME...            the findings that it fixes
   file ARTIFACT PATH SHA256   selects the file for the commands below
   after N                     inserts the following lines, which start with `+`
   delete FIRST LAST           removes lines
   outdent FIRST LAST          removes two leading spaces from lines
 
-Line numbers refer to the released file, so scripts can be combined.
+Line numbers refer to the released file, so scripts can be combined. A finding's data file names its fix as `patch`.
 """
 
 import argparse
@@ -21,6 +20,8 @@ import tempfile
 import zipfile
 from dataclasses import dataclass, field
 from pathlib import Path
+
+from catalogue import findings
 
 # The newest release whose sources jars we could resolve.
 KAFKA_VERSION = "4.3.1"
@@ -73,12 +74,11 @@ class Edits:
 
 def findings_by_fix() -> dict[str, list[str]]:
     """Return the names of the fixes, each with the findings that it fixes."""
-    return {
-        script.stem: line.split()[1:]
-        for script in sorted(HERE.glob("*.edits"))
-        for line in script.read_text(encoding="utf-8").splitlines()
-        if line.startswith("findings ")
-    }
+    fixes: dict[str, list[str]] = {}
+    for name, finding in findings().items():
+        if "patch" in finding:
+            fixes.setdefault(finding["patch"], []).append(name)
+    return dict(sorted(fixes.items()))
 
 
 def select(names: list[str]) -> list[str]:
@@ -86,7 +86,7 @@ def select(names: list[str]) -> list[str]:
     fixes = findings_by_fix()
     selected = set()
     for name in names:
-        matching = [fix for fix, findings in fixes.items() if name in ("all", fix, *findings)]
+        matching = [fix for fix, fixed in fixes.items() if name in ("all", fix, *fixed)]
         if not matching:
             raise FixError(f"there is no fix for {name}; the fixes are {', '.join(fixes)}")
         selected.update(matching)
@@ -101,7 +101,7 @@ def read_script(script: Path, files: dict[Source, Edits]) -> None:
         match line.split():
             case _ if line.startswith("+") and inserted is not None:
                 inserted.append(line[1:] + "\n")
-            case [] | ["findings", *_]:
+            case []:
                 pass
             case ["file", artifact, path, checksum]:
                 edits, inserted = files.setdefault(Source(artifact, path, checksum), Edits()), None

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from apply import BUILD, HERE, KAFKA_VERSION, FixError, compile_fixes, findings_by_fix, select
+from catalogue import findings
 
 DRIVER = HERE.parent
 ROOT = DRIVER.parents[2]
@@ -25,23 +26,19 @@ class Scope:
     """How to test a fix, besides its findings' traces."""
 
     protocol: str
-    # The variant that differs from Kafka by exactly this fix. `fuzz` has no replication operations.
+    # The variant that differs from Kafka by exactly this fix. `fuzz` has no replication operations. `late-commit` has
+    # no such variant, because `assignment-epoch-owned` also has the error codes of 4.4.
     variant: str | None = None
     demo: str | None = None
 
 
-SCOPES = {
-    "checkpoint-above-a-truncation": Scope("compaction", "repaired-n8"),
-    "early-auto-commit": Scope("consumer"),
-    "early-stamp": Scope("compaction", "repaired-n1", "missed-deletion"),
-    # No variant: `assignment-epoch-owned` has the error codes of 4.4, and the skip in `fuzz_agrees` misses that.
-    "late-commit": Scope("fencing", demo="zombie-commit"),
-    "lost-ack": Scope("replication", demo="lost-ack"),
-    "proposal-dropped": Scope("replication"),
-    "reopened-transaction": Scope("compaction"),
-    "stale-abort-entry": Scope("compaction", "repaired-n2", "deleted-key"),
-    "stale-future-replica": Scope("replication"),
-}
+def scope_of(fix: str) -> Scope:
+    """The most harmful finding with this fix says how to test it."""
+    finding = findings()[findings_by_fix()[fix][0]]
+    # `finding` already runs a demo that is the finding's only reproduction.
+    runs_demo = any(kind == "consumer_demo" for kind, *_ in finding.get("reproduce", []))
+    protocol = finding.get("patch_protocol", finding["protocol"])
+    return Scope(protocol, finding.get("patch_variant"), None if runs_demo else finding.get("demo"))
 
 
 def run(command: list[str | Path], **variables: str) -> subprocess.CompletedProcess[str]:
@@ -106,7 +103,7 @@ def check(fixes: list[str], fuzz_count: int, demos: bool) -> bool:
     """Apply these fixes together and test them."""
     print(f"{', '.join(fixes)} on Kafka {KAFKA_VERSION}", flush=True)
     classes, alone = compile_fixes(fixes), len(fixes) == 1
-    scopes = [SCOPES[fix] for fix in fixes]
+    scopes = [scope_of(fix) for fix in fixes]
     results = []
     for finding in (finding for fix in fixes for finding in findings_by_fix()[fix]):
         command: list[str | Path] = [DRIVER / "finding", finding, KAFKA_VERSION]

@@ -1,0 +1,44 @@
+"""Answer the shell scripts' queries about the data files in model/findings.
+
+  names             every finding
+  name NAME         the finding with this name or short id
+  reproduce NAME    its experiments, one per line
+  demos             every demo
+  demo DEMO         the most harmful finding that this demo shows
+
+The exit code is 1 if there is no answer.
+"""
+
+import json
+import sys
+from pathlib import Path
+from typing import Any
+
+FOLDER = Path(__file__).resolve().parents[4] / "model/findings"
+
+
+def findings() -> dict[str, dict[str, Any]]:
+    """Return each finding's keys by its name, most harmful first."""
+    files = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in FOLDER.glob("*.json")}
+    return dict(sorted(files.items(), key=lambda item: (item[1]["rank"], item[0])))
+
+
+def answer(query: str, wanted: str = "") -> list[str]:
+    known = findings()
+    if query == "names":
+        return list(known)
+    if query == "name":
+        return [name for name, keys in known.items() if wanted.lower() in (name, keys.get("alias", name).lower())]
+    if query == "reproduce":
+        return [" ".join(words) for words in known[wanted].get("reproduce", [])]
+    if query == "demos":
+        return list(dict.fromkeys(keys["demo"] for keys in known.values() if "demo" in keys))
+    if query == "demo":
+        return [name for name, keys in known.items() if keys.get("demo") == wanted][:1]
+    sys.exit(__doc__)
+
+
+if __name__ == "__main__":
+    lines = answer(*sys.argv[1:])
+    sys.stdout.writelines(f"{line}\n" for line in lines)
+    sys.exit(0 if lines else 1)
