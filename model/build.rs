@@ -15,8 +15,17 @@ const OF_FINDING: [&str; 7] =
     ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
 const REQUIRED: [&str; 7] = ["rank", "title", "impact", "protocol", "conditions", "cause", "fix"];
 /// The keys whose fields have the type `Option`.
-const OPTIONAL: [&str; 9] =
-    ["alias", "smaller_configuration", "rule", "workaround", "since", "demo", "patch", "patch_variant", "patch_protocol"];
+const OPTIONAL: [&str; 9] = [
+    "alias",
+    "smaller_configuration",
+    "rule",
+    "workaround",
+    "since",
+    "demo",
+    "patch",
+    "patch_variant",
+    "patch_protocol",
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=findings");

@@ -39,3 +39,8 @@ faults:
 off:
   forgets: losing the cleaner's checkpoint
 fixed: [above_watermark, values, other_writes]
+permits:
+  altered:
+    when: after delete.retention.ms was lowered
+    property: consumer-sees-deletion
+    with: ["reader=read_committed:retention=2:offsets=4:rolls=3:clock=3", "reader=read_committed:retention=4:offsets=4:rolls=3:clock=5"]

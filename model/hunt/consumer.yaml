@@ -28,3 +28,9 @@ off:
   old_brokers: old brokers
   committed: commits without a leader epoch
 fixed: [elected, offsets, start.committed, start.stored]
+permits:
+  unclean: &replaced
+    when: after an unclean election or a recreated topic
+    property: consumed-record-kept
+    with: [metadata=2]
+  recreations: *replaced

@@ -34,3 +34,12 @@ off:
   damages: damaged epoch checkpoints
   old_formats: old message formats
 fixed: [offsets, flushed, batch, split_fetches]
+permits:
+  unclean:
+    when: after an unclean election
+    property: no-acked-record-lost
+    with: ["fenced=A,B,C,D:fences=1:shrinks=1", "fenced=A,B,C,D:fences=2:shrinks=1", "shutdowns=2:shrinks=1", "shutdowns=3:shrinks=1"]
+  lossy:
+    when: after a crash that loses records
+    property: no-acked-record-lost
+    with: ["crashes=1,0,0,0:unfences=1:shrinks=1", "crashes=1:unfences=2:epochs=2", "crashes=1:unfences=2:shrinks=1:epochs=3"]

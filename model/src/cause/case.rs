@@ -13,6 +13,8 @@ use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 use crate::registry::{GENERAL, Registry};
 
+/// The limit of a search that shrinks or attributes a violation.
+const EXPERIMENT_STATES: u64 = 150_000;
 /// A search for another path under lower bounds stops after this many states.
 const LOWERING_STATES: u64 = 15_000;
 /// The explicit search stops at the first violation, while the symbolic one must first find all states.
@@ -34,6 +36,11 @@ impl Case {
     pub(crate) fn property_id(&self) -> &'static str {
         self.custom.subject.properties()[self.property].id
     }
+
+    /// The names of the events in the initial state, and then in each step.
+    pub(crate) fn events(&self) -> Vec<Vec<String>> {
+        self.custom.subject.internal().map(|internal| internal.events_on(&self.path)).unwrap_or_default()
+    }
 }
 
 /// Runs the experiments.
@@ -46,9 +53,9 @@ pub(crate) struct Lab<'a> {
 }
 
 impl<'a> Lab<'a> {
-    /// For naming the cause of a violation that is already known, which must not take long.
+    /// Its searches are short, and their results depend on neither the time nor the memory.
     pub(crate) fn quick(registry: &'a Registry) -> Self {
-        Self { registry, limits: Limits { states: Some(LOWERING_STATES), ..Limits::default() }, pinned: Vec::new() }
+        Self { registry, limits: Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() }, pinned: Vec::new() }
     }
 
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.
@@ -70,9 +77,21 @@ impl<'a> Lab<'a> {
         self.moved(case, repaired(&case.question, repairs)).is_some()
     }
 
-    /// True if a search finds no violation of the property after the repairs.
-    pub(crate) fn removes<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
-        self.searched(repaired(&case.question, repairs), case.property, &self.limits).is_none()
+    /// The violation of the property that a search still finds after the repairs.
+    pub(super) fn remaining<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> Option<Case> {
+        self.searched(repaired(&case.question, repairs), case.property, &self.limits)
+    }
+
+    /// If only `--unconditional` makes this a violation, returns the condition's words, such as "after an unclean election".
+    pub(crate) fn permitted(&self, case: &Case) -> Option<&'static str> {
+        let question =
+            case.question.unconditional.then(|| Question { unconditional: false, ..case.question.clone() })?;
+        let subject = self.registry.customize(&question).ok()?.subject;
+        let facts = subject.internal()?.facts_after(&case.script);
+        let mut left = (subject.properties().len()..).zip(subject.conditions());
+        let (_, condition) =
+            left.find(|(bit, one)| facts.applied >> bit & 1 == 1 && one.properties.contains(&case.property_id()))?;
+        (facts.failed >> case.property & 1 == 0).then_some(condition.outside)
     }
 
     /// The shortest violation, if a search finds one within `limits`.
@@ -89,6 +108,16 @@ impl<'a> Lab<'a> {
         let Shortest { path, .. } = custom.subject.state_space()?.survey(&request).shortest(property);
         let script = custom.subject.internal()?.script(path.as_ref()?);
         Some(Case { question, custom, property, path: path?, shortest: true, script })
+    }
+
+    /// The shortest violation of each property that one search finds within `limits`.
+    pub(crate) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
+        let Ok(Custom { subject, .. }) = self.registry.customize(question) else { return Vec::new() };
+        let (Some(space), Some(internal)) = (subject.state_space(), subject.internal()) else { return Vec::new() };
+        let strategy = Strategy::Beyond(EXPERIMENT_STATES);
+        let survey = space.survey(&Request { strategy, ..Request::new(limits, &Silent) });
+        let case = |property| self.case(question.clone(), property, &internal.script(&survey.violation(property)?));
+        (0..subject.properties().len()).filter_map(case).collect()
     }
 
     /// Drops the steps and lowers the bounds that the violation does not need.

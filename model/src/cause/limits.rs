@@ -1,47 +1,64 @@
 //! The known violations without a finding, from `model/causes`.
 
-use super::{Repair, terms};
-use crate::registry::custom::Custom;
-use crate::registry::names::Name;
+use std::sync::LazyLock;
 
+use fencepost_fixtures::yaml;
+use serde::Deserialize;
+
+use super::trigger::Trigger;
+use super::{Case, Repair};
+use crate::engine::keys::text;
+
+const FILES: [(&str, &str); 5] = [
+    ("fencing", include_str!("../../causes/fencing.yaml")),
+    ("compaction", include_str!("../../causes/compaction.yaml")),
+    ("replication", include_str!("../../causes/replication.yaml")),
+    ("consumer", include_str!("../../causes/consumer.yaml")),
+    ("classic", include_str!("../../causes/classic.yaml")),
+];
+
+/// `model/causes/README.md` describes the fields.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Limit {
-    pub(crate) cause: &'static str,
-    /// The names of the violated properties, separated by commas.
-    properties: &'static str,
+    pub(crate) cause: String,
+    pub(super) properties: Vec<String>,
+    trigger: Vec<String>,
+    pub(crate) fix: Option<Repair>,
+    pub(super) with: Option<Repair>,
 }
 
-/// Returns the stated cause of a violation that `repair` removes, or that nothing removes if it is `None`.
-pub(super) fn known_limit(custom: &Custom, property: usize, repair: Option<&Repair>) -> Option<&'static str> {
-    let property = custom.subject.property_name(custom.subject.properties()[property].id);
-    let limit = possible_limits(custom, repair).find(|limit| limit.properties.split(',').any(|name| name == property));
-    limit.map(|limit| limit.cause)
-}
+impl Limit {
+    pub(crate) fn all(protocol: &str) -> &'static [Self] {
+        static LIMITS: LazyLock<[Vec<Limit>; FILES.len()]> = LazyLock::new(|| {
+            FILES.map(|(name, text)| yaml::from_str(text).unwrap_or_else(|error| panic!("{name}: {}", error.message)))
+        });
+        FILES.iter().position(|(name, _)| *name == protocol).map_or(&[], |index| &LIMITS[index])
+    }
 
-/// The limits that these bounds allow and that `repair` removes, or that nothing removes if it is `None`.
-pub(crate) fn possible_limits(custom: &Custom, repair: Option<&Repair>) -> impl Iterator<Item = Limit> {
-    let text = match custom.protocol {
-        "fencing" => include_str!("../../causes/fencing.txt"),
-        "compaction" => include_str!("../../causes/compaction.txt"),
-        "replication" => include_str!("../../causes/replication.txt"),
-        "consumer" => include_str!("../../causes/consumer.txt"),
-        "classic" => include_str!("../../causes/classic.txt"),
-        _ => "",
-    };
-    let rule = match repair {
-        Some(Repair::Rule { key, value }) => Some(format!("{key}={value}")),
-        Some(Repair::Mutant(_)) => None,
-        None => Some(String::new()),
-    };
-    let base = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
-    let value_of = move |key: &str| if key == "bounds" { Some(base.bounds.into()) } else { custom.bound(key) };
-    let mut cause = "";
-    text.lines().filter_map(move |line| {
-        if let Some(comment) = line.strip_prefix("# ") {
-            cause = comment;
-            return None;
-        }
-        let (violation, fix) = line.split_once(" -> ").unwrap_or((line, ""));
-        let (properties, needs) = violation.split_once(' ')?;
-        (Some(fix) == rule.as_deref() && terms::meet(needs, &value_of)).then_some(Limit { cause, properties })
-    })
+    /// The limits that have the case's property and rules, and whose events are on its path.
+    pub(super) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
+        let (property, path) = (case.custom.subject.property_name(case.property_id()), case.events());
+        let has = |wanted: &Repair| {
+            case.custom
+                .rules
+                .iter()
+                .any(|rule| *wanted == Repair::Rule { key: rule.name.clone(), value: text(&rule.value) })
+        };
+        Self::all(case.custom.protocol).iter().filter(move |limit| {
+            limit.properties.iter().any(|name| name == property)
+                && limit.with.as_ref().is_none_or(has)
+                && limit.trigger().is_on(&path)
+        })
+    }
+
+    pub(crate) fn trigger(&self) -> Trigger<'_, String> {
+        Trigger(&self.trigger)
+    }
+
+    /// Its name in a hunt.
+    pub(crate) fn name(&self) -> String {
+        let words = self.cause.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+        ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
+    }
 }

@@ -1,38 +1,49 @@
-//! Finds the cause of a violation: the one change to the design that removes it.
+//! Finds the cause of a violation: the one change to the design that removes it, and the events that lead to it.
+//!
+//! A known cause is named only if its trigger is on the shrunk path. A finding also needs its fix to remove the violation.
 //!
 //! | module | subject |
 //! |---|---|
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
 //! | `limits` | the known violations without a finding |
-//! | `terms` | conditions on bounds and settings |
+//! | `trigger` | patterns on the events of a path |
 
 mod case;
 mod limits;
 mod repair;
 pub(crate) mod terms;
+#[cfg(test)]
+mod tests;
+mod trigger;
 
 pub(crate) use case::{Case, Lab};
-pub(crate) use limits::possible_limits;
+pub(crate) use limits::Limit;
 pub(crate) use repair::{Repair, repaired};
+pub(crate) use trigger::Trigger;
 
 use crate::engine::path::Indices;
 use crate::findings::{FINDINGS, Finding};
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
+use crate::registry::custom::Question;
+use crate::registry::{Registry, Subject};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
-    /// The finding's own fix removes the violation.
+    /// The finding's own fix removes the violation, and the path has its trigger.
     Finding(&'static Finding),
-    /// This change removes the violation, and it is not the fix of a finding.
+    /// The path has the trigger of this known limit.
+    Limit(&'static Limit),
+    /// The property is not claimed on this path. The text says where, as in "after an unclean election".
+    Permitted(&'static str),
+    /// This change removes the violation, and no known cause fits the path.
     Design(Repair),
     /// Only several changes together remove the violation.
     Several,
-    /// The violation has this stated reason, and no finding. Without a repair, the fixed variant has it too.
-    Limit(&'static str, Option<Repair>),
     Unknown,
+}
+
+pub(crate) fn trigger_of(finding: &'static Finding) -> Trigger<'static, &'static str> {
+    Trigger(finding.notes.trigger)
 }
 
 impl Cause {
@@ -40,8 +51,8 @@ impl Cause {
         match self {
             Self::Finding(finding) => Repair::of(finding),
             Self::Design(repair) => Some(repair.clone()),
-            Self::Limit(_, repair) => repair.clone(),
-            Self::Several | Self::Unknown => None,
+            Self::Limit(limit) => limit.fix.clone(),
+            Self::Permitted(_) | Self::Several | Self::Unknown => None,
         }
     }
 
@@ -49,91 +60,116 @@ impl Cause {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
 
-    pub(crate) fn is_known(&self) -> bool {
-        matches!(self, Self::Finding(_) | Self::Limit(..))
+    pub(crate) fn limit(&self) -> Option<&'static Limit> {
+        if let Self::Limit(limit) = self { Some(limit) } else { None }
+    }
+
+    pub(crate) fn permitted(&self) -> Option<&'static str> {
+        if let Self::Permitted(when) = self { Some(when) } else { None }
+    }
+
+    pub(crate) fn is_new(&self) -> bool {
+        matches!(self, Self::Design(_) | Self::Several | Self::Unknown)
     }
 
     /// The known limit that a violation with a new cause resembles. The repair may only move that limit to larger bounds.
-    pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static str> {
-        limits::known_limit(&case.custom, case.property, None).filter(|_| matches!(self, Self::Design(_)))
+    pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static Limit> {
+        Self::without_repair(case).limit().filter(|_| matches!(self, Self::Design(_)))
     }
 
-    /// The cause of a violation that `repair` removes. Where findings share a fix, the one that is known to
-    /// violate the property wins, and then the one with the most conditions that the bounds meet.
+    /// The cause of a violation that `repair` removes. If the path has the triggers of several findings with that fix,
+    /// one that is known to violate the property wins, and then the most harmful.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
-        if let Some(reason) = limits::known_limit(&case.custom, case.property, Some(repair)) {
-            return Self::Limit(reason, Some(repair.clone()));
+        if let Some(limit) = Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)) {
+            return Self::Limit(limit);
         }
-        let fit = |finding: &Finding| (finding.properties.contains(&case.property_id()), case.custom.allows(finding));
-        let conditions =
-            |finding: &Finding| if fit(finding).1 { finding.notes.needs.split_whitespace().count() } else { 0 };
-        let best =
-            repair.findings(case.custom.protocol).min_by_key(|one| std::cmp::Reverse((fit(one), conditions(one))));
-        // A fix can postpone a known limit until the bounds no longer reach it.
-        let is_typical = best.is_some_and(|finding| fit(finding) == (true, true));
-        match (best, Self::of_fixed_variant(&case.custom, case.property)) {
-            (Some(_), limit @ Self::Limit(..)) if !is_typical => limit,
-            (Some(finding), _) => Self::Finding(finding),
-            (None, _) => Self::Design(repair.clone()),
-        }
+        let path = case.events();
+        let triggered = repair.findings(case.custom.protocol).filter(|finding| trigger_of(finding).is_on(&path));
+        let best = triggered.min_by_key(|finding| !finding.properties.contains(&case.property_id()));
+        best.map_or_else(|| Self::Design(repair.clone()), Self::Finding)
     }
 
     /// The cause of a violation that no repair removes.
-    pub(crate) fn of_fixed_variant(custom: &Custom, property: usize) -> Self {
-        limits::known_limit(custom, property, None).map_or(Self::Unknown, |reason| Self::Limit(reason, None))
+    pub(crate) fn without_repair(case: &Case) -> Self {
+        Limit::fitting(case).find(|limit| limit.fix.is_none()).map_or(Self::Unknown, Self::Limit)
     }
-}
 
-impl Custom {
-    /// True if the bounds meet the finding's conditions.
-    pub(crate) fn allows(&self, finding: &Finding) -> bool {
-        terms::meet(finding.notes.needs, &|key| self.bound(key))
+    /// False if the repair may have removed the violation by accident. A fix can postpone a known limit until the bounds
+    /// no longer reach it.
+    fn is_expected_of_its_repair(&self, case: &Case) -> bool {
+        match self {
+            Self::Finding(finding) => finding.properties.contains(&case.property_id()),
+            Self::Design(repair) => repair.undoes_a_change(&case.custom),
+            _ => true,
+        }
+    }
+
+    fn fits(&self, case: &Case) -> bool {
+        match self {
+            Self::Finding(finding) => trigger_of(finding).is_on(&case.events()),
+            Self::Limit(limit) => limit.trigger().is_on(&case.events()),
+            _ => true,
+        }
     }
 }
 
 impl Lab<'_> {
-    /// Attributes a violation. Its bounds must be small, or the property may have several causes within them.
+    /// Attributes a violation, for `check`, `hunt` and the pages alike.
+    ///
+    /// It first shrinks the path and all bounds, even pinned ones, because a property can have several causes within
+    /// large bounds. A known cause must also fit the path as it was given, which is the one that the user sees.
     pub(crate) fn cause(&self, case: &Case) -> Cause {
-        let repairs = Repair::all(&case.custom);
-        let stopping: Vec<_> = repairs.iter().filter(|repair| !self.survives(case, [*repair])).collect();
-        // A repair may only change the steps that lead to the violation, so a search must confirm it.
-        let confirmed = stopping.iter().filter(|repair| self.removes(case, [**repair]));
-        let is_unusual =
-            |cause: &Cause| cause.finding().is_some_and(|one| !one.properties.contains(&case.property_id()));
-        let mut unusual = None;
-        for cause in confirmed.map(|repair| Cause::of_repair(repair, case)) {
-            if !is_unusual(&cause) {
-                return cause;
-            }
-            unusual.get_or_insert(cause);
-        }
-        if let Some(cause) = unusual {
-            return cause;
-        }
-        if repairs.len() > 1 && !self.survives(case, &repairs) && self.removes(case, &repairs) {
-            return stopping.first().map_or(Cause::Several, |repair| Cause::of_repair(repair, case));
-        }
-        Cause::of_fixed_variant(&case.custom, case.property)
+        let lab = Self::quick(self.registry);
+        let cause = lab.cause_within_bounds(&lab.lowered(case.clone()));
+        if cause.fits(case) { cause } else { lab.cause_within_bounds(case) }
     }
 
-    /// Names the finding or the known limit behind a violation that a check found.
-    pub(crate) fn known_cause(&self, custom: &Custom, property: usize, path: &Indices) -> Cause {
-        let name = Question::parse(custom.subject.name()).unwrap_or_default();
-        let is_fixed = |shipped: &Shipped| {
-            let Name { variant, mutant, .. } = Name::of(&name.base);
-            variant == shipped.fixed && mutant.is_none() && name.rules.is_empty()
+    fn cause_within_bounds(&self, case: &Case) -> Cause {
+        let (repairs, permitted) = (Repair::all(&case.custom), self.permitted(case));
+        let relevant = repairs.iter().filter(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
+        let (mut accidental, mut unconfirmed) = (Vec::new(), Vec::new());
+        for repair in relevant.filter(|repair| !self.survives(case, [*repair])) {
+            let cause = Cause::of_repair(repair, case);
+            // A repair may only change the steps that lead to the violation, so a search must confirm it.
+            match (self.remaining(case, [repair]), cause.is_expected_of_its_repair(case)) {
+                (None, true) => return cause,
+                (None, false) => accidental.push(cause),
+                (Some(other), true) => unconfirmed.push((cause, other)),
+                (Some(_), false) => {}
+            }
+        }
+        let limit = Cause::without_repair(case).limit().map(Cause::Limit);
+        let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
+        // The repair has removed this violation if the one that remains has a known cause of its own.
+        let beside_another = || {
+            let mut candidates = unconfirmed.into_iter();
+            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause)
         };
-        let limit =
-            Shipped::named(custom.protocol).is_some_and(is_fixed).then(|| Cause::of_fixed_variant(custom, property));
-        let repairable = || {
-            let case = self.case(name.clone(), property, &custom.subject.internal()?.script(path))?;
-            let repairs = Repair::all(custom);
-            let mut fixes = repairs.iter().filter(|repair| Cause::of_repair(repair, &case).is_known());
-            let found = fixes.any(|fix| !self.survives(&case, [fix])).then(|| self.cause(&self.lowered(case)));
-            found.filter(|found| matches!(found, Cause::Finding(_) | Cause::Limit(_, Some(_))))
+        let several = || {
+            let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();
+            if repairs.len() > 1 && is_removed { Cause::Several } else { Cause::Unknown }
         };
-        repairable().or(limit).unwrap_or(Cause::Unknown)
+        let known = permitted.map(Cause::Permitted).or(limit).or_else(unusual_finding).or_else(beside_another);
+        known.or_else(|| accidental.first().cloned()).unwrap_or_else(several)
     }
+}
+
+/// The known cause of a violation that a search of `subject` found, if it has one.
+pub(crate) fn known_cause(
+    registry: &Registry,
+    subject: &dyn Subject,
+    property: usize,
+    path: &Indices,
+) -> Option<Cause> {
+    let lab = Lab::quick(registry);
+    let case = lab.case(Question::parse(subject.name()).ok()?, property, &subject.internal()?.script(path))?;
+    let events = case.events();
+    let mut findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == case.custom.protocol);
+    // Shrinking takes time, and no known cause can fit a path that lacks its trigger.
+    let may_be_known = case.question.unconditional
+        || Limit::fitting(&case).next().is_some()
+        || findings.any(|finding| trigger_of(finding).is_on(&events));
+    may_be_known.then(|| lab.cause(&case)).filter(|cause| !cause.is_new())
 }
 
 /// Ranks a property by harm, in the order of the findings and of their properties. Other properties come last.

@@ -2,13 +2,16 @@
 
 use std::fmt;
 
+use serde::Deserialize;
+
 use crate::engine::keys::text;
 use crate::findings::{FINDINGS, Finding, LATEST_RELEASE};
-use crate::registry::custom::{Custom, Question};
+use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "String")]
 pub(crate) enum Repair {
     /// Removes the planted bug with this name.
     Mutant(String),
@@ -16,6 +19,14 @@ pub(crate) enum Repair {
         key: String,
         value: String,
     },
+}
+
+impl TryFrom<String> for Repair {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        key_and_value(&text).map(|(key, value)| Self::Rule { key, value })
+    }
 }
 
 impl Repair {
@@ -28,6 +39,15 @@ impl Repair {
         FINDINGS
             .iter()
             .filter(move |finding| finding.notes.protocol == protocol && Self::of(finding).as_ref() == Some(self))
+    }
+
+    /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
+    pub(super) fn undoes_a_change(&self, custom: &Custom) -> bool {
+        let Some(rule) = custom.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
+        let own = Self::Rule { key: rule.name.clone(), value: text(&rule.value) };
+        let is_standard =
+            kafka_and_fixed(custom).is_some_and(|all| all.iter().any(|rules| rules[&rule.name] == rule.value));
+        !is_standard && own.findings(custom.protocol).next().is_none()
     }
 
     fn changes(&self, rule: &str) -> bool {
@@ -57,14 +77,20 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
     question
 }
 
+/// The rules of the latest Kafka release, and those of the fixed variant.
+fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
+    let shipped = Shipped::named(custom.protocol)?;
+    let variants = (shipped.variants)();
+    let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
+    let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).unwrap_or(fixed);
+    Some([kafka.rules.clone(), fixed.rules.clone()])
+}
+
 impl Repair {
     /// The repairs of a design, in the order in which they are tried: its mutant, its differences from Kafka, the
     /// findings' fixes, and the fixed variant's other rules.
     pub(crate) fn all(custom: &Custom) -> Vec<Self> {
-        let Some(shipped) = Shipped::named(custom.protocol) else { return Vec::new() };
-        let variants = (shipped.variants)();
-        let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
-        let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).unwrap_or(fixed);
+        let Some([kafka, fixed]) = kafka_and_fixed(custom) else { return Vec::new() };
         let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
         let known: Vec<_> = FINDINGS
             .iter()
@@ -75,7 +101,7 @@ impl Repair {
         first.extend(name.mutant.map(|mutant| Repair::Mutant(mutant.to_owned())));
         for rule in &custom.rules {
             let to = |value| Repair::Rule { key: rule.name.clone(), value: text(value) };
-            let [own, kafka, fixed] = [&rule.value, &kafka.rules[&rule.name], &fixed.rules[&rule.name]].map(to);
+            let [own, kafka, fixed] = [&rule.value, &kafka[&rule.name], &fixed[&rule.name]].map(to);
             let known: Vec<_> = known.iter().filter(|fix| fix.changes(&rule.name)).collect();
             if own != kafka && own != fixed && !known.contains(&&own) {
                 first.push(kafka.clone());

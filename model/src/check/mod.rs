@@ -5,6 +5,7 @@
 //! | [`plan`] | schedules the searches on this process's threads |
 //! | [`spread`] | runs each search across several workers |
 //! | [`verdict`] | compares the results with the matrix |
+//! | `scope` | what a run did and did not establish |
 //! | [`report`] | formats the table, the counterexamples and the totals |
 //! | [`progress`] | displays progress during the searches |
 
@@ -12,15 +13,15 @@ pub(crate) mod outcome;
 pub(crate) mod own;
 pub mod plan;
 pub mod progress;
+pub(crate) mod scope;
 pub mod spread;
 pub mod verdict;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
-use crate::cause::Lab;
 use crate::engine::distributed::team::TeamError;
 use crate::engine::limits::{Limits, peak_bytes};
 use crate::engine::protocol::Tier;
@@ -28,10 +29,11 @@ use crate::matrix::{Matrix, MatrixError, Row};
 use crate::registry::{Registry, Subject, UnknownName, matches};
 
 pub use crate::render::check::table as report;
-use outcome::{Outcome, Run, Unviolated};
+use outcome::{Outcome, Run};
 use own::OwnCheck;
 use plan::{Decider, Engine, Item, Results, execute, execute_with};
 use progress::Watcher;
+use scope::Unviolated;
 use spread::Spread;
 use verdict::{Dead, Report, judge};
 
@@ -104,7 +106,7 @@ pub(crate) fn against(
 ) -> Result<Outcome, CheckError> {
     let start = Instant::now();
     let unfiltered = options.globs.is_empty() && own.is_empty();
-    let (none, lab) = (Registry::default(), Lab::quick(registry));
+    let none = Registry::default();
     let registry = if options.globs.is_empty() && !own.is_empty() { &none } else { registry };
     if options.bless && !unfiltered {
         return Err(CheckError::BlessFiltered);
@@ -162,6 +164,14 @@ pub(crate) fn against(
         let counts = results.iter().filter_map(|results| Some(results.counted.as_ref()?.progress.unique));
         report.expected_collisions = counts.map(|unique| spread.width.expected_collisions(unique)).sum();
         report.places = places;
+    } else {
+        // The symbolic searches compare whole states.
+        let hashed = results
+            .iter()
+            .zip(&deciders)
+            .filter(|(_, by)| !matches!(by, Decider::Symbolic { .. } | Decider::Lean { .. }));
+        let counts = hashed.filter_map(|(results, _)| Some(results.counted.as_ref()?.progress.unique));
+        report.expected_collisions = counts.map(verdict::expected_collisions).fold(0.0, |sum, one| sum + one);
     }
     report.cut |= results.iter().any(|result| result.cut().is_some());
     report.stale = stale(registry, &matrices);
@@ -178,28 +188,50 @@ pub(crate) fn against(
     }
     let mut runs = Vec::<Run>::new();
     for ((item, results), decider) in items.iter().zip(&results).zip(deciders) {
-        let counted = results.counted.as_ref().expect("every configuration is counted");
-        let first = runs.last().map_or(0, |run| run.verdicts.end);
-        let verdicts = first..first + 1 + results.shortest.len();
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
-        let warnings = own.map(|own| own.judge(results, &mut report.verdicts[verdicts.clone()]));
-        // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
-        let open_levels = if decider == Decider::Workers { 2 } else { 0 };
-        let by_levels = counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Workers);
-        runs.push(Run {
-            subject: Arc::clone(&item.subject),
-            protocol: item.protocol,
-            decider,
-            verdicts,
-            unviolated: Unviolated::of(item.subject.as_ref(), counted),
-            complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),
-            own: own.is_some(),
-            bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
-            warnings: warnings.unwrap_or_default(),
-            causes: own.map(|own| own.causes(&lab, results)).unwrap_or_default(),
-        });
+        let named = items.len() == 1 || options.globs.iter().any(|glob| glob == item.subject.name());
+        let first = runs.last().map_or(0, |run| run.verdicts.end);
+        runs.push(run_of((item, results, decider), own, named, first, &mut report));
     }
     Ok(Outcome { report, runs, not_run })
+}
+
+/// Describes a configuration whose verdicts start at the index `first`, and compares them with the user's expectations.
+fn run_of(
+    (item, results, decider): (&Item, &Results, Decider),
+    own: Option<&OwnCheck>,
+    named: bool,
+    first: usize,
+    report: &mut Report,
+) -> Run {
+    let counted = results.counted.as_ref().expect("every configuration is counted");
+    let (verdicts, named) = (first..first + 1 + results.shortest.len(), named || own.is_some());
+    let mut unviolated = Unviolated::of(item.subject.as_ref(), counted);
+    if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {
+        rest.skip(item.subject.as_ref(), unchecked & !counted.failed);
+        report.verdicts[first].statement = rest.caveat();
+    }
+    let mut warnings: Vec<_> = unviolated.iter().filter(|_| named).flat_map(|rest| rest.warnings(&|_| true)).collect();
+    if let Some(own) = own {
+        warnings.extend(own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]));
+    }
+    // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
+    let open_levels = if decider == Decider::Workers { 2 } else { 0 };
+    let by_levels = counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Workers);
+    Run {
+        subject: Arc::clone(&item.subject),
+        protocol: item.protocol,
+        decider,
+        verdicts,
+        unviolated,
+        complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),
+        own: own.is_some(),
+        bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
+        file: own.and_then(|own| own.file.clone()),
+        named,
+        warnings,
+        causes: BTreeMap::new(),
+    }
 }
 
 /// Splits the matching configurations into those to run and the large ones that need `--all`.

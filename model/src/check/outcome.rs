@@ -2,86 +2,18 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::path::PathBuf;
 use std::sync::Arc;
 
-use serde::Serialize;
+use fencepost_fixtures::program::printable;
 use serde_json::json;
 
 use super::plan::Decider;
+use super::scope::Unviolated;
 use super::verdict::{Report, Verdict};
-use crate::cause::Cause;
+use crate::cause::{Cause, known_cause};
 use crate::engine::keys::About;
-use crate::engine::runs::Counted;
-use crate::registry::Subject;
-
-/// The properties of one configuration that no state violated.
-pub(crate) struct Unviolated {
-    /// The properties whose precondition was true in some state, so the run really tested them.
-    pub(crate) exercised: Vec<&'static str>,
-    /// The properties whose precondition was never true, so the run says nothing about them.
-    pub(crate) not_exercised: Vec<&'static str>,
-    /// The events in this run, such as an unclean election, after which some properties were not checked.
-    pub(crate) unchecked: Vec<Unchecked>,
-    /// True if the run took random walks, so that no property is known to hold.
-    pub(crate) sampled: bool,
-}
-
-/// Properties that were not checked in some reachable states.
-#[derive(Serialize)]
-pub(crate) struct Unchecked {
-    /// The situation in which the properties were not checked, such as "after an unclean election".
-    pub(crate) when: &'static str,
-    pub(crate) properties: Vec<&'static str>,
-}
-
-impl Unviolated {
-    /// Returns `None` for a run that was cut short.
-    pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
-        let properties = subject.properties();
-        let ids = |bits: u64| -> Vec<_> {
-            let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !counted.failed & (1 << index) != 0);
-            chosen.map(|(_, property)| property.id).collect()
-        };
-        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| counted.applied >> bit & 1 == 1);
-        let unchecked = left.map(|(_, condition)| Unchecked {
-            when: condition.outside,
-            properties: ids(u64::MAX).into_iter().filter(|id| condition.properties.contains(id)).collect(),
-        });
-        counted.cut.is_none().then(|| Self {
-            exercised: ids(counted.applied),
-            not_exercised: ids(!counted.applied),
-            unchecked: unchecked.filter(|unchecked| !unchecked.properties.is_empty()).collect(),
-            sampled: subject.walks().is_some(),
-        })
-    }
-
-    /// Where this property was not checked, such as "after an unclean election". `None` if it was checked in every state.
-    pub(crate) fn unchecked_when(&self, id: &str) -> Option<String> {
-        let left = self.unchecked.iter().filter(|unchecked| unchecked.properties.contains(&id));
-        Some(left.map(|unchecked| unchecked.when).collect::<Vec<_>>().join(" or ")).filter(|when| !when.is_empty())
-    }
-
-    /// The exercised properties that were checked in every state.
-    pub(crate) fn throughout(&self) -> impl Iterator<Item = &'static str> {
-        self.exercised.iter().copied().filter(|id| self.unchecked_when(id).is_none())
-    }
-
-    /// Summarises what the run did not test, as in `9 hold, 12 not exercised`. Empty if every property was exercised
-    /// and checked in every state.
-    pub(crate) fn caveat(&self) -> String {
-        let hold = self.throughout().count();
-        let rest =
-            [(self.exercised.len() - hold, "only under a condition"), (self.not_exercised.len(), "not exercised")];
-        let rest = rest.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
-        let verdict = match hold {
-            _ if self.sampled => "not violated",
-            1 => "holds",
-            _ => "hold",
-        };
-        let rest = rest.collect::<Vec<_>>().join(", ");
-        if rest.is_empty() { rest } else { format!("{hold} {verdict}, {rest}") }
-    }
-}
+use crate::registry::{Registry, Subject};
 
 /// What a check established about one configuration.
 pub(crate) struct Run {
@@ -97,13 +29,23 @@ pub(crate) struct Run {
     /// True for a user's own configuration, which also has `bounds`.
     pub(crate) own: bool,
     pub(crate) bounds: Vec<About>,
-    /// Expectations that were met, but that claim more than the run showed.
+    /// The question file that it comes from.
+    pub(crate) file: Option<PathBuf>,
+    /// True if the user asked for this very configuration. Only then does it have warnings and causes.
+    pub(crate) named: bool,
+    /// Enabled faults that never occurred, missing work, and expectations that claim more than the run showed.
     pub(crate) warnings: Vec<String>,
-    /// For a user's own configuration, the cause of each violation, by the property's id.
+    /// The known causes of the violations, by the property's id. [`Outcome::attribute`] finds them.
     pub(crate) causes: BTreeMap<&'static str, Cause>,
 }
 
 impl Run {
+    /// Its name, and its file if it has one.
+    pub(crate) fn heading(&self) -> String {
+        let file = self.file.as_ref().map(|file| format!(" ({})", printable(&file.display().to_string())));
+        format!("{}{}", self.subject.name(), file.unwrap_or_default())
+    }
+
     pub(crate) fn property_name(&self, id: &str) -> &'static str {
         let index = self.subject.find_property(id).expect("a verdict names one of the properties");
         self.subject.property_name(self.subject.properties()[index].id)
@@ -127,6 +69,18 @@ impl Outcome {
         self.verdicts(run).iter().filter(|verdict| !verdict.as_expected)
     }
 
+    /// Finds the causes of the violations in the configurations that the user named.
+    pub(crate) fn attribute(&mut self, registry: &Registry) {
+        for run in self.runs.iter_mut().filter(|run| run.named) {
+            for verdict in &self.report.verdicts[run.verdicts.clone()] {
+                let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
+                let index = run.subject.find_property(&verdict.property).expect("a violation names its property");
+                let cause = known_cause(registry, run.subject.as_ref(), index, &path);
+                run.causes.extend(cause.map(|cause| (run.subject.properties()[index].id, cause)));
+            }
+        }
+    }
+
     /// The contents of the `--report` file.
     pub(crate) fn json(&self) -> String {
         let mut json = json!(self.report);
@@ -140,7 +94,14 @@ impl Outcome {
                 summary["not_exercised"] = json!(properties.not_exercised);
                 summary["not_checked"] = json!(properties.unchecked);
                 summary["conclusion"] = json!(if properties.sampled { "not violated" } else { "holds" });
-                summary["impossible_faults"] = json!(run.subject.impossible_faults());
+                summary["impossible_faults"] = json!(properties.impossible);
+                if let Some(seen) = &properties.observed {
+                    summary["occurred_faults"] = json!(seen.words(&|fault| seen.has(fault)));
+                    summary["absent_faults"] = json!(properties.absent(&|_| true));
+                }
+            }
+            if let Some(file) = &run.file {
+                summary["file"] = json!(file.display().to_string());
             }
             if !run.warnings.is_empty() {
                 summary["warnings"] = json!(run.warnings);
@@ -156,7 +117,8 @@ impl Outcome {
                 line["name"] = json!(run.property_name(id));
                 match run.causes.get(id) {
                     Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
-                    Some(Cause::Limit(reason, _)) => line["known_limit"] = json!(reason),
+                    Some(Cause::Limit(limit)) => line["known_limit"] = json!(limit.cause),
+                    Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
                     _ => {}
                 }
             }

@@ -3,16 +3,18 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::path::PathBuf;
 
-use super::outcome::Unviolated;
 use super::plan::Results;
+use super::scope::{Standing, Unviolated};
 use super::verdict::{Answer, Verdict};
-use crate::cause::{Cause, Lab};
 use crate::registry::custom::Custom;
 
 pub(crate) struct OwnCheck {
     pub(crate) custom: Custom,
     pub(crate) expected: Expected,
+    /// The question file that it comes from.
+    pub(crate) file: Option<PathBuf>,
 }
 
 #[derive(Default)]
@@ -58,19 +60,12 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
-    /// The cause of each violation, by the property's id.
-    pub(super) fn causes(&self, lab: &Lab<'_>, results: &Results) -> BTreeMap<&'static str, Cause> {
-        let properties = self.custom.subject.properties();
-        let paths = results.shortest.iter().filter_map(|(index, found)| Some((*index, found.path.as_ref()?)));
-        paths.map(|(index, path)| (properties[index].id, lab.known_cause(&self.custom, index, path))).collect()
-    }
-
     /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them. Returns the
     /// warnings.
-    pub(super) fn judge(&self, results: &Results, verdicts: &mut [Verdict]) -> Vec<String> {
+    pub(super) fn judge(&self, results: &Results, rest: Option<&Unviolated>, verdicts: &mut [Verdict]) -> Vec<String> {
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
         summary.expected = Answer::Holds;
-        let warnings = self.compare(results, &mut summary.differences);
+        let warnings = rest.map(|rest| self.compare(results, rest, &mut summary.differences)).unwrap_or_default();
         summary.as_expected = summary.found == Answer::Holds && summary.differences.is_empty();
         for (verdict, property) in violations.iter_mut().zip(results.shortest.keys()) {
             verdict.expected = match (self.expected.verdicts.get(property), verdict.found) {
@@ -87,36 +82,26 @@ impl OwnCheck {
     }
 
     /// Compares the number of states and the unviolated properties with what is expected. Returns the warnings.
-    fn compare(&self, results: &Results, differences: &mut Vec<String>) -> Vec<String> {
+    fn compare(&self, results: &Results, rest: &Unviolated, differences: &mut Vec<String>) -> Vec<String> {
         let (subject, mut warnings) = (self.custom.subject.as_ref(), Vec::new());
         let counted = results.counted.as_ref().expect("every configuration is counted");
-        let Some(unviolated) = Unviolated::of(subject, counted) else { return warnings };
         let unique = counted.progress.unique;
         if let Some(expected) = self.expected.states.filter(|expected| *expected != unique) {
             differences.push(format!("{unique} unique states instead of {expected}"));
         }
         for (index, expected) in self.expected.verdicts.iter().filter(|(index, _)| counted.failed >> *index & 1 == 0) {
             let id = subject.properties()[*index].id;
-            let (title, exercised) = (subject.property_title(id), unviolated.exercised.contains(&id));
-            let doubt = match unviolated.unchecked_when(id) {
-                _ if unviolated.sampled => Some("not violated, but only sampled".to_owned()),
-                when => when.map(|when| format!("holds under a condition; not checked {when}")),
-            };
-            let found = match (expected, doubt) {
-                (ExpectedVerdict::NotViolated, _) => continue,
-                (ExpectedVerdict::NotExercised, _) if !exercised => continue,
-                _ if !exercised => ExpectedVerdict::NotExercised.to_string(),
-                (ExpectedVerdict::Holds | ExpectedVerdict::HoldsUnconditionally, None) => continue,
-                (ExpectedVerdict::Holds, Some(doubt)) => {
-                    warnings.push(format!(
-                        "{title}: expected \"holds\", found \"{doubt}\". Expect `not violated` to accept that, or \
-                         `holds unconditionally` to fail."
-                    ));
-                    continue;
-                }
-                (_, doubt) => doubt.unwrap_or_else(|| ExpectedVerdict::Holds.to_string()),
-            };
-            differences.push(format!("{title}: expected \"{expected}\", found \"{found}\""));
+            let (title, found) = (subject.property_title(id), rest.standing(id));
+            let mismatch = format!("{title}: expected \"{expected}\", found \"{found}\"");
+            match expected {
+                ExpectedVerdict::NotViolated => {}
+                ExpectedVerdict::NotExercised if !found.is_exercised() => {}
+                ExpectedVerdict::Holds | ExpectedVerdict::HoldsUnconditionally if found == Standing::Holds => {}
+                ExpectedVerdict::Holds if found.is_exercised() => warnings.push(format!(
+                    "{mismatch}. Expect `not violated` to accept that, or `holds unconditionally` to fail."
+                )),
+                _ => differences.push(mismatch),
+            }
         }
         warnings
     }

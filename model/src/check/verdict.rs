@@ -11,8 +11,8 @@ use crate::matrix::{Matrix, Row};
 use crate::registry::Entry;
 
 use super::Options;
-use super::outcome::Unviolated;
 use super::plan::{Item, Results};
+use super::scope::Unviolated;
 
 /// The expected or actual result of a property in one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -39,89 +39,92 @@ Examples:
   fencepost-model check 'consumer/*/lost-suffix'                   # one scenario, all its variants
   fencepost-model check consumer/kip-320/lost-suffix --workers 4   # four workers share the search
   fencepost-model check consumer/fixed/lost-suffix --set fails=1   # your own bounds
+  fencepost-model check --config questions --json report.json      # a folder of question files
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CheckArgs {
     /// Configurations: a full name, a finding, a prefix that ends at a `/`, or a glob with `*` and `?`
-    #[arg(value_name = "GLOB")]
+    #[arg(value_name = "GLOB", help_heading = None)]
     pub globs: Vec<String>,
     /// Also run the large configurations
-    #[arg(long)]
+    #[arg(long, help_heading = "Question")]
     pub all: bool,
+    /// Resource limits.
+    #[command(flatten, next_help_heading = "Limits")]
+    pub limits: LimitArgs,
     /// Number of threads [default: one per core]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
     pub threads: Option<u16>,
     /// Split each search across N workers in this process
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"])]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced")]
     pub workers: Option<u16>,
     /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/distributed.md
-    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"])]
+    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced")]
     pub hosts: Option<PathBuf>,
     /// Index of this process in the hosts file, starting at 0
-    #[arg(long, value_name = "I", requires = "hosts")]
+    #[arg(long, value_name = "I", requires = "hosts", help_heading = "Advanced")]
     pub process: Option<usize>,
     /// How long to wait for the other processes at the start
-    #[arg(long, value_name = "SECONDS", requires = "hosts", default_value_t = 60)]
+    #[arg(long, value_name = "SECONDS", requires = "hosts", default_value_t = 60, help_heading = "Advanced")]
     pub wait: u64,
     /// Use 128-bit state fingerprints instead of 64-bit ones; requires --workers or --hosts
-    #[arg(long)]
+    #[arg(long, help_heading = "Advanced")]
     pub exact: bool,
     /// Write the report as JSON to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
     pub report: Option<PathBuf>,
     /// Record the results in the matrix as the expected verdicts
-    #[arg(long)]
+    #[arg(long, help_heading = "Advanced")]
     pub bless: bool,
     /// List the configurations without running them
-    #[arg(long)]
+    #[arg(long, help_heading = "Question")]
     pub list: bool,
-    /// Resource limits.
-    #[command(flatten)]
-    pub limits: LimitArgs,
     /// Directory of the matrix [default: model/matrix inside a checkout, otherwise the built-in matrix]
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", help_heading = "Advanced")]
     pub matrix: Option<PathBuf>,
 }
 
+/// The help lists its headings in the order of their first options. `mut_arg` moves an option to the end.
 #[derive(Debug, Args)]
+#[command(mut_arg("engine", |arg| arg), mut_arg("print_schema", |arg| arg))]
 pub(super) struct Arguments {
     #[command(flatten)]
-    released: CheckArgs,
-    #[command(flatten)]
     flags: Flags,
+    #[command(flatten)]
+    released: CheckArgs,
 }
 
 /// The flags that [`CheckArgs`] does not have.
 #[derive(Debug, Default, Args)]
 pub(super) struct Flags {
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
     /// Print the configuration as a file for --config, with each key explained
-    #[arg(long, conflicts_with_all = ["list", "bless"])]
+    #[arg(long, conflicts_with_all = ["list", "bless"], help_heading = "Question")]
     print_config: bool,
-    /// Print the JSON Schema of such files
-    #[arg(long, exclusive = true)]
+    /// Print the JSON Schema of question files
+    #[arg(long, exclusive = true, help_heading = "Advanced")]
     print_schema: bool,
     /// Take N random walks instead of visiting every state; 0 exhausts a configuration that is normally sampled
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", help_heading = "Question")]
     walks: Option<u64>,
     /// The seed of the walks
-    #[arg(long, value_name = "S", requires = "walks", default_value_t = 0)]
+    #[arg(long, value_name = "S", requires = "walks", default_value_t = 0, help_heading = "Question")]
     seed: u64,
     /// Maximum steps per walk
-    #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=MAX_WALK_STEPS))]
+    #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=MAX_WALK_STEPS), help_heading = "Question")]
     depth: u64,
     /// The search to use
-    #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"])]
+    #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"], help_heading = "Advanced")]
     engine: Engine,
     /// Output format [default: summary on a terminal, otherwise table]
-    #[arg(long, value_enum)]
+    #[arg(long, value_enum, help_heading = "Reports")]
     format: Option<Format>,
     /// Write a report for test dashboards to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
     /// Write a Markdown summary to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
 }
 
@@ -134,9 +137,19 @@ enum Format {
 }
 
 impl Arguments {
-    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        // A shell expands `--config *.yaml` into one value and further arguments.
+        let is_file = |argument: &mut String| !self.flags.overrides.files.is_empty() && is_question(argument, registry);
+        let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
+        self.flags.overrides.files.extend(files);
         run(&self.released, &self.flags, registry)
     }
+}
+
+/// True for a YAML file, or for a folder whose name selects no configuration.
+fn is_question(argument: &str, registry: &Registry) -> bool {
+    let is_folder = Path::new(argument).is_dir() && registry.select(&registry.expand(argument)).is_err();
+    is_folder || config_file::is_yaml(Path::new(argument))
 }
 
 impl Flags {
@@ -178,7 +191,8 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     let matrices =
         directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
-    let mut outputs = Outputs::reading(flags.overrides.files.iter().chain(&args.hosts).cloned().chain(matrices));
+    let questions = flags.overrides.files.iter().flat_map(|path| config_file::files_in(path).unwrap_or_default());
+    let mut outputs = Outputs::reading(questions.chain(args.hosts.clone()).chain(matrices));
     let runs = !args.list && !flags.print_config;
     let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| path.as_deref().filter(|_| runs));
     let reports = Reports::claim(paths, &mut outputs)?;
@@ -252,12 +266,16 @@ fn check(
         Box::new(Periodic::since(Instant::now()))
     };
     let reports = reports.clone();
-    let _watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
+    let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
     let matrix = |protocol: &str| match directory {
         Some(directory) => Matrix::read(directory, protocol),
         None => Ok(Matrix::embedded(protocol)),
     };
-    Ok(Some(check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &matrix)?))
+    let mut outcome = check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &matrix)?;
+    // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
+    drop(watchdog);
+    outcome.attribute(registry);
+    Ok(Some(outcome))
 }
 
 /// Builds the settings of a distributed check. Returns `None` without `--workers` or `--hosts`.

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write};
 use std::io::Read;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::yaml;
 use serde::de::{Error, MapAccess, Visitor};
@@ -62,6 +62,40 @@ impl<'de> Visitor<'de> for Entries {
         }
         Ok(self)
     }
+}
+
+pub(super) fn is_yaml(path: &Path) -> bool {
+    path.extension().is_some_and(|end| end.eq_ignore_ascii_case("yaml") || end.eq_ignore_ascii_case("yml"))
+}
+
+/// Returns `path` itself, or the YAML files in that folder and its subfolders, in order. Hidden names are left out.
+pub(super) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
+    if !path.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+    let (mut files, mut folders, mut visited) = (Vec::new(), vec![path.to_owned()], Vec::new());
+    while let Some(folder) = folders.pop() {
+        let unreadable = |source| CliError::File { path: folder.clone(), source };
+        // A link can lead back to a folder that was already read.
+        let real = folder.canonicalize().map_err(unreadable)?;
+        if visited.contains(&real) {
+            continue;
+        }
+        visited.push(real);
+        for entry in std::fs::read_dir(&folder).map_err(unreadable)? {
+            let entry = entry.map_err(unreadable)?;
+            match entry.path() {
+                _ if entry.file_name().as_encoded_bytes().starts_with(b".") => {}
+                inner if inner.is_dir() => folders.push(inner),
+                file => files.extend(is_yaml(&file).then_some(file)),
+            }
+        }
+    }
+    files.sort();
+    if files.is_empty() {
+        return Err(CliError::invalid(format!("{}: the folder has no question file (*.yaml)", path.display())));
+    }
+    Ok(files)
 }
 
 impl ConfigFile {

@@ -32,10 +32,10 @@ pub struct ExploreArgs {
     #[arg(required_unless_present = "trace")]
     pub config: Option<String>,
     /// Open at the shortest violation of this property
-    #[arg(long, value_name = "PROPERTY", conflicts_with = "trace")]
+    #[arg(long, value_name = "PROPERTY", conflicts_with = "trace", help_heading = "Question")]
     pub violates: Option<String>,
     /// Open at the end of this trace's path
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Question")]
     pub trace: Option<PathBuf>,
     /// Address to listen on; port 0 picks a free port
     #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:3000")]
@@ -61,9 +61,9 @@ pub(super) struct Arguments {
     /// Serve this configuration for a parent process
     #[arg(long, hide = true)]
     backend: Option<String>,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Limits")]
     limits: LimitArgs,
 }
 

@@ -21,14 +21,14 @@ Examples:
   fencepost-model gallery --out gallery late-answer --set elapses=3")]
 pub(super) struct Arguments {
     /// The directory to write; it must be new, empty or an earlier gallery
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", help_heading = "Reports")]
     out: PathBuf,
     /// Only the findings, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Limits")]
     limits: LimitArgs,
 }
 
@@ -71,9 +71,6 @@ impl Arguments {
             stored.retain(|entry| selects(entry, &globs));
         }
         let mut entries = Search::start(&self.limits).counterexamples(&own, registry)?;
-        for subject in own.iter().filter(|subject| entries.iter().all(|entry| entry.configuration != subject.name())) {
-            warn(&format!("{} has no counterexample", subject.name()));
-        }
         entries.extend(stored);
         Ok(entries)
     }

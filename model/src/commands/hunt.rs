@@ -1,5 +1,6 @@
 //! `fencepost-model hunt`.
 
+use std::collections::BTreeMap;
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
@@ -10,10 +11,11 @@ use fencepost_fixtures::program::{OutputFolder, Outputs};
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::reports::Reports;
 use super::{CliError, config_file, print, warn};
-use crate::check::own::Expected;
+use crate::cause::{Case, Lab};
+use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::limits::Limits;
 use crate::engine::program;
-use crate::hunt::{Hunt, Options, Outcome, report};
+use crate::hunt::{FailOn, Hunt, Options, Outcome, report};
 use crate::registry::Registry;
 use crate::registry::custom::{Question, key_and_value};
 
@@ -26,47 +28,51 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 Examples:
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
   fencepost-model hunt fencing/fixed --rule unrevoked_exit=epoch-bumped --until new
+  fencepost-model hunt replication/fixed --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
     /// The design to check
     #[arg(value_name = "PROTOCOL/VARIANT[+MUTANT]")]
     design: String,
     /// Pin a bound; the hunt chooses all others
-    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
+    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
     set: Vec<(String, String)>,
     /// Change one of the variant's rules
-    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
+    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
     rule: Vec<(String, String)>,
     /// Check every property in every state, even after an event that it excludes, such as an unclean election
-    #[arg(long)]
+    #[arg(long, help_heading = "Question")]
     unconditional: bool,
-    /// Stop after this many seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
-    time_limit: u64,
-    /// Stop as soon as this cause is found: `new` for any new one, or the name of a finding or mutant
-    #[arg(long, value_name = "CAUSE")]
-    until: Option<String>,
     /// The seed of the random bounds and walks
-    #[arg(long, value_name = "S", default_value_t = 0)]
+    #[arg(long, value_name = "S", default_value_t = 0, help_heading = "Question")]
     seed: u64,
-    /// Number of threads [default: one per core]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
-    threads: Option<u16>,
-    /// Postpone a search when the process uses more memory than this (Linux only)
-    #[arg(long, value_name = "MB", default_value_t = LimitArgs::DEFAULT.memory_limit)]
-    memory_limit: u64,
-    /// Write a question file for each cause into this directory; `check --config` fails on it until the cause is fixed
-    #[arg(long, value_name = "DIR")]
+    /// The causes for which the hunt exits with 1
+    #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
+    fail_on: FailOn,
+    /// Write a question file for each cause into this directory; `check --config DIR` fails until the cause is fixed
+    #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
     /// Write the report as JSON to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
     report: Option<PathBuf>,
     /// Write a report for test dashboards to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
     /// Write a Markdown summary to this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
+    /// Stop after this many seconds
+    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
+    time_limit: u64,
+    /// Stop as soon as this cause is found: `new` for any new one, or the name of a finding or mutant
+    #[arg(long, value_name = "CAUSE", help_heading = "Limits")]
+    until: Option<String>,
+    /// Number of threads [default: one per core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
+    threads: Option<u16>,
+    /// Postpone a search when the process uses more memory than this (Linux only)
+    #[arg(long, value_name = "MB", default_value_t = LimitArgs::DEFAULT.memory_limit, help_heading = "Limits")]
+    memory_limit: u64,
 }
 
 impl Arguments {
@@ -77,7 +83,7 @@ impl Arguments {
         let (outcome, folder) = hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
         let printed = print(report::text(&outcome, program()));
         let written = reports.write_texts(&report::files(&outcome, program()));
-        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcome, folder, root))?;
+        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcome, folder, root, registry))?;
         written?;
         printed?;
         Ok(outcome.exit_code())
@@ -100,6 +106,7 @@ impl Arguments {
             threads: threads(self.threads),
             limits: limits.clone(),
             until: self.until.clone(),
+            fail_on: self.fail_on,
         };
         let hunt = Hunt::new(registry, question, options)?;
         let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
@@ -128,13 +135,27 @@ impl Arguments {
     }
 }
 
-fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path) -> Result<(), CliError> {
+fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path, registry: &Registry) -> Result<(), CliError> {
     let written = outcome.entries.iter().try_for_each(|entry| {
         let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
-        let change = folder.write(&file, &config_file::print(&entry.case.custom, &Expected::default()))?;
+        // A loss that the settings permit is no failure of `check` either.
+        let mut expected = Expected::default();
+        if entry.cause.permitted().is_some() {
+            expected.verdicts = permitted_violations(&entry.case, registry);
+        }
+        let change = folder.write(&file, &config_file::print(&entry.case.custom, &expected))?;
         change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
         Ok(print(format!("Saved {}\n", file.display()))?)
     });
     folder.save_manifest()?;
     written
+}
+
+/// The properties that are violated within the case's bounds, and only where they are not claimed.
+fn permitted_violations(case: &Case, registry: &Registry) -> BTreeMap<usize, ExpectedVerdict> {
+    let lab = Lab::quick(registry);
+    let limits = Limits { states: None, deadline: Some(Instant::now() + SHRINKING / 6), ..Limits::default() };
+    let violations = lab.violations(&case.question, &limits);
+    let permitted = violations.iter().filter(|other| lab.permitted(other).is_some()).chain([case]);
+    permitted.map(|case| (case.property, ExpectedVerdict::Fails)).collect()
 }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Arg, Args};
 
-use super::config_file::ConfigFile;
+use super::config_file::{ConfigFile, files_in};
 use super::{CliError, warn};
 use crate::check::own::{Expected, OwnCheck};
 use crate::engine::protocol::Walks;
@@ -22,7 +22,7 @@ pub(super) struct Overrides {
     /// Check every property in every state, even after an event that it excludes, such as an unclean election
     #[arg(long)]
     unconditional: bool,
-    /// Read the configuration from a YAML file; --set and --rule override it
+    /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
 }
@@ -57,16 +57,20 @@ impl Overrides {
         };
         let mut checks = Vec::new();
         for name in names {
-            checks.push(OwnCheck { custom: customize(Question::parse(name)?)?, expected: Expected::default() });
+            checks.push(OwnCheck {
+                custom: customize(Question::parse(name)?)?,
+                expected: Expected::default(),
+                file: None,
+            });
         }
-        for path in &self.files {
+        for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let file = ConfigFile::read(path)?;
             let custom = file.question().and_then(customize).map_err(|error| CliError::in_file(path, error))?;
             let expected = file.expected(custom.subject.as_ref()).map_err(|error| CliError::in_file(path, error))?;
             for warning in file.warnings(&custom) {
                 warn(&format!("{}: {warning}", path.display()));
             }
-            checks.push(OwnCheck { custom, expected });
+            checks.push(OwnCheck { custom, expected, file: Some(path.clone()) });
         }
         Ok(checks)
     }

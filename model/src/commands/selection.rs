@@ -10,17 +10,18 @@ use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
 use crate::cause::harm_rank;
-use crate::check::outcome::Unviolated;
 use crate::check::progress::Periodic;
+use crate::check::scope::{Standing, Unviolated};
 use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
-use crate::engine::protocol::{Tier, Walks};
+use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::survey::{Request, Strategy, Survey, ones};
 use crate::explorer::catalogue::Counterexample;
 use crate::findings::FINDINGS;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
+use crate::render::check::scope;
 use crate::render::show;
 
 /// `show` and `explore` switch to the symbolic (decision diagram) search after this many states. The state-by-state
@@ -173,6 +174,14 @@ impl Search {
             let (properties, protocol) = (subject.properties(), subject.name().split('/').next().unwrap_or_default());
             let mut violated: Vec<_> = ones(counted.failed).collect();
             violated.sort_by_key(|index| harm_rank(protocol, properties[*index].id));
+            let rest = Unviolated::of(subject.as_ref(), &counted).expect("the run was not cut short");
+            if violated.is_empty() {
+                let how = if rest.sampled { " on random walks, which prove nothing" } else { "" };
+                let open = scope::open_points(subject.as_ref(), &rest);
+                warn(&format!("{} has no counterexample{how}\n{open}", subject.name()));
+            } else {
+                rest.warnings(&|_| true).iter().for_each(|warning| warn(&format!("{}: {warning}", subject.name())));
+            }
             for index in violated {
                 let path = self.shortest(subject.as_ref(), survey.as_ref(), index).path;
                 all.extend(path.map(|path| Counterexample::own(registry, subject, index, path)));
@@ -195,21 +204,18 @@ impl Search {
         if let Some(cut) = found.and_then(|found| found.cut).or(counted.cut) {
             return Err(CliError::Undecided { property, configuration, cut });
         }
-        let unviolated = Unviolated::of(subject, &counted).expect("the run was not cut short");
-        let unchecked = unviolated.unchecked_when(id);
-        if !unviolated.exercised.contains(&id) {
-            warn(&format!("{property} is not exercised in {configuration}: no explored state meets its antecedent"));
-        } else if let Some(Walks { number, .. }) = subject.walks() {
-            warn(&format!("{number} random walks of {configuration} did not violate {property}; this is not a proof"));
-        } else if unchecked.is_none() {
-            return Err(CliError::Holds { property, configuration });
-        }
-        if let Some(when) = unchecked {
-            warn(&format!(
-                "{property} has a condition, and was not checked {when}. {configuration} reaches such states; add \
-                 --unconditional to look for a counterexample there."
-            ));
-        }
+        let rest = Unviolated::of(subject, &counted).expect("the run was not cut short");
+        rest.warnings(&|_| true).iter().for_each(|warning| warn(warning));
+        let standing = rest.standing(id);
+        let advice = match standing {
+            Standing::Holds => return Err(CliError::Holds { property, configuration }),
+            Standing::Sampled => "Random walks are not a proof.",
+            Standing::NotExercised => "No explored state meets its antecedent.",
+            Standing::Conditional(_) | Standing::NotChecked(_) => {
+                "Add --unconditional to look for a counterexample there."
+            }
+        };
+        warn(&format!("{property} is {standing} in {configuration}. {advice}"));
         Ok(None)
     }
 }

@@ -9,11 +9,13 @@ use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
 use super::selection::{self, Search, Selection};
 use super::{CliError, print};
-use crate::check::outcome::Unviolated;
+use crate::check::scope::Unviolated;
 use crate::engine::program;
+use crate::engine::survey::Facts;
 use crate::findings::FINDINGS;
-use crate::matrix::Matrix;
+use crate::matrix::{Matrix, Row};
 use crate::registry::{Registry, RenderError, Subject};
+use crate::render::check::scope;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail};
 
@@ -53,17 +55,17 @@ pub(super) struct Arguments {
     #[arg(value_name = "NAME|FILE")]
     what: String,
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
-    #[arg(long, value_name = "PROPERTY")]
+    #[arg(long, value_name = "PROPERTY", help_heading = "Question")]
     violates: Option<String>,
     /// Output format
-    #[arg(long, value_enum, default_value = "text")]
+    #[arg(long, value_enum, default_value = "text", help_heading = "Reports")]
     format: Output,
     /// Print the whole state after each step, and the rules that applied
-    #[arg(short, long)]
+    #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Limits")]
     limits: LimitArgs,
 }
 
@@ -136,21 +138,10 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
         (None, Some(_)) => "according to the stored results",
         (None, None) => "within its bounds",
     };
-    let (fails, unviolated) = row.map_or_else(|| find_all(subject, search), |row| Ok((row.fails, None)))?;
-    let mut notes = String::new();
-    for left in unviolated.iter().flat_map(|rest| &rest.unchecked) {
-        let names: Vec<_> = left.properties.iter().map(|id| subject.property_name(id)).collect();
-        let _ = writeln!(notes, "Not checked {}: {}", left.when, names.join(", "));
-    }
-    if !notes.is_empty() {
-        notes.push_str("The search reached states outside these conditions. --unconditional checks them too.\n");
-    } else if unviolated.is_none() && !subject.conditions().is_empty() {
-        let when: Vec<_> = subject.conditions().iter().map(|condition| condition.outside).collect();
-        let _ = writeln!(notes, "Some properties are not checked {}. --unconditional checks them.", when.join(", or "));
-    }
-    if fails.is_empty() && !subject.impossible_faults().is_empty() {
-        let _ = writeln!(notes, "Impossible within these bounds: {}", subject.impossible_faults().join(", "));
-    }
+    let (fails, notes) = match row {
+        Some(row) => (row.fails.clone(), stored_scope(subject, &row)),
+        None => find_all(subject, search)?,
+    };
     let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
@@ -166,8 +157,23 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     Ok(text)
 }
 
+/// A row of the matrix records neither the faults that occurred nor the conditions that its run left.
+fn stored_scope(subject: &dyn Subject, row: &Row) -> String {
+    let mut facts = Facts::default();
+    for (index, property) in subject.properties().iter().enumerate() {
+        facts.failed |= u64::from(row.fails.contains_key(property.id)) << index;
+        facts.applied |= u64::from(!row.vacuous.iter().any(|id| id == property.id)) << index;
+    }
+    let rest = Unviolated::new(subject, facts, subject.walks().is_some());
+    let (program, name) = (program(), subject.name());
+    scope::gaps(subject, &rest)
+        + &format!(
+            "  For the faults that occur and the properties that they switch off: {program} check {name} --format summary\n"
+        )
+}
+
 /// The length of the shortest counterexample of each violated property, and what is known about the others.
-fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, u64>, Option<Unviolated>), CliError> {
+fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, u64>, String), CliError> {
     let undecided = |cut| {
         Err(CliError::Undecided {
             property: "the list of violations".to_owned(),
@@ -185,5 +191,6 @@ fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, 
         found.cut.map_or(Ok(()), undecided)?;
         fails.extend(found.path.map(|path| (property.id.to_owned(), path.steps() as u64)));
     }
-    Ok((fails, Unviolated::of(subject, &counted)))
+    let rest = Unviolated::of(subject, &counted).expect("the run was not cut short");
+    Ok((fails, scope::open_points(subject, &rest)))
 }

@@ -5,6 +5,8 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Value, json};
 
+use super::events::Fault;
+
 /// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
 type Translate = fn(&str, &Value) -> String;
 /// Stores a value. Returns `None`, and changes nothing, if the value is not allowed.
@@ -27,6 +29,7 @@ pub(crate) struct About {
     pub(crate) schema: Value,
     /// The bound's value at the time when this description was created.
     pub(crate) value: Value,
+    pub(crate) faults: Vec<Fault>,
 }
 
 impl About {
@@ -56,6 +59,11 @@ pub(crate) fn text(value: &Value) -> String {
     }
 }
 
+/// False for 0, `false`, `none`, and a list that has nothing else.
+pub(crate) fn is_on(value: &Value) -> bool {
+    !text(value).split(',').all(|part| matches!(part, "0" | "false" | "none"))
+}
+
 fn items(text: &str) -> impl Iterator<Item = &str> {
     let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
     list.split(',').map(str::trim).filter(move |_| !matches!(list, "" | "none"))
@@ -73,7 +81,7 @@ fn integers(range: &RangeInclusive<u8>) -> (String, Value) {
 impl<'a> Key<'a> {
     fn new(name: &str, help: &str, (allowed, schema): (String, Value), value: Value, store: Store<'a>) -> Self {
         let (name, help) = (name.to_owned(), help.to_owned());
-        Self { about: About { name, kafka_name: None, help, allowed, schema, value }, store }
+        Self { about: About { name, kafka_name: None, help, allowed, schema, value, faults: Vec::new() }, store }
     }
 
     /// A number in `range`. `help` describes it in `--print-config`.
@@ -166,6 +174,27 @@ impl<'a> Key<'a> {
     /// Replaces a long list of allowed values by a description.
     pub(crate) fn allowing(mut self, allowed: &str) -> Self {
         allowed.clone_into(&mut self.about.allowed);
+        self
+    }
+
+    /// Declares a fault that the key enables unless it is 0, `false` or `none`. It has occurred once a step has `event`.
+    /// Reports call it `words`.
+    pub(crate) fn fault(self, event: impl Into<&'static str>, words: &'static str) -> Self {
+        let enabled = is_on(&self.about.value);
+        self.fault_if(enabled, event, words)
+    }
+
+    /// Like [`Self::fault`], where the key's value alone does not say if the user asked for the fault.
+    pub(crate) fn fault_if(mut self, enabled: bool, event: impl Into<&'static str>, words: &'static str) -> Self {
+        let key = self.about.name.clone();
+        self.about.faults.push(Fault { event: event.into(), words, key, enabled, unblocked: true, needs: None });
+        self
+    }
+
+    /// Says what else the last fault needs. `met` is false if the other keys certainly rule that out.
+    pub(crate) fn needs(mut self, met: bool, what: &'static str) -> Self {
+        let fault = self.about.faults.last_mut().expect("the key has a fault");
+        (fault.unblocked, fault.needs) = (met, Some(what));
         self
     }
 

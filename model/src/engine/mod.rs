@@ -4,6 +4,7 @@
 
 pub mod condition;
 pub mod distributed;
+pub(crate) mod events;
 pub mod goals;
 pub mod keys;
 pub mod limits;

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
 use crate::engine::condition::Condition;
+use crate::engine::events::{Events, Fault};
 use crate::engine::keys::Key;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -104,7 +105,12 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     }
     /// The faults that the bounds rule out, in words, such as "broker crashes".
     fn impossible_faults(&self) -> Vec<&'static str> {
-        Vec::new()
+        self.events().map(|events| events.observed(self).words(&Fault::is_ruled_out)).unwrap_or_default()
+    }
+    /// Where the searches record the faults and the work that occur.
+    #[doc(hidden)]
+    fn events(&self) -> Option<&Events<Self>> {
+        None
     }
     /// Returns the step properties that this step violates, one bit each.
     ///

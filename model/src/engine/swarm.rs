@@ -26,6 +26,8 @@ const FAULT_WEIGHTS: [usize; 5] = [300, 100, 30, 10, 3];
 #[derive(Default)]
 pub(crate) struct Sample {
     pub(crate) walks: u64,
+    /// The preconditions that some state met and the conditions that it left, among those that were asked for.
+    pub(crate) applied: u64,
     /// The shortest violation that the walks found, by the property's index.
     pub(crate) violations: BTreeMap<usize, Indices>,
 }
@@ -98,11 +100,13 @@ fn kind<P: Protocol>(action: &ActionOf<P>) -> Kind<P::Timer> {
 }
 
 /// Takes walks until they have `steps` steps in all, or a limit stops them. Each walk begins with all or part of `start`.
+/// `unmet` has the bits of [`Facts::applied`] to look for.
 pub(crate) fn sample<P: Protocol>(
     world: &World<P>,
     start: &Indices,
     random: &mut Random,
     steps: usize,
+    unmet: u64,
     limits: &Limits,
 ) -> Sample {
     let (mut sample, mut taken, starts) = (Sample::default(), 0, walk(world, start).expect("the path fits"));
@@ -113,7 +117,9 @@ pub(crate) fn sample<P: Protocol>(
         let (mut state, mut path) = (starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()));
         weights.drawn.clear();
         loop {
-            for property in ones(Facts { failed: u64::MAX, applied: 0 }.of(world, &state).failed) {
+            let facts = Facts { failed: u64::MAX, applied: unmet & !sample.applied }.of(world, &state);
+            sample.applied |= facts.applied;
+            for property in ones(facts.failed) {
                 if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
                     sample.violations.insert(property, path.clone());
                 }

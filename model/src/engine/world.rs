@@ -187,9 +187,56 @@ impl<P: Protocol> World<P> {
         self.init_states().remove(0)
     }
 
-    /// Runs the handler for an event. It sees only its actor's state and the event, so its result can be cached.
+    /// Like [`Model::next_state`], for a step that a property only supposes. Its events are not recorded.
+    pub(crate) fn peek(&self, state: &WorldState<P>, action: ActionOf<P>) -> Option<WorldState<P>> {
+        self.step(state, action, false)
+    }
+
+    #[inline]
+    fn step(&self, state: &WorldState<P>, action: ActionOf<P>, happens: bool) -> Option<WorldState<P>> {
+        let mut next = state.clone();
+        if !next.consume(&action) {
+            return None;
+        }
+        if !matches!(action, Action::Drop(_)) {
+            let local = self.protocol.actor_state(&state.actors, action.actor());
+            let new = self.handle(&local, &action, |envelope| next.send(envelope));
+            if happens {
+                self.record(&local, &action, &new);
+            }
+            if let Cow::Owned(changed) = new {
+                self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
+            }
+        }
+        if self.marks {
+            next.violated |= self.protocol.step_violations(state, &action, &next);
+        }
+        Some(next)
+    }
+
+    /// Runs the handler for a reachable step, and records the step's events. The handler sees only its actor's state and
+    /// the action, so its result can be cached.
     #[inline]
     pub(crate) fn react<'a>(
+        &self,
+        local: &'a P::ActorState,
+        action: &ActionOf<P>,
+        send: impl FnMut(Envelope<P::Msg>),
+    ) -> Cow<'a, P::ActorState> {
+        let new = self.handle(local, action, send);
+        self.record(local, action, &new);
+        new
+    }
+
+    #[inline]
+    fn record(&self, before: &P::ActorState, action: &ActionOf<P>, after: &P::ActorState) {
+        if let Some(events) = self.protocol.events() {
+            events.record(&self.protocol, before, action, after);
+        }
+    }
+
+    #[inline]
+    fn handle<'a>(
         &self,
         local: &'a P::ActorState,
         action: &ActionOf<P>,
@@ -272,20 +319,7 @@ impl<P: Protocol> Model for World<P> {
     }
 
     fn next_state(&self, state: &Self::State, action: Self::Action) -> Option<Self::State> {
-        let mut next = state.clone();
-        if !next.consume(&action) {
-            return None;
-        }
-        if !matches!(action, Action::Drop(_)) {
-            let local = self.protocol.actor_state(&state.actors, action.actor());
-            if let Cow::Owned(changed) = self.react(&local, &action, |envelope| next.send(envelope)) {
-                self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
-            }
-        }
-        if self.marks {
-            next.violated |= self.protocol.step_violations(state, &action, &next);
-        }
-        Some(next)
+        self.step(state, action, true)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

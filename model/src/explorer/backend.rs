@@ -27,7 +27,7 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
         let _ = io::copy(&mut io::stdin(), &mut io::sink());
         std::process::exit(0)
     });
-    subject.serve(address);
+    subject.internal().map_or_else(|| subject.serve(address), |internal| internal.serve_with_scope(address));
     Ok(())
 }
 

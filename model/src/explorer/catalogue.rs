@@ -8,13 +8,12 @@ use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::variants;
 use serde::Serialize;
 
-use crate::cause::Lab;
+use crate::cause::{Cause, known_cause};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Aim;
 use crate::findings::{FINDINGS, Finding};
 use crate::matrix::Matrix;
-use crate::registry::custom::Question;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::show;
@@ -50,6 +49,8 @@ pub(crate) struct Counterexample {
     group: Group,
     pub(crate) title: String,
     impact: Option<&'static str>,
+    /// The known cause of a violation that has no finding.
+    explanation: Option<String>,
     /// The Jira issues and KIPs that it cites.
     cites: Vec<String>,
     protocol: String,
@@ -128,6 +129,7 @@ impl Counterexample {
             cites: finding.iter().flat_map(|finding| finding.notes.related).map(ToString::to_string).collect(),
             protocol: parts.protocol.to_owned(),
             variant: parts.variant.to_owned(),
+            explanation: None,
             steps: None,
             path: None,
             configuration,
@@ -140,14 +142,20 @@ impl Counterexample {
 
     /// A violation of the property with this index in a user's own configuration.
     pub(crate) fn own(registry: &Registry, subject: &Arc<dyn Subject>, property: usize, path: Indices) -> Self {
-        let custom = Question::parse(subject.name()).and_then(|question| registry.customize(&question));
-        let finding =
-            custom.ok().and_then(|custom| Lab::quick(registry).known_cause(&custom, property, &path).finding());
+        let cause = known_cause(registry, subject.as_ref(), property, &path);
+        let finding = cause.as_ref().and_then(Cause::finding);
         let id = subject.properties()[property].id;
         let name = format!("{} --violates {}", subject.name(), subject.property_name(id));
         let one = Self::new(name, Arc::clone(subject), id, finding);
         let bug = format!("{} {}", subject.name(), one.bug);
-        Self { group: Group::Own, steps: Some(path.steps() as u64), path: Some(path), bug, ..one }
+        let explanation = match cause {
+            Some(Cause::Limit(limit)) => Some(format!("Known limit: {}", limit.cause)),
+            Some(Cause::Permitted(when)) => {
+                Some(format!("The settings permit this: the property is not claimed {when}."))
+            }
+            _ => None,
+        };
+        Self { explanation, group: Group::Own, steps: Some(path.steps() as u64), path: Some(path), bug, ..one }
     }
 
     fn stored(&self) -> Option<Document> {

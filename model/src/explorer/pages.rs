@@ -5,6 +5,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, context};
 
 use super::catalogue::Counterexample;
 use crate::cause::{Lab, Repair, repaired};
+use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::engine::story::Story;
@@ -59,8 +60,8 @@ impl<'a> Pages<'a> {
     }
 
     /// Repeats the path with the one change that removes the violation, or else in the fixed variant. The text names
-    /// that design.
-    fn comparison(&self, entry: &Counterexample, path: &Indices) -> Option<(String, Story)> {
+    /// that design. With one change, it also returns the property's result in the last state.
+    fn comparison(&self, entry: &Counterexample, path: &Indices) -> Option<(String, Story, Option<Standing>)> {
         let with_one_change = || {
             let (lab, script) = (Lab::quick(self.1), entry.subject.internal()?.script(path));
             let question = Question::parse(&entry.configuration).ok()?;
@@ -68,13 +69,15 @@ impl<'a> Pages<'a> {
             let stopping = || Repair::all(&case.custom).into_iter().find(|repair| !lab.survives(&case, [repair]));
             let repair = entry.finding.and_then(Repair::of).or_else(stopping)?;
             let subject = self.1.customize(&repaired(&case.question, [&repair])).ok()?.subject;
-            Some((repair.to_string(), subject.internal()?.repeated(&script)))
+            let internal = subject.internal()?;
+            let rest = Unviolated::new(subject.as_ref(), internal.facts_after(&script), false);
+            Some((repair.to_string(), internal.repeated(&script), Some(rest.standing(entry.property_id))))
         };
         let fixed = || {
             entry
                 .subject
                 .fixed_story(path)
-                .map(|fixed| (format!("in the fixed variant {}", fixed.variant), fixed.story))
+                .map(|fixed| (format!("in the fixed variant {}", fixed.variant), fixed.story, None))
         };
         with_one_change().or_else(fixed)
     }
@@ -84,16 +87,17 @@ impl<'a> Pages<'a> {
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
         let story = entry.subject.story(&path).ok_or_else(unfit)?;
         let fixed = self.comparison(entry, &path);
-        let fork = fixed.as_ref().and_then(|(_, fixed)| first_difference(&story, fixed));
+        let fork = fixed.as_ref().and_then(|(_, fixed, _)| first_difference(&story, fixed));
         let events = |story: &Story, step: usize| -> Vec<_> {
             story.frames[step].scene.events.iter().map(|event| event.text.clone()).collect()
         };
         let steps: Vec<_> = (0..=story.steps())
             .map(|step| {
-                let fixed = fixed.as_ref().filter(|_| fork.is_some_and(|fork| fork <= step)).map(|(_, fixed)| {
+                let fixed = fixed.as_ref().filter(|_| fork.is_some_and(|fork| fork <= step)).map(|(_, fixed, _)| {
                     let (own, other) = (events(&story, step), events(fixed, step));
                     context! {
                         picture => Value::from_safe_string(fixed.state_svg(step, focus, Some(&story))),
+                        action => (story.frames[step].action != fixed.frames[step].action).then_some(&story.frames[step].action),
                         differences => story.differences(fixed, step),
                         only_here => other.iter().filter(|event| !own.contains(event)).collect::<Vec<_>>(),
                         missing => own.iter().filter(|event| !other.contains(event)).collect::<Vec<_>>(),
@@ -108,10 +112,14 @@ impl<'a> Pages<'a> {
                 }
             })
             .collect();
-        let fixed = fixed.map(|(design, story)| {
+        let fixed = fixed.map(|(design, story, standing)| {
             let violates =
                 story.frames.iter().flat_map(|frame| &frame.violations).any(|one| one.id == entry.property_id);
-            context! { design, fork, violates }
+            let unchecked = match standing {
+                Some(Standing::Conditional(when) | Standing::NotChecked(when)) => Some(when),
+                _ => None,
+            };
+            context! { design, fork, violates, unchecked }
         });
         let finding = entry
             .finding

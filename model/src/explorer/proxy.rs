@@ -2,13 +2,18 @@
 //!
 //! Stateright reports only what its own search has found, and that search does not run unless the user starts it. So it
 //! would call a property safe in the very state that violates it. Here each state's properties are evaluated directly.
+//!
+//! It also calls a property safe that was switched off or never exercised. Such an entry gets the kind `Undecided` and a
+//! fourth item with its result in words, which the edited script shows.
 
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
+use crate::engine::survey::Facts;
 use crate::registry::Subject;
 
 /// A configuration, opened at a path.
@@ -22,11 +27,25 @@ pub(crate) struct View {
 }
 
 /// Changes to Stateright's files: a route, a text and its replacement.
-const EDITS: [(&str, &str, &str); 7] = [
+const EDITS: [(&str, &str, &str); 9] = [
     // Relative URLs let several explorers share one port.
     ("app.js", "fetch(`/.", "fetch(`."),
     ("app.js", "fetch('/.", "fetch('."),
     ("app.js", "' Safety holds: '", "' Holds in this state: '"),
+    (
+        "app.js",
+        "let expectation = p[0];",
+        "if (p[3]) return {expectation: 'Always', name: p[1], discoveryPath: null, icon: '\u{2796}', summary: p[3] + ': '};
+         let expectation = p[0];",
+    ),
+    // Until the user starts a search, Stateright has counted only the initial state.
+    (
+        "app.js",
+        "status.recentPath = recent_path;",
+        "status.recentPath = recent_path;
+         if (!done && recent_path === 'no search is running')
+             status.stateCount = status.uniqueStateCount = status.maxDepth = 'not counted yet';",
+    ),
     // Number the explorer's list from -1, because its first two entries are not steps.
     ("", "<ol class", "<ol start=\"-1\" class"),
     ("", "<h1><a href=\"/\">", "<h1><a href=\"./\">"),
@@ -61,6 +80,12 @@ impl View {
     fn status(&self, mut status: Value) -> Value {
         let story = self.subject.story(&self.path);
         let violations = || story.iter().flat_map(|story| &story.frames).flat_map(|frame| &frame.violations);
+        let examples = status["properties"].as_array().into_iter().flatten().skip(self.subject.properties().len());
+        let applied = examples.enumerate().map(|(bit, example)| u64::from(!example[2].is_null()) << bit).sum();
+        let rest = self
+            .subject
+            .internal()
+            .map(|_| Unviolated::new(self.subject.as_ref(), Facts { failed: 0, applied }, false));
         let mut properties = Vec::new();
         for (index, property) in self.subject.properties().iter().enumerate() {
             let found = match violations().find(|violation| violation.id == property.id) {
@@ -68,7 +93,7 @@ impl View {
                 None => status["properties"][index][2].take(),
             };
             if !found.is_null() || status["done"] == true {
-                properties.push(json!(["Always", self.subject.property_title(property.id), found]));
+                properties.push(self.entry(property.id, &found, rest.as_ref(), ""));
             }
         }
         status["properties"] = properties.into();
@@ -78,6 +103,17 @@ impl View {
             status["recent_path"] = "no search is running".into();
         }
         status
+    }
+
+    /// A property as Stateright's page expects it. `found` is the path of its counterexample, or null.
+    fn entry(&self, id: &str, found: &Value, rest: Option<&Unviolated>, place: &str) -> Value {
+        let title = self.subject.property_title(id);
+        let words = match rest.filter(|_| found.is_null()).map(|rest| rest.standing(id)) {
+            None | Some(Standing::Holds) => return json!(["Always", title, found]),
+            Some(standing @ Standing::NotExercised) => format!("{standing}{place}"),
+            Some(standing) => standing.to_string(),
+        };
+        json!(["Undecided", title, null, words[..1].to_uppercase() + &words[1..]])
     }
 
     /// Corrects the property results of one state. Stateright's page shows a violation in a state only if the
@@ -92,11 +128,14 @@ impl View {
         );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
+        let internal = self.subject.internal().filter(|_| story.is_some());
+        let facts = internal.map(|internal| Facts { failed: 0, ..internal.facts_after(&internal.script(path)) });
+        let rest = facts.map(|facts| Unviolated::new(self.subject.as_ref(), facts, false));
         state["properties"] = properties
             .iter()
             .map(|property| {
                 let found = violated.contains(property).then(|| path.to_string());
-                json!(["Always", self.subject.property_title(property.id), found])
+                self.entry(property.id, &found.into(), rest.as_ref(), " in this state")
             })
             .collect();
         // The child process that drew this state knows neither the selected property nor earlier violations.

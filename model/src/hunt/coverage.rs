@@ -6,11 +6,15 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::Hunt;
 use super::ladder::Ladder;
-use super::plan::{Change, Plan};
-use crate::check::outcome::Unviolated;
+use super::plan::Change;
+use crate::check::scope::Unviolated;
+use crate::engine::events::Observed;
 use crate::engine::runs::Counted;
+use crate::engine::survey::Facts;
 use crate::registry::custom::Custom;
+use crate::render::check::scope;
 use crate::render::check::table::grouped;
 
 /// The work so far.
@@ -22,25 +26,52 @@ pub(super) struct Tally {
     walks: u64,
     /// The indices of the plan's faults that some search had.
     enabled: BTreeSet<usize>,
-    /// The faults that every search ruled out.
+    /// The violations, preconditions and left conditions of all searches.
+    facts: Facts,
+    /// The properties that a lean search left out, one bit each.
+    skipped: u64,
+    /// The faults and the work of all searches, and of the exhausted ones.
+    observed: Observed,
+    in_exhausted: Observed,
+    /// The faults that every search ruled out, if the model records no events.
     impossible: Option<Vec<&'static str>>,
-    /// The situations in which some properties were not checked.
-    unchecked: BTreeSet<&'static str>,
+}
+
+fn observed(custom: &Custom) -> Observed {
+    custom.subject.internal().and_then(|model| model.observed()).unwrap_or_default()
 }
 
 impl Tally {
-    pub(super) fn enable(&mut self, custom: &Custom, levels: &[usize]) {
+    /// Adds a search or a sample that has just ended.
+    pub(super) fn note(&mut self, custom: &Custom, levels: &[usize], facts: Facts) {
         self.enabled.extend((0..levels.len()).filter(|fault| levels[*fault] > 0));
-        let impossible = custom.subject.impossible_faults();
-        self.impossible.get_or_insert_with(|| impossible.clone()).retain(|fault| impossible.contains(fault));
+        self.facts.failed |= facts.failed;
+        self.facts.applied |= facts.applied;
+        let seen = observed(custom);
+        if seen.faults.is_empty() {
+            let impossible = custom.subject.impossible_faults();
+            self.impossible.get_or_insert_with(|| impossible.clone()).retain(|fault| impossible.contains(fault));
+        }
+        self.observed.merge(seen);
     }
 
-    /// `lean` is true if the search was lean, and left out a property for that.
-    pub(super) fn exhaust(&mut self, custom: &Custom, counted: &Counted, time: Duration, lean: bool) {
-        self.unchecked.extend(lean.then_some("in the larger searches, which use --engine lean"));
+    /// Adds the search for a loss after `when`. It ran without the conditions that `design` has.
+    pub(super) fn note_permitted(&mut self, searched: &Custom, design: &Custom, when: &str) {
+        let bits = (design.subject.properties().len()..).zip(design.subject.conditions());
+        let applied = bits.filter(|(_, condition)| condition.outside == when).map(|(bit, _)| 1 << bit).sum();
+        self.note(searched, &[], Facts { failed: 0, applied });
+    }
+
+    /// The preconditions that no state has met yet, and the conditions that none has left.
+    pub(super) fn unmet(&self) -> u64 {
+        !self.facts.applied
+    }
+
+    /// `skipped` has the properties that the search left out because it was lean.
+    pub(super) fn exhaust(&mut self, custom: &Custom, counted: &Counted, time: Duration, skipped: u64) {
+        self.skipped |= skipped;
         self.exhausted.insert(custom.subject.name().to_owned(), (counted.progress.unique, time));
-        let rest = Unviolated::of(custom.subject.as_ref(), counted);
-        self.unchecked.extend(rest.iter().flat_map(|rest| &rest.unchecked).map(|left| left.when));
+        self.in_exhausted.merge(observed(custom));
     }
 
     pub(super) fn sample(&mut self, walks: u64) {
@@ -72,7 +103,16 @@ pub(crate) struct Coverage {
     /// The faults that no exhausted configuration had.
     pub(super) only_sampled: Vec<String>,
     pub(super) never_enabled: Vec<String>,
-    pub(super) not_checked: Vec<&'static str>,
+    /// The faults that some search enabled, but in which they did not occur.
+    pub(super) never_occurred: Vec<&'static str>,
+    occurred: Vec<&'static str>,
+    not_checked: Vec<&'static str>,
+    not_exercised: Vec<&'static str>,
+    #[serde(skip)]
+    pub(super) warnings: Vec<String>,
+    /// The properties that were not exercised or not checked, as text.
+    #[serde(skip)]
+    pub(super) gaps: String,
 }
 
 #[derive(Serialize)]
@@ -85,7 +125,11 @@ pub(super) struct Size {
 }
 
 impl Coverage {
-    pub(super) fn new(plan: &Plan, ladder: &Ladder, tally: &Tally) -> Self {
+    pub(super) fn new(hunt: &Hunt<'_>, ladder: &Ladder, tally: &Tally) -> Self {
+        let (plan, subject, seen) = (&hunt.plan, hunt.design.subject.as_ref(), &tally.observed);
+        let mut rest = Unviolated::new(subject, tally.facts, true).with(subject, Some(seen.clone()));
+        rest.skip(subject, tally.skipped);
+        let occurred = seen.words(&|fault| seen.has(fault));
         let size = |(index, size): (usize, &Change)| {
             let mut combinations = Vec::new();
             for faults in ladder.exhausted().filter(|point| point.0 == index).map(|point| point.1.iter().sum::<usize>())
@@ -105,10 +149,16 @@ impl Coverage {
                 .collect::<Vec<_>>()
         };
         let mut never = faults(&|fault| !tally.enabled.contains(&fault));
-        for fault in plan.off.values().map(String::as_str).chain(tally.impossible.iter().flatten().copied()) {
+        let off = rest.absent(&|fault| !fault.enabled).into_iter().chain(tally.impossible.iter().flatten().copied());
+        for fault in plan.off.values().map(String::as_str).chain(off.map(|fault| -> &str { fault })) {
             never.extend((!never.iter().any(|known| known == fault)).then(|| fault.to_owned()));
         }
+        never.retain(|fault| !occurred.contains(&fault.as_str()));
         let is_exhausted = |fault: usize| ladder.exhausted().any(|point| point.1[fault] > 0);
+        let mut only_sampled = faults(&|fault| tally.enabled.contains(&fault) && !is_exhausted(fault));
+        for fault in seen.words(&|fault| seen.has(fault) && !tally.in_exhausted.has(fault)) {
+            only_sampled.extend((!only_sampled.iter().any(|known| known == fault)).then(|| fault.to_owned()));
+        }
         // A size that the pinned keys make invalid has neither exhausted nor open combinations.
         let sizes =
             plan.sizes.iter().enumerate().map(size).filter(|size| !size.combinations.is_empty() || !size.complete);
@@ -118,9 +168,14 @@ impl Coverage {
             exhausted: tally.exhausted.iter().map(|(name, (states, _))| (name.clone(), *states)).collect(),
             sampled_configurations: tally.samples,
             walks: tally.walks,
-            only_sampled: faults(&|fault| tally.enabled.contains(&fault) && !is_exhausted(fault)),
+            only_sampled,
             never_enabled: never,
-            not_checked: tally.unchecked.iter().copied().collect(),
+            never_occurred: rest.absent(&|fault| fault.enabled),
+            occurred,
+            not_checked: rest.unchecked.iter().map(|left| left.when).collect(),
+            warnings: rest.warnings(&|key| hunt.lab.pinned.iter().any(|pinned| pinned == key)),
+            gaps: scope::gaps(subject, &rest),
+            not_exercised: rest.not_exercised,
         }
     }
 }

@@ -8,11 +8,13 @@
 //! | `plan` | the sizes and faults to combine |
 //! | `ladder` | the order of the exhaustive searches |
 //! | `triage` | one entry per cause |
+//! | `permitted` | the loss that a setting permits |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
 mod coverage;
 mod ladder;
+mod permitted;
 mod plan;
 pub(crate) mod report;
 mod triage;
@@ -28,18 +30,16 @@ use self::ladder::{Ladder, Rung};
 use self::plan::{Change, Plan};
 pub(crate) use self::triage::Entry;
 use self::triage::Found;
-use crate::cause::{Case, Cause, Lab, Repair, harm_rank, repaired};
+use crate::cause::{Case, Lab, Repair, harm_rank, repaired};
 use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::simulate::Random;
-use crate::engine::survey::{Request, Strategy, Survey, ones};
+use crate::engine::survey::{Facts, Request, Strategy, Survey, ones};
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, QuestionError};
 
 /// The steps of the walks on one set of bounds.
 const SAMPLE_STEPS: usize = 10_000;
-/// The limit of a search that shrinks or attributes a violation.
-const EXPERIMENT_STATES: u64 = 150_000;
 const FOLLOW_UP_TIME: Duration = Duration::from_millis(150);
 const SYMBOLIC_BEYOND_STATES: u64 = 30_000;
 
@@ -49,29 +49,52 @@ pub(crate) struct Options {
     pub(crate) limits: Limits,
     /// The hunt ends as soon as an entry has this name, or, for `new`, as soon as a cause is new.
     pub(crate) until: Option<String>,
+    pub(crate) fail_on: FailOn,
+}
+
+/// The causes that fail a hunt.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum FailOn {
+    /// Every violation, also of a known finding or limit
+    #[default]
+    Any,
+    /// Only a cause that is not known
+    New,
 }
 
 pub(crate) struct Outcome {
     /// The design, as the user named it.
     pub(crate) design: String,
-    /// The new causes, then the findings, then the known limits. Each group is sorted by harm.
+    /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
     pub(crate) entries: Vec<Entry>,
     pub(crate) coverage: Coverage,
     pub(crate) seconds: f64,
     pub(crate) seed: u64,
     /// Why the hunt ended before its time, if that is a problem.
     pub(crate) cut: Option<String>,
+    fail_on: FailOn,
+    unconditional: bool,
 }
 
 impl Outcome {
     pub(crate) fn exit_code(&self) -> u8 {
-        if self.cut.is_some() { 4 } else { u8::from(!self.entries.is_empty()) }
+        if self.cut.is_some() { 4 } else { u8::from(self.entries.iter().any(|entry| self.fails(entry))) }
+    }
+
+    /// A permitted loss is a violation only for a user who has dropped the conditions.
+    fn fails(&self, entry: &Entry) -> bool {
+        match self.fail_on {
+            FailOn::Any => self.unconditional || entry.cause.permitted().is_none(),
+            FailOn::New => entry.is_new(),
+        }
     }
 }
 
 pub(crate) struct Hunt<'a> {
     /// The design and the pinned keys, with the least bounds.
     question: Question,
+    /// That question on the first size that fits it.
+    design: Custom,
     plan: Plan,
     repairs: Vec<Repair>,
     lab: Lab<'a>,
@@ -84,8 +107,8 @@ pub(crate) struct Hunt<'a> {
 struct Work {
     ladder: Ladder,
     tally: Tally,
-    /// The time spent on exhaustive searches, on walks, and on searches for worse violations of known causes.
-    spent: [Duration; 3],
+    /// The time spent on exhaustive searches, on walks, on searches for worse violations, and on those for permitted losses.
+    spent: [Duration; 4],
     panicked: Option<String>,
 }
 
@@ -110,12 +133,13 @@ impl<'a> Hunt<'a> {
         let custom =
             build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
         options.until = options.until.map(|until| triage::cause_named(&until, &custom)).transpose()?;
-        let limits = Limits { states: Some(EXPERIMENT_STATES), deadline: None, ..options.limits.clone() };
+        let limits = Limits { states: Lab::quick(registry).limits.states, deadline: None, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
         let work = Work { ladder, tally: Tally::default(), spent: Default::default(), panicked: None };
         Ok(Self {
             repairs: Repair::all(&custom),
             lab: Lab { registry, limits, pinned },
+            design: custom,
             question,
             plan,
             options,
@@ -144,14 +168,16 @@ impl<'a> Hunt<'a> {
         let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
             let place = entry.cause.finding().map(crate::findings::Finding::rank);
-            (!entry.is_new(), place.is_none(), place, entry.harm())
+            (!entry.is_new(), entry.cause.permitted().is_some(), place.is_none(), place, entry.harm())
         });
         let interrupted =
             (self.options.limits.stopped() == Some(Cut::Interrupted)).then(|| Cut::Interrupted.to_string());
         Outcome {
             design,
             entries,
-            coverage: Coverage::new(&self.plan, &work.ladder, &work.tally),
+            coverage: Coverage::new(&self, &work.ladder, &work.tally),
+            fail_on: self.options.fail_on,
+            unconditional: self.question.unconditional,
             seconds: start.elapsed().as_secs_f64(),
             seed: self.options.seed,
             cut: work.panicked.as_ref().map(|name| format!("{} in {name}", Cut::Panicked)).or(interrupted),
@@ -160,7 +186,7 @@ impl<'a> Hunt<'a> {
 
     /// Leaves out the known limits of the fixes that the hunt itself has applied.
     fn entries(&self) -> Vec<Entry> {
-        let is_reported = |entry: &&Entry| !(entry.needs_fixes && matches!(entry.cause, Cause::Limit(..)));
+        let is_reported = |entry: &&Entry| !(entry.needs_fixes && entry.cause.limit().is_some());
         self.found().entries.iter().filter(is_reported).cloned().collect()
     }
 
@@ -188,26 +214,47 @@ impl<'a> Hunt<'a> {
     fn worker(&self, number: u64) {
         let mut random = Random::new(self.options.seed, number);
         while !self.is_over() {
-            let (start, [exhausting, sampling, following]) = (Instant::now(), self.work().spent);
-            let entry = if 2 * following < sampling { self.found().next_to_follow_up() } else { None };
-            let rung = if entry.is_none() && exhausting <= sampling { self.work().ladder.take() } else { None };
+            let (start, [exhausting, sampling, following, permitting]) = (Instant::now(), self.work().spent);
+            let permit = if permitting <= sampling / 2 { self.open_permit(&mut random) } else { None };
+            let entry =
+                if permit.is_none() && 2 * following < sampling { self.found().next_to_follow_up() } else { None };
+            let rung = if permit.is_none() && entry.is_none() && exhausting <= sampling {
+                self.work().ladder.take()
+            } else {
+                None
+            };
             let (size, levels) = match &rung {
                 Some(Rung { point: (size, levels), .. }) => (self.plan.sizes[*size].clone(), levels.clone()),
                 None => {
                     self.plan.draw(&mut random, entry.as_ref().filter(|entry| entry.case.shortest).map(Entry::bounds))
                 }
             };
-            let bounds = [self.plan.combine(size, &levels).0, self.question.bounds.clone()].concat();
+            let (size, levels) = match permit {
+                Some(permit) => (size.with(random.pick(&permit.with)), vec![0; levels.len()]),
+                None => (size, levels),
+            };
+            let mut size = self.plan.combine(size, &levels).0;
+            size.retain(|(key, _)| !self.lab.pinned.contains(key));
+            let bounds = [size, self.question.bounds.clone()].concat();
             let question = Question { bounds, ..self.question.clone() };
             let Ok(custom) = self.lab.registry.customize(&question) else {
                 rung.inspect(|rung| self.work().ladder.skip(rung));
+                // The pinned keys may make all of a permit's faults invalid.
+                self.work().spent[3] += permit.map_or(Duration::ZERO, |_| start.elapsed());
                 continue;
             };
-            let kind = if entry.is_some() { 2 } else { usize::from(rung.is_none()) };
-            let task = || match (entry, rung) {
-                (Some(entry), _) => self.follow_up(&entry, &question, &levels, &mut random),
-                (None, Some(rung)) => self.exhaust(rung, &question, &custom),
-                (None, None) => {
+            let kind = if permit.is_some() {
+                3
+            } else if entry.is_some() {
+                2
+            } else {
+                usize::from(rung.is_none())
+            };
+            let task = || match (permit, entry, rung) {
+                (Some(permit), ..) => self.seek_permitted(permit, &question, &levels, &mut random),
+                (_, Some(entry), _) => self.follow_up(&entry, &question, &levels, &mut random),
+                (_, None, Some(rung)) => self.exhaust(rung, &question, &custom),
+                (_, None, None) => {
                     // Some walks keep a cause, to find another one with the same fix.
                     let keeps = random.choose(2) == Some(0);
                     let fixes = self.fixes(&|found, repair| keeps && found.hides_cause(repair, &custom));
@@ -248,20 +295,19 @@ impl<'a> Hunt<'a> {
             return self.work().ladder.finish(&rung, same_bounds.unwrap_or_default());
         };
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
-        let wanted = if rung.all_fixes { 0 } else { !self.found().unrepairable() };
+        let wanted = if rung.all_fixes { 0 } else { !self.found().unrepairable(self.question.unconditional) };
         let enough = |survey: &Survey| survey.counted().failed & wanted != 0;
         let (strategy, start) = (Strategy::Beyond(SYMBOLIC_BEYOND_STATES), Instant::now());
         let survey = space.survey(&Request { strategy, enough: &enough, lean: true, ..Request::new(&limits, &Silent) });
         let (counted, time) = (survey.counted(), start.elapsed());
         let paths: Vec<_> = ones(counted.failed).filter_map(|index| Some((index, survey.violation(index)?))).collect();
-        let partly =
-            survey.symbolic.as_ref().and_then(|findings| findings.lean).is_some_and(|unchecked| unchecked != 0);
+        let skipped = survey.symbolic.as_ref().and_then(|findings| findings.lean).unwrap_or(0);
         drop(survey);
         let known = self.fixes(&|_, _| false).len();
         let fixable = self.report(&question, &custom, paths, &fixes);
         let mut work = self.work();
         work.ladder.charge(&rung, time);
-        work.tally.enable(&custom, &rung.point.1);
+        work.tally.note(&custom, &rung.point.1, Facts { failed: counted.failed, applied: counted.applied });
         match counted.cut {
             Some(Cut::Panicked) => {
                 drop(work);
@@ -275,7 +321,7 @@ impl<'a> Hunt<'a> {
             }
             Some(_) => work.ladder.add(Rung { estimate: rung.time(), late: true, ..rung }),
             None => {
-                work.tally.exhaust(&custom, &counted, time, partly);
+                work.tally.exhaust(&custom, &counted, time, skipped);
                 work.ladder.finish(&rung, time);
             }
         }
@@ -294,9 +340,11 @@ impl<'a> Hunt<'a> {
         let Some(internal) = custom.subject.internal() else { return };
         let start =
             from.and_then(|case| self.lab.moved(case, question.clone())).map_or(Indices(vec![0]), |case| case.path);
-        let sample = internal.sample(&start, random, SAMPLE_STEPS, &self.options.limits);
+        let unmet = self.work().tally.unmet();
+        let sample = internal.sample(&start, random, SAMPLE_STEPS, unmet, &self.options.limits);
+        let failed = sample.violations.keys().map(|property| 1 << property).sum();
         let mut work = self.work();
-        work.tally.enable(&custom, levels);
+        work.tally.note(&custom, levels, Facts { failed, applied: sample.applied });
         work.tally.sample(sample.walks);
         drop(work);
         self.report(&question, &custom, sample.violations.into_iter().collect(), fixes);

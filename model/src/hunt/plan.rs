@@ -59,7 +59,21 @@ pub(super) struct Plan {
     sized_by: Vec<String>,
     pub(super) faults: IndexMap<String, Vec<Change>>,
     pub(super) off: IndexMap<String, String>,
+    /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
+    pub(super) permits: IndexMap<String, Permit>,
     fixed: Vec<String>,
+}
+
+/// The loss that a setting permits.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Permit {
+    /// The words of the condition that the setting can leave.
+    pub(super) when: String,
+    /// The name of the property that shows the loss.
+    pub(super) property: String,
+    /// Sets of faults that can lead to it.
+    pub(super) with: Vec<Change>,
 }
 
 impl Plan {
@@ -83,6 +97,9 @@ impl Plan {
         plan.faults.values_mut().for_each(|levels| levels.retain(|level| !level.0.is_empty()));
         plan.faults.retain(|_, levels| !levels.is_empty());
         plan.off.retain(|key, _| !pinned.contains(key));
+        // Each of these keys is off in the general bounds.
+        let is_changed = |key: &str, value: &str| custom.bound(key).is_some_and(|least| text(&least) != value);
+        plan.permits.retain(|key, _| pins.iter().rfind(|pin| pin.0 == *key).is_some_and(|pin| is_changed(key, &pin.1)));
         plan
     }
 
@@ -155,6 +172,13 @@ mod tests {
                     named.contains(&&name) || plan.off.contains_key(&name) || plan.fixed.contains(&name),
                     "{protocol}: {name}"
                 );
+            }
+            for (key, Permit { when, property, with }) in &plan.permits {
+                let Custom { subject, bounds, .. } = build(Change::default()).expect("valid");
+                let id = subject.properties()[subject.find_property(property).expect("a property")].id;
+                assert!(subject.conditions().iter().any(|one| one.outside == when && one.properties.contains(&id)));
+                assert!(bounds.iter().any(|known| known.name == *key), "{key}");
+                assert!(with.iter().all(|faults| sizes().any(|size| build(size.clone().with(faults)).is_ok())));
             }
             for size in sizes() {
                 assert_eq!(build(size.clone()).err().map(|error| error.to_string()), None, "{size:?}");

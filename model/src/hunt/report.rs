@@ -11,7 +11,7 @@ use crate::cause::{Case, Cause};
 use crate::check::verdict::Answer;
 use crate::render::check::ci::code_block;
 use crate::render::check::table::grouped;
-use crate::render::check::{paragraph, wrapped};
+use crate::render::check::{paragraph, scope, wrapped};
 
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let mut out = format!("{}\n", headline(outcome));
@@ -27,7 +27,7 @@ pub(crate) fn entry_text(entry: &Entry, program: &str) -> String {
 
 /// What a hunt has found so far, for its progress line.
 pub(super) fn names(entries: &[Entry]) -> String {
-    let listed = entries.iter().filter(|entry| !matches!(entry.cause, Cause::Limit(..)));
+    let listed = entries.iter().filter(|entry| entry.cause.limit().is_none());
     let mut names: Vec<_> = listed.map(Entry::name).collect();
     match entries.len() - names.len() {
         0 => {}
@@ -39,11 +39,17 @@ pub(super) fn names(entries: &[Entry]) -> String {
 
 fn headline(outcome: &Outcome) -> String {
     let new = outcome.entries.iter().filter(|entry| entry.is_new()).count();
-    let found = match outcome.entries.len() {
+    let permitted = outcome.entries.iter().filter(|entry| entry.cause.permitted().is_some()).count();
+    let mut found = match outcome.entries.len() - permitted {
         0 => "no violation".to_owned(),
         1 => format!("1 cause ({new} new)"),
         causes => format!("{causes} causes ({new} new)"),
     };
+    match permitted {
+        0 => {}
+        1 => found.push_str(", besides 1 loss that the settings permit,"),
+        _ => found += &format!(", besides {permitted} losses that the settings permit,"),
+    }
     let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}.")).unwrap_or_default();
     format!("{}: {found} in {:.0} s, with seed {}.{cut}", outcome.design, outcome.seconds, outcome.seed)
 }
@@ -52,7 +58,8 @@ fn title(Entry { cause, case, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
-        Cause::Limit(reason, _) => format!("Known limit: {reason}"),
+        Cause::Limit(limit) => format!("Known limit: {}", limit.cause),
+        Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
     }
 }
@@ -65,16 +72,17 @@ fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String 
     sentences.extend(
         story
             .as_ref()
-            .filter(|_| !matches!(cause, Cause::Limit(..)))
+            .filter(|_| cause.limit().is_none())
             .and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
     );
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
+        Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
         Cause::Unknown if !case.custom.rules.is_empty() => Some("The fixed variant has it too.".to_owned()),
         _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
     });
     let limit = cause.similar_limit(case);
-    sentences.extend(limit.map(|reason| format!("That may only delay a known limit: {reason}")));
+    sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
     format!(
         "{}  {program} show {} --violates {}\n",
@@ -93,7 +101,10 @@ fn coverage(outcome: &Outcome) -> String {
         walks,
         only_sampled,
         never_enabled,
-        not_checked,
+        never_occurred,
+        warnings,
+        gaps,
+        ..
     } = &outcome.coverage;
     let fixes = outcome.entries.iter().any(|entry| entry.cause.repair().is_some());
     let mut out = format!(
@@ -125,18 +136,22 @@ fn coverage(outcome: &Outcome) -> String {
     if !never_enabled.is_empty() {
         out += &wrapped("Never enabled:", 2, never_enabled.iter().cloned());
     }
-    if !not_checked.is_empty() {
-        out += &wrapped("Some properties were not checked", 2, not_checked.iter().map(ToString::to_string));
+    if !never_occurred.is_empty() {
+        out += &wrapped("Enabled, but never occurred:", 2, never_occurred.iter().map(ToString::to_string));
     }
-    out + "This says nothing about bounds that were not exhausted.\n"
+    if !gaps.is_empty() {
+        let _ = write!(out, "Properties:\n{gaps}");
+    }
+    out + &scope::warnings(warnings) + "This says nothing about bounds that were not exhausted.\n"
 }
 
 /// The JSON, `JUnit` and Markdown reports.
 pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
     let json = json!({
         "design": outcome.design,
-        "verdicts": outcome.entries.iter().map(verdict).collect::<Vec<_>>(),
+        "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
         "coverage": outcome.coverage,
+        "warnings": outcome.coverage.warnings,
         "cut": outcome.cut.is_some(),
         "seconds": outcome.seconds,
         "seed": outcome.seed,
@@ -144,7 +159,12 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
     });
     let (mut report, mut suite) = (Report::new(program), TestSuite::new(&outcome.design));
     for entry in &outcome.entries {
-        let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
+        // A cause that does not fail the hunt is not a pass either.
+        let mut status = if outcome.fails(entry) {
+            TestCaseStatus::non_success(NonSuccessKind::Failure)
+        } else {
+            TestCaseStatus::skipped()
+        };
         status.set_message(title(entry)).set_description(details(entry, program));
         suite.add_test_case(TestCase::new(entry.name(), status));
     }
@@ -156,20 +176,28 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
     status.set_message(headline(outcome));
     let mut whole = TestCase::new("the run as a whole", status);
     whole.set_system_out(coverage(outcome));
+    for warning in &outcome.coverage.warnings {
+        whole.add_property(("warning", warning.as_str()));
+    }
     suite.add_test_case(whole);
     report.add_test_suite(suite);
     let result = match outcome.exit_code() {
-        0 => "no violation found",
+        0 if outcome.entries.is_empty() => "no violation found",
+        0 if outcome.entries.iter().all(|entry| entry.cause.permitted().is_some()) => {
+            "only losses that the settings permit"
+        }
+        0 => "no new cause found",
         4 => "FAILED, cut short",
         _ => "FAILED",
     };
-    let mut markdown = format!("## Hunt: {result}\n\n");
+    let warned = if outcome.coverage.warnings.is_empty() { "" } else { "; see the warnings" };
+    let mut markdown = format!("## Hunt: {result}{warned}\n\n");
     code_block(&mut markdown, &text(outcome, program));
     [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
 }
 
 /// An entry, with the keys that a violation has in the report of `check`.
-fn verdict(entry: &Entry) -> Value {
+fn verdict(entry: &Entry, fails: bool) -> Value {
     let Case { custom, property, path, shortest, .. } = &entry.case;
     let (subject, property) = (&custom.subject, custom.subject.properties()[*property]);
     json!({
@@ -179,13 +207,14 @@ fn verdict(entry: &Entry) -> Value {
         "statement": property.statement,
         "expected": Answer::Holds,
         "found": Answer::FailsIn(path.steps() as u64),
-        "as_expected": false,
+        "as_expected": !fails,
         "path": path.to_string(),
         "steps": subject.narrate(path).expect("the hunt found this path"),
         "shortest": shortest,
         "cause": entry.name(),
         "new": entry.is_new(),
         "finding": entry.cause.finding().map(|finding| finding.name),
-        "known_limit": if let Cause::Limit(reason, _) = entry.cause { Some(reason) } else { None },
+        "known_limit": entry.cause.limit().map(|limit| &limit.cause),
+        "permitted": entry.cause.permitted(),
     })
 }

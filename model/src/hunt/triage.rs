@@ -9,7 +9,8 @@ use std::time::{Duration, Instant};
 
 use super::Hunt;
 use super::plan::Change;
-use crate::cause::{Case, Cause, Repair, harm_rank, possible_limits, repaired};
+use crate::cause::{Case, Cause, Limit, Repair, harm_rank, repaired, trigger_of};
+use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::UnknownName;
@@ -36,7 +37,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        !self.cause.is_known()
+        self.cause.is_new()
     }
 
     /// The bounds that differ from the least ones.
@@ -55,7 +56,7 @@ impl Entry {
         let worst =
             self.cause.finding().or_else(|| FINDINGS.iter().find(|one| one.notes.protocol == custom.protocol))?;
         let property = custom.subject.find_property(worst.properties[0]).ok()?;
-        let is_worst = property == self.case.property && (self.cause.finding().is_none() || custom.allows(worst));
+        let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause.repair().is_some()).then_some(property)
     }
 }
@@ -65,14 +66,10 @@ fn name(cause: &Cause, case: &Case) -> String {
     match cause {
         Cause::Finding(finding) => finding.name.to_owned(),
         Cause::Design(repair) => repair_name(repair),
-        Cause::Limit(reason, _) => limit_name(reason),
+        Cause::Limit(limit) => limit.name(),
+        Cause::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
         Cause::Several | Cause::Unknown => property.to_owned(),
     }
-}
-
-fn limit_name(reason: &str) -> String {
-    let words = reason.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
 }
 
 fn repair_name(repair: &Repair) -> String {
@@ -94,21 +91,19 @@ pub(super) fn cause_named(name: &str, custom: &Custom) -> Result<String, Unknown
         .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
         .chain(["new"])
         .collect();
-    if known.contains(&name) || name.starts_with("limit-") {
+    if known.contains(&name) || name.starts_with("limit-") || name.starts_with("permitted-") {
         Ok(name.to_owned())
     } else {
         Err(UnknownName::new("cause", name, known.into_iter().map(str::to_owned)))
     }
 }
 
-/// Lower is worse. A finding's own properties come first. A violation comes last if it is outside the finding's usual
-/// conditions, or if it may be a known limit.
+/// Lower is worse. A finding's own properties come first. A violation comes last if it may be a known limit.
 fn harm(cause: &Cause, case: &Case) -> usize {
     let id = case.property_id();
     match cause {
-        Cause::Finding(finding) if !case.custom.allows(finding) => usize::MAX,
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
-        Cause::Limit(_, None) => 0,
+        Cause::Limit(Limit { fix: None, .. }) => 0,
         _ if cause.similar_limit(case).is_some() => usize::MAX,
         _ => harm_rank(case.custom.protocol, id).min(usize::MAX - 1),
     }
@@ -138,8 +133,11 @@ impl Found {
     }
 
     /// The properties with a violation that no repair removes, one bit each.
-    pub(super) fn unrepairable(&self) -> u64 {
-        let entries = self.entries.iter().filter(|entry| entry.cause.repair().is_none());
+    pub(super) fn unrepairable(&self, unconditional: bool) -> u64 {
+        let entries = self
+            .entries
+            .iter()
+            .filter(|entry| entry.cause.repair().is_none() && (entry.cause.permitted().is_none() || unconditional));
         entries.fold(0, |bits, entry| bits | 1 << entry.case.property)
     }
 
@@ -149,9 +147,13 @@ impl Found {
         let mut missing = repair.findings(custom.protocol).filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(custom.protocol).next().is_none();
         let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
-        missing.any(|finding| custom.allows(finding))
+        let Observed { faults, .. } = custom.subject.internal().and_then(|model| model.observed()).unwrap_or_default();
+        let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
+        let mut limits = Limit::all(custom.protocol).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
+        missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))
             || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
-            || possible_limits(custom, Some(repair)).any(|limit| self.entry(&limit_name(limit.cause)).is_none())
+            || limits
+                .any(|limit| self.entry(&limit.name()).is_none() && limit.trigger().is_possible_without(&ruled_out))
     }
 
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
@@ -179,7 +181,9 @@ impl Hunt<'_> {
         let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(&case, [*repair]);
         let guess = match self.repairs.iter().find(stops) {
             Some(repair) => Cause::of_repair(repair, &case),
-            None if self.lab.survives(&case, &self.repairs) => Cause::of_fixed_variant(&case.custom, case.property),
+            None if self.lab.survives(&case, &self.repairs) => {
+                self.lab.permitted(&case).map_or_else(|| Cause::without_repair(&case), Cause::Permitted)
+            }
             None => Cause::Several,
         };
         let mut repair = guess.repair();
@@ -193,7 +197,7 @@ impl Hunt<'_> {
     }
 
     /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
-    fn examine(&self, case: Case, applied: &[Repair]) -> Option<Entry> {
+    pub(super) fn examine(&self, case: Case, applied: &[Repair]) -> Option<Entry> {
         let is_known = |cause: &Cause, case: &Case| {
             self.found().entry(&name(cause, case)).is_some_and(|entry| entry.harm() <= (harm(cause, case), false))
         };
@@ -205,11 +209,12 @@ impl Hunt<'_> {
         // The search may find a shorter violation with another cause. Then the original one is kept.
         let same_cause = |other: &Case| name(&self.lab.cause(other), other) == name(&cause, other);
         let mut case = Some(self.lab.shrunk(lowered.clone())).filter(same_cause).unwrap_or(lowered);
-        let time = if matches!(cause, Cause::Limit(_, None)) { PROOF_TIME / 10 } else { PROOF_TIME };
+        let time = if matches!(cause, Cause::Limit(Limit { fix: None, .. })) { PROOF_TIME / 10 } else { PROOF_TIME };
         let limits = || Limits { states: None, deadline: Some(Instant::now() + time), ..self.lab.limits.clone() };
         // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
         // another cause has a shorter violation in these bounds, which `show` would print instead.
-        let own = Question { bounds: case.question.bounds.clone(), ..self.question.clone() };
+        let own =
+            Question { base: self.question.base.clone(), rules: self.question.rules.clone(), ..case.question.clone() };
         let mut needs_fixes = false;
         if !(case.shortest && applied.is_empty()) {
             case = match self.lab.searched(own.clone(), case.property, &limits()) {
@@ -220,7 +225,7 @@ impl Hunt<'_> {
                     .searched(repaired(&own, applied), case.property, &limits())
                     .filter(same_cause)
                     .unwrap_or(case),
-                None => self.lab.moved(&case, own).unwrap_or_else(|| {
+                None => self.lab.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
                     needs_fixes = true;
                     case
                 }),
@@ -229,7 +234,7 @@ impl Hunt<'_> {
         Some(Entry { cause, case, needs_fixes })
     }
 
-    fn record(&self, entry: Entry) {
+    pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
         if found.entry(&name).is_some_and(|known| known.harm() <= entry.harm()) {
             return;

@@ -5,7 +5,7 @@
 //! | subfolder | contents |
 //! |---|---|
 //! | `setting` | the parameters of a run: rules, mutants and bounds; `added.rs` has those that are not in the public API |
-//! | `checker` | the `Protocol` implementation, state hashes and coverage labels |
+//! | `checker` | the `Protocol` implementation, state hashes, coverage labels and events |
 //! | `configurations` | the variants and bounds that `check` runs |
 //! | `export` | which paths become traces, and how |
 //! | `display` | states and steps as text and pictures |
@@ -16,7 +16,6 @@ pub(crate) mod classic;
 pub mod compaction;
 pub mod consumer;
 mod exporter;
-mod faults;
 pub mod fencing;
 mod goal_list;
 mod rendering;

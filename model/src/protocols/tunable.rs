@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::keys::Key;
+use crate::engine::events::Fault;
 use crate::engine::protocol::{Configuration, Exported, Goal};
 
 pub(crate) trait Tunable: Exported {
@@ -57,6 +58,11 @@ pub(crate) trait Tunable: Exported {
     }
     /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
+}
+
+/// The faults on a configuration's keys.
+pub(crate) fn faults_of<P: Tunable>(model: &P) -> Vec<Fault> {
+    P::keys(&mut model.bounds()).into_iter().flat_map(|key| key.about.faults).collect()
 }
 
 /// A variant of any protocol.

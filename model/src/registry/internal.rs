@@ -1,13 +1,16 @@
 //! What the commands need from a configuration beyond the released methods of [`Subject`].
 
+use std::net::SocketAddr;
 use std::sync::Arc;
 
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::Header;
+use stateright::Model;
 
 use super::Subject;
 use super::custom::{self, Custom, Question, QuestionError};
 use super::typed::Typed;
+use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
 use crate::engine::path::{Indices, PathError, walk};
 use crate::engine::protocol::{Configuration, Exported, Tier};
@@ -15,6 +18,7 @@ use crate::engine::repeat::Repetition;
 use crate::engine::script::Script;
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::story::Story;
+use crate::engine::survey::Facts;
 use crate::engine::swarm::{self, Sample};
 use crate::engine::world::World;
 
@@ -31,7 +35,15 @@ pub(crate) trait Internal {
     /// Repeats a script with the same step numbers.
     fn repeated(&self, script: &Script) -> Story;
     /// See [`swarm::sample`].
-    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample;
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
+    /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
+    fn observed(&self) -> Option<Observed>;
+    /// The names of the events in the initial state of a path, and then in each step.
+    fn events_on(&self, path: &Indices) -> Vec<Vec<String>>;
+    /// The violations, preconditions and left conditions in the state to which a script leads.
+    fn facts_after(&self, script: &Script) -> Facts;
+    /// Like [`Subject::serve`]. After the properties, the status has an example for each bit of [`Facts::applied`].
+    fn serve_with_scope(&self, address: SocketAddr);
     /// See [`random_path`].
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
     /// See [`Exported::open_trace`].
@@ -70,8 +82,32 @@ impl<P: Exported> Internal for Typed<P> {
         Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), script.actions::<P>()))
     }
 
-    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, limits: &Limits) -> Sample {
-        swarm::sample(&self.world(), start, random, steps, limits)
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
+        swarm::sample(&self.world(), start, random, steps, unmet, limits)
+    }
+
+    fn observed(&self) -> Option<Observed> {
+        self.0.protocol.events().map(|events| events.observed(&self.0.protocol))
+    }
+
+    fn events_on(&self, path: &Indices) -> Vec<Vec<String>> {
+        let states = walk(&self.world(), path).expect("the path comes from this configuration");
+        self.0.protocol.events().map(|events| events.of_path(&self.0.protocol, &states)).unwrap_or_default()
+    }
+
+    fn facts_after(&self, script: &Script) -> Facts {
+        let world = self.world();
+        let states = Repetition::aligned(&world, script.actions::<P>());
+        Facts { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
+    }
+
+    fn serve_with_scope(&self, address: SocketAddr) {
+        let mut world = self.observing_world();
+        // Stateright finds a property's result by its name. The process serves one model, so this leaks only once.
+        for (index, example) in world.properties.iter_mut().enumerate().skip(self.0.protocol.properties().len()) {
+            example.name = format!("example {index}").leak();
+        }
+        world.checker().serve(address);
     }
 
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {

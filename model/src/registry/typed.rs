@@ -41,6 +41,16 @@ impl<P: Protocol> Typed<P> {
         let states = walk(&world, path)?;
         Ok((world, states))
     }
+
+    /// Has each property as `always`, and then each precondition and each condition as `sometimes`. Callers rely on this
+    /// order.
+    pub(super) fn observing_world(&self) -> World<P> {
+        let claims = || self.0.protocol.properties().iter();
+        let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
+        let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
+        let leave = self.0.protocol.conditions().iter().map(|one| Always::sometimes(one.scope.outside, one.is_left));
+        World { properties: hold.chain(apply).chain(leave).collect(), ..World::new(self.0.protocol.clone()) }
+    }
 }
 
 impl<P: Exported> Subject for Typed<P> {
@@ -121,7 +131,9 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn labels(&self, bound: usize, limits: &Limits) -> Labels {
-        search::labels_in(self.1(&self.0.protocol), self.label_names().len(), bound, limits)
+        let search = || search::labels_in(self.1(&self.0.protocol), self.label_names().len(), bound, limits);
+        // In a sampled configuration, this search takes steps that the walks never checked.
+        self.0.protocol.events().map_or_else(search, |events| events.unrecorded(search))
     }
 
     fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError> {
@@ -200,13 +212,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
-        let mut world = World::new(self.0.protocol.clone());
-        let claims = || self.0.protocol.properties().iter();
-        // Register each property as `always`, then each antecedent as `sometimes`. The caller relies on this order.
-        let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
-        let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
-        let leave = self.0.protocol.conditions().iter().map(|one| Always::sometimes(one.scope.outside, one.is_left));
-        world.properties = hold.chain(apply).chain(leave).collect();
+        let world = self.observing_world();
         let control = Arc::clone(&world.control);
         distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())
     }

@@ -3,11 +3,13 @@
 mod added;
 mod browser;
 mod caching;
+mod causes;
 mod check;
 mod classic;
 mod cli;
 mod counterexamples;
 mod export;
+mod faults;
 mod hunt;
 mod listing;
 mod names;

@@ -10,6 +10,7 @@ use super::labels::Label;
 use super::message::{Commit, MemberId, Msg, Timer};
 use super::properties::{self, commit_in, group};
 use super::{Classic, Node, State, display};
+use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::survey::{Hints, Reads, Scope};
@@ -62,17 +63,8 @@ impl Protocol for Classic {
         properties::CLAIMS
     }
 
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        let bounds = &self.setting.bounds;
-        let faults = [
-            (bounds.joins, "joins"),
-            (bounds.leaves, "members leaving"),
-            (bounds.restarts, "member restarts"),
-            (bounds.sessions, "session timeouts"),
-            (bounds.rebalances, "rebalance timeouts"),
-            (bounds.standalone_commits, "commits from outside the group"),
-        ];
-        faults.into_iter().filter(|(budget, _)| *budget == 0).map(|(_, fault)| fault).collect()
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {

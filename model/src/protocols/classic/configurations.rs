@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::Classic;
+use super::events::Event;
 use super::message::IDS_PER_CONSUMER;
 use super::setting::{Bounds, Mutant, Rules, Setting};
 use crate::engine::keys::{Key, require, within};
@@ -155,17 +156,24 @@ impl Tunable for Classic {
             Key::number("outside", &mut bounds.outside, 0..=3, "Members that have not joined at the start"),
             Key::set("statics", &mut bounds.statics, &["a", "b", "c"], "The static members"),
             Key::flag("cooperative", &mut bounds.cooperative, "Members keep their partitions when they rejoin"),
-            Key::number("joins", &mut bounds.joins, 0..=IDS_PER_CONSUMER - 1, "JoinGroup requests per member"),
+            Key::number("joins", &mut bounds.joins, 0..=IDS_PER_CONSUMER - 1, "JoinGroup requests per member")
+                .fault(Event::Join, "joins"),
             Key::number("heartbeats", &mut bounds.heartbeats, 0..=4, "Heartbeats per member"),
             Key::number("commits", &mut bounds.commits, 0..=4, "Plain commits per member"),
             Key::number("transactions", &mut bounds.transactions, 0..=4, "Transactional commits per member"),
-            Key::number("standalone_commits", &mut bounds.standalone_commits, 0..=4, "Commits from outside the group"),
+            Key::number("standalone_commits", &mut bounds.standalone_commits, 0..=4, "Commits from outside the group")
+                .fault(Event::StandaloneCommit, "commits from outside the group"),
             Key::flag("leader_epochs", &mut bounds.leader_epochs, "In traces, commits carry a leader epoch"),
             Key::number("fetches", &mut bounds.fetches, 0..=4, "Offset fetches per member"),
-            Key::number("leaves", &mut bounds.leaves, 0..=4, "Leaves per member"),
-            Key::number("restarts", &mut bounds.restarts, 0..=4, "Restarts per member, with a new member id"),
-            Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts"),
-            Key::number("rebalances", &mut bounds.rebalances, 0..=6, "Rebalance timeouts"),
+            Key::number("leaves", &mut bounds.leaves, 0..=4, "Leaves per member")
+                .fault(Event::Leave, "members leaving"),
+            Key::number("restarts", &mut bounds.restarts, 0..=4, "Restarts per member, with a new member id")
+                .fault(Event::Restart, "member restarts"),
+            Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts")
+                .fault(Event::SessionTimeout, "session timeouts"),
+            Key::number("rebalances", &mut bounds.rebalances, 0..=6, "Rebalance timeouts")
+                .fault(Event::RebalanceTimeout, "rebalance timeouts")
+                .needs(true, "a rebalance that a member does not join"),
         ]
     }
 

@@ -1,8 +1,8 @@
 //! Coverage labels: one for each branch of the coordinator's decisions, and for the circumstances of a request.
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
-pub(super) enum Label {
+pub(crate) enum Label {
     // The request or event.
     Join,
     Sync,

@@ -20,6 +20,7 @@ mod configurations;
 mod consumer;
 mod coordinator;
 mod display;
+mod events;
 mod export;
 mod labels;
 mod message;
@@ -36,6 +37,7 @@ use self::consumer::Consumer;
 use self::coordinator::{Coordinator, Input};
 use self::message::{Msg, Timer};
 use self::setting::Setting;
+use crate::engine::events::Events;
 use crate::engine::world::to;
 
 /// The coordinator's index among the actors. Consumer `n` has the index `n + 1`.
@@ -46,12 +48,13 @@ const COORDINATOR: u8 = 0;
 pub(crate) struct Classic {
     setting: Setting,
     nodes: Vec<Node>,
+    events: Events<Self>,
 }
 
 impl Classic {
     fn new(setting: Setting) -> Self {
         let consumers = setting.bounds.members + u8::from(setting.bounds.standalone_commits > 0);
-        Self { setting, nodes: (0..=consumers).map(|index| Node { index, setting }).collect() }
+        Self { setting, nodes: (0..=consumers).map(|index| Node { index, setting }).collect(), events: Events::new() }
     }
 }
 

@@ -106,6 +106,7 @@ pub use self::checker::labels;
 use self::labels::Trail;
 pub(in crate::protocols) use self::setting::added;
 pub use self::setting::{bounds, mutant};
+use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The compaction model for one configuration.
@@ -116,6 +117,7 @@ pub struct Compaction {
     added: Added,
     actors: Arc<[Actor]>,
     unconditional: bool,
+    events: Events<Self>,
 }
 
 impl Compaction {
@@ -131,7 +133,7 @@ impl Compaction {
             parts.push(Part::Reader);
         }
         let actors = parts.into_iter().map(|part| Actor { part, setting }).collect();
-        Self { setting, added, actors, unconditional: false }
+        Self { setting, added, actors, unconditional: false, events: Events::new() }
     }
 
     /// Returns the replica or consumer that has the actor index `id`.

@@ -72,6 +72,7 @@ use self::cluster::Answered;
 use self::labels::Trail;
 use self::message::CONSUMER;
 pub use self::setting::{bounds, mutant, rules};
+use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The consumer model for one configuration.
@@ -81,6 +82,7 @@ pub struct Consumer {
     pub setting: Setting,
     actors: Arc<[Actor; 2]>,
     unconditional: bool,
+    events: Events<Self>,
 }
 
 /// The result of one step, by the actor that took it.
@@ -97,7 +99,12 @@ impl Consumer {
     /// Creates the cluster and consumer actors for `setting`.
     #[must_use]
     pub fn new(setting: Setting) -> Self {
-        Self { setting, actors: Arc::new([false, true].map(|reads| Actor { reads, setting })), unconditional: false }
+        Self {
+            setting,
+            actors: Arc::new([false, true].map(|reads| Actor { reads, setting })),
+            unconditional: false,
+            events: Events::new(),
+        }
     }
 
     /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no

@@ -87,6 +87,7 @@ use self::bounds::Setting;
 pub use self::checker::labels;
 use self::labels::Trail;
 pub use self::setting::{bounds, mutant};
+use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The fencing model for one configuration.
@@ -98,6 +99,7 @@ pub struct Fencing {
     added: added::FencingRules,
     actors: Arc<[Actor]>,
     unconditional: bool,
+    events: Events<Self>,
 }
 
 impl Fencing {
@@ -112,7 +114,7 @@ impl Fencing {
             roles.push(Role::Producer);
         }
         let actors = roles.into_iter().map(|role| Actor { role, setting, start }).collect();
-        Self { setting, added: added::FencingRules::default(), actors, unconditional: false }
+        Self { setting, added: added::FencingRules::default(), actors, unconditional: false, events: Events::new() }
     }
 
     fn with_added(setting: Setting, added: added::FencingRules) -> Self {

@@ -90,6 +90,7 @@ use self::controller::Ruling;
 use self::labels::Trail;
 use self::setting::added::{self, Added};
 pub use self::setting::{bounds, mutant, rules};
+use crate::engine::events::Events;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
@@ -101,6 +102,7 @@ pub struct Replication {
     added: Added,
     actors: Arc<[Actor]>,
     unconditional: bool,
+    events: Events<Self>,
 }
 
 /// The outputs of one step.
@@ -131,7 +133,13 @@ impl Replication {
 
     fn with_added(setting: Setting, added: Added) -> Self {
         let parts = (0..setting.bounds.brokers).map(Part::Broker).chain([Part::Controller]);
-        Self { setting, added, actors: parts.map(|part| Actor { part, setting }).collect(), unconditional: false }
+        Self {
+            setting,
+            added,
+            actors: parts.map(|part| Actor { part, setting }).collect(),
+            unconditional: false,
+            events: Events::new(),
+        }
     }
 
     /// Returns the broker or controller that has the actor index `id`.

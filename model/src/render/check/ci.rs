@@ -16,6 +16,7 @@ use crate::check::outcome::{Outcome, Run};
 const MARKDOWN_BYTES: usize = 500_000;
 const SAMPLED: &str = "sampled";
 const UNCHECKED: &str = "not checked";
+const WARNING: &str = "warning";
 
 /// One suite per protocol and one test per configuration.
 pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
@@ -60,7 +61,11 @@ pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
     } else {
         "some configurations were only sampled"
     };
-    let notes = [(SAMPLED, sampled), (UNCHECKED, "some properties were not checked in every state")];
+    let notes = [
+        (SAMPLED, sampled),
+        (UNCHECKED, "some properties were not checked in every state"),
+        (WARNING, "see the warnings"),
+    ];
     let notes = notes.into_iter().filter(|(kind, _)| outcome.report.exit_code() == 0 && has(kind));
     let heading: Vec<_> = std::iter::once(result(outcome)).chain(notes.map(|(_, note)| note)).collect();
     let mut out = format!("## Model check: {}\n\n", heading.join("; "));
@@ -93,13 +98,15 @@ pub(crate) fn failure(program: &str, message: &str, exit_code: u8) -> [String; 3
 
 /// What a passing run did not establish, as `JUnit` properties.
 fn caveats(run: &Run) -> impl Iterator<Item = (&'static str, String)> {
-    run.unviolated.iter().flat_map(|rest| {
+    let warnings = run.warnings.iter().map(|warning| (WARNING, warning.clone()));
+    let gaps = run.unviolated.iter().flat_map(|rest| {
         let sampled = rest.sampled.then(|| (SAMPLED, "not violated on random walks, which prove nothing".to_owned()));
         sampled.into_iter().chain(rest.unchecked.iter().map(|left| {
             let names: Vec<_> = left.properties.iter().map(|id| run.property_name(id)).collect();
             (UNCHECKED, format!("{}: {}", left.when, names.join(", ")))
         }))
-    })
+    });
+    gaps.chain(warnings)
 }
 
 /// Appends `text` as an indented Markdown code block. A fenced block could be closed early by backticks in the text.

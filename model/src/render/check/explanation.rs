@@ -2,13 +2,16 @@
 
 use std::fmt::Write;
 
+use indexmap::{IndexMap, IndexSet};
+
+use super::paragraph;
+use super::scope::{self, list};
 use super::table::grouped;
-use super::{paragraph, wrapped};
 use crate::cause::Cause;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
 use crate::check::verdict::{Answer, Verdict};
-use crate::engine::keys::text;
+use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Cut;
 use crate::matrix::Matrix;
 use crate::registry::custom::Question;
@@ -43,7 +46,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
         }
         _ => {}
     }
-    if out.is_empty() { out } else { format!("{configuration}:\n{out}") }
+    if out.is_empty() { out } else { format!("{}:\n{out}", run.heading()) }
 }
 
 /// The commands that open and save a counterexample.
@@ -52,7 +55,8 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let arguments = format!("{} --violates {name}", verdict.configuration);
     let mut out = match run.causes.get(verdict.property.as_str()) {
         Some(Cause::Finding(finding)) => format!("Finding {}: {}\n", finding.name, finding.title),
-        Some(Cause::Limit(reason, _)) => format!("Known limit:  {reason}\n"),
+        Some(Cause::Limit(limit)) => format!("Known limit:  {}\n", limit.cause),
+        Some(Cause::Permitted(when)) => format!("Permitted:    the property is not claimed {when}.\n"),
         _ => String::new(),
     };
     let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
@@ -95,7 +99,7 @@ pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
         format!("{} {} steps{expected}", run.property_name(&verdict.property), verdict.found)
     };
     let violated = list("Violated", outcome.verdicts(run)[1..].iter().map(violation));
-    format!("{}\n{}{violated}{}", run.subject.name(), verdict_line(outcome, run), scope(outcome, run))
+    format!("{}\n{}{violated}{}", run.heading(), verdict_line(outcome, run), scope(outcome, run))
 }
 
 /// The result of one configuration in a sentence.
@@ -124,48 +128,54 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
     })
 }
 
-fn list(title: &str, items: impl IntoIterator<Item = String>) -> String {
-    let mut items = items.into_iter().peekable();
-    if items.peek().is_none() { String::new() } else { wrapped(&format!("  {:14}", format!("{title}:")), 17, items) }
-}
-
 /// The bounds of a finished run, the properties that it did not violate, and what it left out.
 pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     let Some(unviolated) = &run.unviolated else { return String::new() };
     let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
-    let name = |id: &str| run.property_name(id).to_owned();
-    let bounds = run.bounds.iter().map(|key| (&key.name, text(&key.value)));
-    let bounds = bounds.filter(|(_, value)| !value.split(',').all(|part| matches!(part, "0" | "false" | "none")));
+    let bounds = run.bounds.iter().filter(|key| is_on(&key.value));
     let rest = (!run.bounds.is_empty()).then(|| "all others 0, false or none".to_owned());
-    let mut out = list("Bounds", bounds.map(|(name, value)| format!("{name}={value}")).chain(rest));
-    if violations.is_empty() {
-        out += &list("Impossible", run.subject.impossible_faults().into_iter().map(str::to_owned));
-    }
-    out += &list(if unviolated.sampled { "Not violated" } else { "Holds" }, unviolated.throughout().map(name));
-    out += &list("Not exercised", unviolated.not_exercised.iter().map(|id| name(id)));
-    out += &unchecked(run);
-    if !unviolated.unchecked.is_empty() {
-        out +=
-            &paragraph("The run reached states outside these properties' conditions. --unconditional checks them too.");
-    }
+    let mut out = list("Bounds", bounds.map(|key| format!("{}={}", key.name, text(&key.value))).chain(rest));
+    out += &scope::faults(unviolated);
+    let held = if unviolated.sampled { "Not violated" } else { "Holds" };
+    out += &scope::names(run.subject.as_ref(), held, unviolated.throughout());
+    out += &scope::gaps(run.subject.as_ref(), unviolated);
     if run.decider == (Decider::Symbolic { other_count: true }) {
         out +=
             &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");
     }
-    out.extend(run.warnings.iter().map(|warning| paragraph(&format!("Warning: {warning}"))));
+    out += &scope::warnings(&run.warnings);
     if violations.is_empty() && adds_no_states(run, summary) {
         out += &paragraph("The state count equals that of the unchanged bounds. Another bound may block your change.");
     }
     out
 }
 
-/// Lists each event in the run, such as an unclean election, that stopped some properties from being checked, with
-/// those properties.
-pub(super) fn unchecked(run: &Run) -> String {
+/// The warnings of a configuration whose whole result is not shown.
+pub(super) fn warnings(run: &Run) -> String {
+    if run.warnings.is_empty() {
+        String::new()
+    } else {
+        format!("{}\n{}", run.heading(), scope::warnings(&run.warnings))
+    }
+}
+
+/// States each event after which some properties were not checked, such as an unclean election, once for all `runs`.
+pub(super) fn unchecked(runs: &[&Run]) -> String {
+    let mut notes = IndexMap::<_, (Vec<&str>, IndexSet<&str>)>::new();
+    for run in runs {
+        for left in run.unviolated.iter().flat_map(|rest| &rest.unchecked) {
+            let (configurations, properties) = notes.entry((run.protocol, left.when)).or_default();
+            configurations.push(run.subject.name());
+            properties.extend(left.properties.iter().map(|id| run.property_name(id)));
+        }
+    }
     let mut out = String::new();
-    for left in run.unviolated.iter().flat_map(|rest| &rest.unchecked) {
-        let names = left.properties.iter().map(|id| run.property_name(id).to_owned());
-        out += &wrapped(&format!("  Not checked {}:", left.when), 17, names);
+    for ((protocol, when), (configurations, properties)) in notes {
+        let _ = match configurations[..] {
+            [only] => writeln!(out, "{only}"),
+            _ => writeln!(out, "{} configurations of {protocol}", configurations.len()),
+        };
+        out += &list(&format!("Not checked {when}"), properties.into_iter().map(str::to_owned));
     }
     out
 }

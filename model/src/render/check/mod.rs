@@ -2,6 +2,7 @@
 
 pub(crate) mod ci;
 mod explanation;
+pub(crate) mod scope;
 mod single;
 pub(crate) mod summary;
 pub mod table;

@@ -20,7 +20,7 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
     if run.unviolated.is_none() && violations.is_empty() {
         return problems;
     }
-    let mut head = format!("{}\n{}", run.subject.name(), verdict_line(outcome, run));
+    let mut head = format!("{}\n{}", run.heading(), verdict_line(outcome, run));
     head.extend(problems.split_inclusive('\n').skip(1));
     for verdict in &violations {
         let line = match verdict.found {
@@ -32,7 +32,8 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
         };
         let _ = match run.causes.get(verdict.property.as_str()) {
             Some(Cause::Finding(finding)) => writeln!(head, "    {line}: finding {}", finding.name),
-            Some(Cause::Limit(..)) => writeln!(head, "    {line}: a known limit"),
+            Some(Cause::Limit(_)) => writeln!(head, "    {line}: a known limit"),
+            Some(Cause::Permitted(_)) => writeln!(head, "    {line}: permitted by the settings"),
             _ => writeln!(head, "    {line}"),
         };
     }

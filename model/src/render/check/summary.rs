@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use super::explanation::headline;
+use super::explanation::{headline, warnings};
 use super::table::{notices, totals};
 use super::{COLUMNS, single, wrapped};
 use crate::check::outcome::{Outcome, Run};
@@ -20,11 +20,12 @@ pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let problems = problems(outcome, &runs, program);
     let protocols: String =
         runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs)).collect();
+    let warnings: String = runs.iter().map(|run| warnings(run)).collect();
     let end = totals(&outcome.report) + &next_steps(outcome, program);
     let room = LINES - problems.lines().count() - end.lines().count();
     let details = detailed.iter().map(|run| single::text(outcome, run, program, room));
     let details: Vec<_> = details.filter(|detail| !detail.is_empty()).collect();
-    format!("{problems}{}{}{end}", details.join("\n"), fit(&protocols, room))
+    format!("{problems}{}{}{warnings}{end}", details.join("\n"), fit(&protocols, room))
 }
 
 /// Cuts text to the screen's width and to `lines` lines.
@@ -153,10 +154,10 @@ fn fixed_variant(outcome: &Outcome, runs: &[&Run]) -> String {
     let finished: Vec<_> = runs.iter().filter(|run| run.unviolated.is_some()).collect();
     match (finished.iter().filter(|run| violations(outcome, run).next().is_some()).count(), finished.len()) {
         (_, 0) => String::new(),
-        (0, _) => "  With all fixes, no configuration has a violation\n".to_owned(),
+        (0, _) => "  In the fixed variant, no configuration has a violation\n".to_owned(),
         (failing, all) => {
             format!(
-                "  With all fixes, {failing} of {all} configurations still have a violation; see docs/violations.md\n"
+                "  In the fixed variant, {failing} of {all} configurations have a violation; see docs/violations.md\n"
             )
         }
     }

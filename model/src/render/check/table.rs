@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
 
-use super::explanation::{established, unchecked, unexpected};
+use super::explanation::{established, unchecked, unexpected, warnings};
 use crate::check::outcome::Outcome;
 use crate::check::plan::Decider;
 use crate::check::progress::short;
@@ -46,10 +46,9 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
             verdict.property = run.subject.property_title(&verdict.property);
         }
         details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
-        let left = Some(unchecked(run)).filter(|left| !left.is_empty());
-        let left = left.map(|left| format!("{}\n{left}", run.subject.name()));
-        details.extend(if run.own { Some(established(outcome, run)) } else { left });
+        details.push(if run.own { established(outcome, run) } else { warnings(run) });
     }
+    details.push(unchecked(&outcome.runs.iter().filter(|run| !run.own).collect::<Vec<_>>()));
     details.retain(|detail| !detail.is_empty());
     let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
     details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
@@ -251,12 +250,10 @@ pub(super) fn totals(report: &Report) -> String {
         (false, wrong) => writeln!(text, "{wrong} of them are not as expected."),
     };
     let memory = memory(report.peak_memory_bytes);
-    let _ = writeln!(
-        text,
-        "{} states in {:.1} s, peak memory {memory}. Expected number of fingerprint collisions: {:.1e}.",
-        short(report.unique),
-        report.seconds,
-        report.expected_collisions
-    );
+    let _ = write!(text, "{} states in {:.1} s, peak memory {memory}.", short(report.unique), report.seconds);
+    if report.expected_collisions > 0.0 {
+        let _ = write!(text, " Expected number of fingerprint collisions: {:.1e}.", report.expected_collisions);
+    }
+    text.push('\n');
     text
 }

@@ -4,12 +4,12 @@
 //! that the model omits have no label: other control batches (row A8), old message formats (row B8) and I/O errors
 //! (section 2.7).
 
-use strum::{EnumString, IntoStaticStr, VariantNames};
+use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
 /// A case of a decision table, or a state change.
 ///
 /// Append new labels, and never reword a `serialize` string, because trace ids derive from it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantArray, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
 #[expect(clippy::exhaustive_enums, reason = "released")]

@@ -5,7 +5,8 @@ use fencepost_fixtures::variants::added::{self, AllRules};
 
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::added::{Added, AddedMutant, AllBounds};
-use crate::protocols::compaction::bounds::{Grain, Isolation, Setting};
+use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
+use crate::protocols::compaction::checker::events::Event;
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
 use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
@@ -35,6 +36,11 @@ impl Tunable for Compaction {
     }
 
     fn keys((bounds, added): &mut AllBounds) -> Vec<Key<'_>> {
+        let Bounds { crashes, producers, clock, expiry, altered, .. } = *bounds;
+        let cuts_below = bounds.truncations > 0 && !added.above_watermark;
+        let expires = producers > 0 && expiry.is_some_and(|ticks| ticks < clock);
+        let changes = bounds.truncations + bounds.policies > 0 || bounds.deletes_records;
+        let reloads = bounds.truncations + bounds.losses > 0 || crashes;
         vec![
             Key::number("offsets", &mut bounds.offsets, 0..=16, "Maximum log end offset"),
             Key::number("keys", &mut bounds.keys, 1..=3, "Distinct keys"),
@@ -48,13 +54,17 @@ impl Tunable for Compaction {
                 .kafka("transaction.version"),
             Key::flag("pairs", &mut bounds.pairs, "A batch can have two records"),
             Key::flag("unkeyed", &mut bounds.unkeyed, "Records without a key are written"),
-            Key::flag("client_horizons", &mut bounds.client_horizons, "A client can write its own delete horizon"),
+            Key::flag("client_horizons", &mut bounds.client_horizons, "A client can write its own delete horizon")
+                .fault(Event::ClientHorizon, "delete horizons set by clients"),
             Key::number("rolls", &mut bounds.rolls, 0..=16, "Segment rolls"),
-            Key::flag("lagging", &mut bounds.lagging, "The high watermark rises in a separate step"),
+            Key::flag("lagging", &mut bounds.lagging, "The high watermark rises in a separate step")
+                .fault(Event::LaggingWatermark, "a lagging high watermark"),
             Key::number("clock", &mut bounds.clock, 1..=TICKS, "Last tick of the clock, which starts at 1"),
             Key::number("retention", &mut bounds.retention, 0..=TICKS, "Tombstone retention, in ticks")
                 .kafka("delete.retention.ms"),
-            Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that delete.retention.ms can change to"),
+            Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that delete.retention.ms can change to")
+                .fault_if(altered.is_some(), Event::RetentionChange, "changes of delete.retention.ms")
+                .needs(true, "a value other than retention"),
             Key::number("min_lag", &mut bounds.min_lag, 0..=TICKS, "Minimum compaction lag, in ticks")
                 .kafka("min.compaction.lag.ms"),
             Key::optional("max_lag", &mut bounds.max_lag, 0..=TICKS, "Maximum compaction lag, in ticks")
@@ -69,32 +79,54 @@ impl Tunable for Compaction {
             Key::number("capacity", &mut bounds.capacity, 1..=16, "Batches per merged segment"),
             Key::flag("indexed", &mut bounds.indexed, "Every batch has an offset index entry"),
             Key::choice("grain", &mut bounds.grain, GRAINS, "Whether a cleaning round is one step or several"),
-            Key::flag("aborts", &mut bounds.aborts, "A cleaning round can be aborted"),
-            Key::flag("crashes", &mut bounds.crashes, "The broker can crash"),
-            Key::flag("replays", &mut bounds.replays, "A crash can lose the producer snapshots"),
-            Key::number("truncations", &mut bounds.truncations, 0..=7, "Log truncations"),
-            Key::number("losses", &mut bounds.losses, 0..=7, "Crashes that lose the end of the log"),
-            Key::number("policies", &mut bounds.policies, 0..=15, "Switches between compact and delete"),
-            Key::number("forgets", &mut bounds.forgets, 0..=15, "Losses of the cleaner's checkpoint"),
+            Key::flag("aborts", &mut bounds.aborts, "A cleaning round can be aborted")
+                .fault(Event::AbortedRound, "aborted cleaning rounds")
+                .needs(true, "a cleaning round"),
+            Key::flag("crashes", &mut bounds.crashes, "The broker can crash")
+                .fault(Event::Crash, "broker crashes")
+                .needs(true, "a cleaning round, or replays"),
+            Key::flag("replays", &mut bounds.replays, "A crash can lose the producer snapshots")
+                .fault(Event::LostSnapshots, "lost producer snapshots")
+                .needs(crashes, "crashes"),
+            Key::number("truncations", &mut bounds.truncations, 0..=7, "Log truncations")
+                .fault(Event::Truncation, "log truncations")
+                .fault_if(cuts_below, Event::TruncationBelowWatermark, "truncations below the high watermark"),
+            Key::number("losses", &mut bounds.losses, 0..=7, "Crashes that lose the end of the log")
+                .fault(Event::LostEnd, "losing the end of the log"),
+            Key::number("policies", &mut bounds.policies, 0..=15, "Switches between compact and delete")
+                .fault(Event::PolicyChange, "changes of cleanup.policy"),
+            Key::number("forgets", &mut bounds.forgets, 0..=15, "Losses of the cleaner's checkpoint")
+                .fault(Event::LostCheckpoint, "losing the cleaner's checkpoint")
+                .needs(true, "a finished cleaning round"),
             Key::optional("expiry", &mut bounds.expiry, 0..=TICKS, "Ticks until an idle producer expires")
-                .kafka("producer.id.expiration.ms"),
+                .kafka("producer.id.expiration.ms")
+                .fault_if(expiry.is_some(), Event::ProducerExpiry, "producer expiry")
+                .needs(expires, "producers, and a clock that runs for that long"),
             Key::flag("deletes", &mut bounds.deletes, "Retention can delete the oldest segment")
-                .kafka_as("cleanup.policy", |policy, _| deletes(policy).to_owned()),
-            Key::flag("deletes_records", &mut bounds.deletes_records, "DeleteRecords can move the log start"),
+                .kafka_as("cleanup.policy", |policy, _| deletes(policy).to_owned())
+                .fault(Event::Retention, "deletion by retention")
+                .needs(true, "a segment roll"),
+            Key::flag("deletes_records", &mut bounds.deletes_records, "DeleteRecords can move the log start")
+                .fault(Event::DeleteRecords, "DeleteRecords"),
             Key::choice("reader", &mut bounds.reader, READERS, "The consumer's isolation level, if there is one")
                 .kafka("isolation.level"),
             Key::number("replicas", &mut bounds.replicas, 1..=2, "Replicas").kafka("replication.factor"),
             Key::flag("follower_cleans", &mut bounds.follower_cleans, "The follower runs its own cleaner"),
-            Key::flag("elects", &mut bounds.elects, "The follower can become the leader"),
+            Key::flag("elects", &mut bounds.elects, "The follower can become the leader")
+                .fault(Event::LeaderChange, "leader changes"),
             Key::flag("watch", &mut bounds.watch, "Check that tombstones and markers are eventually removed"),
             Key::flag("idempotence", &mut bounds.idempotence, "Check that an idle cleaning round changes nothing"),
-            Key::flag("snapshots", &mut added.snapshots, "Truncations and crashes load stored producer snapshots"),
+            Key::flag("snapshots", &mut added.snapshots, "Truncations and crashes load stored producer snapshots")
+                .fault(Event::SnapshotReload, "reloading an older producer snapshot")
+                .needs(reloads, "a segment roll, and then a truncation or a crash"),
             Key::flag("above_watermark", &mut added.above_watermark, "Truncations stay above the high watermark"),
             Key::flag(
                 "round_events",
                 &mut added.round_events,
                 "Truncations, policy changes and DeleteRecords can happen during a round",
-            ),
+            )
+            .fault(Event::ChangeDuringRound, "truncations, policy changes and DeleteRecords during a cleaning round")
+            .needs(changes, "a cleaning round, and truncations, policies or deletes_records"),
         ]
     }
 

@@ -7,10 +7,11 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED};
 use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::labels::Label;
+use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::Log;
+use crate::protocols::compaction::log_selection::{self, Share};
 use crate::protocols::compaction::message::Timer;
-use crate::protocols::compaction::round::Round;
+use crate::protocols::compaction::round::{self, Round};
 
 pub(super) const LOGS: [&str; 2] = ["log a", "log b"];
 pub(super) const CONSUMER: &str = "consumer";
@@ -23,6 +24,7 @@ pub(crate) fn scene(protocol: &Compaction, walk: &Walk<Compaction>) -> Scene {
         let row = scene.add_row(name);
         row.fact_if(bounds.replicas > 1, "role", if broker.role == Role::Leader { "leader" } else { "follower" });
         replica(row, broker);
+        log_choice(row, protocol, broker);
         row.pointers.extend(bounds.lagging.then_some(("high watermark", broker.log.high)));
         row.pointers.extend((bounds.producers > 0).then_some(("last stable offset", broker.log.stable())));
     }
@@ -125,6 +127,31 @@ fn replica(row: &mut Row, broker: &Broker) {
         let colour = if batch.is_control() { 2 } else { u8::from(tombstone) };
         row.add_cell(offset, colour, text, notes.into_iter().flatten().collect());
     }
+}
+
+/// The values by which the cleaner chooses a log, if the bounds make that choice matter.
+fn log_choice(row: &mut Row, protocol: &Compaction, broker: &Broker) {
+    let (setting, log, bounds) = (&protocol.setting, &broker.log, &protocol.setting.bounds);
+    if bounds.max_lag.is_none() && bounds.other == 0 && bounds.dirty_percent == 0 {
+        return;
+    }
+    let (from, bound) = round::bounds_of(setting, log, broker.clock, &mut Trail::default());
+    let percent = |share: Share| format!("{}%", (100 * share.dirty).checked_div(share.total).unwrap_or(0));
+    row.fact("min.cleanable.dirty.ratio", format!("{}%", bounds.dirty_percent))
+        .fact("dirty ratio", percent(Share::of(log, from, bound)))
+        .fact_if(bounds.other > 0, "other log's dirty ratio", percent(Share::of_other(broker.world.other)));
+    if let Some(lag) = bounds.max_lag {
+        let is_overdue = log_selection::is_overdue(setting, log, from, broker.clock);
+        row.fact("max.compaction.lag.ms", lag).fact("overdue", if is_overdue { "yes" } else { "no" });
+    }
+    let turn = log_selection::turn_with(setting, &protocol.added, broker);
+    let next = match (turn.this, turn.other) {
+        (true, true) => "either log",
+        (true, false) => "this log",
+        (false, true) => "the other log",
+        (false, false) => "no log",
+    };
+    row.fact("the cleaner takes", next);
 }
 
 fn events(

@@ -1,5 +1,6 @@
 //! Connects the consumer actors to the checker: the packed state, its hash, and the coverage labels.
 
+pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod reads;
@@ -12,6 +13,7 @@ use super::enabled::at_consumer;
 use super::message::{CONSUMER, Msg, Timer};
 use super::{Consumer, client, cluster, display, properties};
 use crate::engine::condition::Condition;
+use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -75,8 +77,8 @@ impl Protocol for Consumer {
         Self { unconditional: true, ..self.clone() }
     }
 
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        crate::protocols::faults::consumer(&self.setting.bounds)
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
     }
 
     fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {

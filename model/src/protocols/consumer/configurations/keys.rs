@@ -4,6 +4,7 @@ use fencepost_fixtures::variants::ConsumerRules;
 
 use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
+use crate::protocols::consumer::checker::events::Event;
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::keys::{Key, only_existing_brokers, require, within};
@@ -31,6 +32,7 @@ impl Tunable for Consumer {
     }
 
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        let Bounds { clean, unclean, elected, metadata, .. } = *bounds;
         vec![
             Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster").kafka("replication.factor"),
             Key::choice("start.epoch", &mut bounds.start.epoch, (0..=6).zip(0..), "The first leader epoch"),
@@ -48,26 +50,39 @@ impl Tunable for Consumer {
             Key::flag("old_format", &mut bounds.old_format, "Records have no leader epoch"),
             Key::flag("old_brokers", &mut bounds.old_brokers, "Brokers lack OffsetsForLeaderEpoch version 3"),
             Key::choice("preferred", &mut bounds.preferred, FOLLOWERS, "The preferred read replica"),
-            Key::number("clean", &mut bounds.clean, 0..=6, "Clean elections"),
+            Key::number("clean", &mut bounds.clean, 0..=6, "Clean elections")
+                .fault(Event::CleanElection, "clean elections")
+                .needs(true, "a follower in the ISR; see start.alone and follows"),
             Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections")
-                .kafka_switch("unclean.leader.election.enable"),
+                .kafka_switch("unclean.leader.election.enable")
+                .fault(Event::UncleanElection, "unclean elections")
+                .needs(elected != 0, "a broker in elected that is outside the ISR"),
             Key::set("elected", &mut bounds.elected, BROKERS, "Brokers that can win an unclean election"),
-            Key::flag("late_hearing", &mut bounds.late_hearing, "A broker learns of its election in a later step"),
+            Key::flag("late_hearing", &mut bounds.late_hearing, "A broker learns of its election in a later step")
+                .fault(Event::LateLeader, "a leader that learns of its election late")
+                .needs(clean + unclean > 0, "an election"),
             Key::per_broker("follows", &mut bounds.follows, 7, "Times that each broker catches up with the leader"),
             Key::per_broker("appends", &mut bounds.appends, 15, "Batches that each broker appends"),
             Key::number("batch", &mut bounds.batch, 1..=8, "Records per batch"),
             Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset"),
-            Key::number("recreations", &mut bounds.recreations, 0..=1, "Times that the topic is recreated"),
+            Key::number("recreations", &mut bounds.recreations, 0..=1, "Times that the topic is recreated")
+                .fault(Event::Recreation, "recreating the topic"),
             Key::number("transactions", &mut bounds.transactions, 0..=1, "Transactions"),
             Key::number("metadata", &mut bounds.metadata, 0..=15, "Metadata responses"),
-            Key::number("stale", &mut bounds.stale, 0..=15, "Metadata responses that can be stale"),
+            Key::number("stale", &mut bounds.stale, 0..=15, "Metadata responses that can be stale")
+                .fault(Event::StaleMetadata, "stale metadata")
+                .needs(metadata > 0, "an election or a recreation, and metadata of at least 2"),
             Key::number("elapses", &mut bounds.elapses, 0..=15, "Times that a back-off ends"),
-            Key::number("fails", &mut bounds.fails, 0..=7, "Lost connections"),
-            Key::number("seeks", &mut bounds.seeks, 0..=7, "Seeks by the application"),
+            Key::number("fails", &mut bounds.fails, 0..=7, "Lost connections")
+                .fault(Event::Disconnect, "lost connections"),
+            Key::number("seeks", &mut bounds.seeks, 0..=7, "Seeks by the application")
+                .fault(Event::Seek, "seeks")
+                .needs(true, "a target that exists, such as a stored position or a reported divergence"),
             targets("targets", &mut bounds.targets, "Positions that the application can seek to"),
             Key::number("commits", &mut bounds.commits, 0..=15, "Times that the position is committed or stored"),
             Key::choice("committed", &mut bounds.committed, COMMITS, "The parts of the position that a commit stores"),
-            Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application"),
+            Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application")
+                .fault(Event::Restart, "application restarts"),
         ]
     }
 

@@ -4,13 +4,13 @@
 //! the model's clients cannot reach therefore have no label: malformed requests, old request versions, requests without
 //! a member id, and requests for an unknown group. Traces in `fixtures/written` cover those.
 
-use strum::{EnumString, IntoStaticStr, VariantNames};
+use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
 /// A branch of a decision, or a change of state. Its text starts with the section of `docs/fencing.md` that has the
 /// rule.
 ///
 /// Append new labels, and never reword a text: trace ids derive from them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantArray, VariantNames)]
 #[repr(u8)]
 #[allow(missing_docs, reason = "each label's text describes it")]
 #[expect(clippy::exhaustive_enums, reason = "released")]

@@ -1,5 +1,6 @@
 //! Connects the fencing actors to the checker: the packed state, its hash, and the coverage labels.
 
+pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod reads;
@@ -16,6 +17,7 @@ use super::message::{Msg, Timer};
 use super::producer::Producer;
 use super::{Fencing, actors, display, properties};
 use crate::engine::condition::Condition;
+use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -93,8 +95,8 @@ impl Protocol for Fencing {
         Self { unconditional: true, ..self.clone() }
     }
 
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        crate::protocols::faults::fencing(&self.setting.bounds)
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {

@@ -5,6 +5,7 @@ use fencepost_fixtures::variants::{FencingRules, Release};
 
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::bounds::{Bounds, Setting};
+use crate::protocols::fencing::checker::events::Event;
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::keys::{Key, positive, require, within};
@@ -34,6 +35,7 @@ impl Tunable for Fencing {
     }
 
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+        let Bounds { commits, leaves, statics, fail_overs, .. } = *bounds;
         vec![
             Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
             Key::number("partitions", &mut bounds.topics.t, 1..=4, "Partitions of topic t"),
@@ -42,27 +44,47 @@ impl Tunable for Fencing {
             Key::number("commits", &mut bounds.commits, 0..=15, "Offset commits per member"),
             Key::flag("wide_commits", &mut bounds.wide_commits, "A commit covers all of the member's partitions"),
             Key::flag("answers", &mut bounds.answers, "Commits get responses"),
-            Key::number("give_ups", &mut bounds.give_ups, 0..=15, "Heartbeat timeouts per member"),
-            Key::number("commit_give_ups", &mut bounds.commit_give_ups, 0..=15, "Commit timeouts per member"),
+            Key::number("give_ups", &mut bounds.give_ups, 0..=15, "Heartbeat timeouts per member")
+                .fault(Event::HeartbeatTimeout, "heartbeat timeouts"),
+            Key::number("commit_give_ups", &mut bounds.commit_give_ups, 0..=15, "Commit timeouts per member")
+                .fault(Event::CommitTimeout, "commit timeouts")
+                .needs(commits > 0, "commits, and a client rule that waits for their responses"),
             Key::flag("assign_step", &mut bounds.assign_step, "Taking a new partition is a separate step"),
             Key::number("fetches", &mut bounds.fetches, 0..=15, "Offset fetches per member"),
             Key::number("transactions", &mut bounds.transactions, 0..=15, "Transactions of member a"),
-            Key::number("fail_overs", &mut bounds.fail_overs, 0..=15, "Coordinator fail-overs"),
-            Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts"),
-            Key::number("rebalances", &mut bounds.rebalances, 0..=6, "Rebalance timeouts"),
-            Key::number("leaves", &mut bounds.leaves, 0..=6, "Leaves per member"),
-            Key::number("returns", &mut bounds.returns, 0..=6, "Rejoins per member after a leave"),
-            Key::number("crashes", &mut bounds.crashes, 0..=1, "Crashes of member a"),
-            Key::number("restarts", &mut bounds.restarts, 0..=3, "Restarts per static member, with a new id"),
-            Key::number("subscriptions", &mut bounds.subscriptions, 0..=13, "Subscription changes of member a"),
+            Key::number("fail_overs", &mut bounds.fail_overs, 0..=15, "Coordinator fail-overs")
+                .fault(Event::FailOver, "coordinator fail-overs"),
+            Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts")
+                .fault(Event::SessionTimeout, "session timeouts of live members"),
+            Key::number("rebalances", &mut bounds.rebalances, 0..=6, "Rebalance timeouts")
+                .fault(Event::RebalanceTimeout, "rebalance timeouts")
+                .needs(true, "a member that must revoke a partition"),
+            Key::number("leaves", &mut bounds.leaves, 0..=6, "Leaves per member")
+                .fault(Event::Leave, "members leaving"),
+            Key::number("returns", &mut bounds.returns, 0..=6, "Rejoins per member after a leave")
+                .fault(Event::Return, "rejoining after a leave")
+                .needs(leaves > 0, "leaves"),
+            Key::number("crashes", &mut bounds.crashes, 0..=1, "Crashes of member a")
+                .fault(Event::Crash, "member crashes"),
+            Key::number("restarts", &mut bounds.restarts, 0..=3, "Restarts per static member, with a new id")
+                .fault(Event::Restart, "restarts of static members")
+                .needs(statics != 0, "a static member that leaves or crashes"),
+            Key::number("subscriptions", &mut bounds.subscriptions, 0..=13, "Subscription changes of member a")
+                .fault(Event::Subscribe, "subscription changes"),
             Key::flag("interval", &mut bounds.interval, "A new target waits for the assignment interval")
                 .kafka_as("group.consumer.assignment.interval.ms", positive),
             Key::set("statics", &mut bounds.statics, &["a", "b", "c"], "The static members"),
             Key::number("outside", &mut bounds.outside, 0..=3, "Members that have not joined at the start"),
-            Key::flag("stuck", &mut bounds.stuck, "Member a never revokes a partition"),
-            Key::choice("other", &mut bounds.other, RELEASES, "A second release that the coordinator can fail over to"),
+            Key::flag("stuck", &mut bounds.stuck, "Member a never revokes a partition")
+                .fault(Event::Stuck, "a member that never revokes")
+                .needs(true, "a target that takes a partition from member a"),
+            Key::choice("other", &mut bounds.other, RELEASES, "A second release that the coordinator can fail over to")
+                .fault(Event::FailOverToOtherRelease, "a fail-over to another release")
+                .needs(fail_overs > 0, "fail_overs"),
             Key::number("max_size", &mut bounds.max_size, 0..=4, "Maximum group size, or 0 for no limit")
-                .kafka("group.consumer.max.size"),
+                .kafka("group.consumer.max.size")
+                .fault(Event::JoinRejected, "a full group")
+                .needs(true, "more members than max_size"),
             Key::flag("grip", &mut bounds.grip, "Track which partitions a client has owned without a break"),
         ]
     }

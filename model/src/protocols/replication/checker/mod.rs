@@ -1,5 +1,6 @@
 //! Connects the replication actors to the checker: the packed state, its hash, and the coverage labels.
 
+pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod lean;
@@ -20,6 +21,7 @@ use super::controller::Controller;
 use super::message::{Msg, Timer};
 use super::{Replication, display, enabled, properties};
 use crate::engine::condition::Condition;
+use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -101,8 +103,8 @@ impl Protocol for Replication {
         Self { unconditional: true, ..self.clone() }
     }
 
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        crate::protocols::faults::replication(&self.setting.bounds)
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {

@@ -17,7 +17,10 @@ use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
 use super::View;
+use super::events::Event;
+use super::labels::Label;
 use crate::engine::condition::Condition;
+use crate::engine::events::{Eventful, Events, Fault, Marks};
 use crate::engine::path::States;
 use crate::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
@@ -41,6 +44,7 @@ const NO_TRACES: &str = "a trace delivers a fetch in one step, so split_fetches 
 pub(crate) struct SplitFetch {
     whole: Arc<World<Replication>>,
     nodes: Vec<Node>,
+    events: Events<Self>,
 }
 
 impl fmt::Debug for SplitFetch {
@@ -211,7 +215,11 @@ static SPLIT_CONDITIONS: LazyLock<Vec<Condition<SplitFetch>>> = lifted!(conditio
 
 impl SplitFetch {
     pub(crate) fn around(model: Replication) -> Self {
-        Self { nodes: vec![Node(model.clone()); model.actors().len()], whole: Arc::new(World::new(model)) }
+        Self {
+            nodes: vec![Node(model.clone()); model.actors().len()],
+            whole: Arc::new(World::new(model)),
+            events: Events::new(),
+        }
     }
 
     fn model(&self) -> &Replication {
@@ -276,8 +284,8 @@ impl Protocol for SplitFetch {
         Self::around(self.model().without_conditions())
     }
 
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        self.model().impossible_faults()
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
     }
 
     fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
@@ -343,6 +351,30 @@ impl Protocol for SplitFetch {
 
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         self.model().harm(&whole_walk(walk), property)
+    }
+}
+
+impl Eventful for SplitFetch {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] = Replication::WORK;
+
+    fn faults(&self) -> Vec<Fault> {
+        self.model().faults()
+    }
+
+    fn in_step(&self, before: &Local, action: &ActionOf<Self>, after: &Local, marks: &mut Marks<Event>) {
+        // Finishing a fetch is no timeout, so the other model sees it as a timer without an event of its own.
+        let action = match *action {
+            Action::Timeout(id, timer) if finished_by(timer).is_some() => Action::Timeout(id, Timer::Poll),
+            other => other,
+        };
+        self.model().in_step(&before.actor, &action, &after.actor, marks);
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        self.model().on_path(&whole_walk(walk), marks);
     }
 }
 

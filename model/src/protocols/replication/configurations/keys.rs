@@ -8,6 +8,7 @@ use crate::protocols::keys::{Key, only_existing_brokers, positive, require, with
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::added::{Added, AddedMutant};
 use crate::protocols::replication::bounds::{Bounds, Setting};
+use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
 
@@ -34,6 +35,14 @@ impl Tunable for Replication {
     }
 
     fn keys((bounds, split_fetches): &mut Self::Bounds) -> Vec<Key<'_>> {
+        let Bounds { fenced, stops, lossy, damages, moves, .. } = *bounds;
+        let having = |budgets: &[u8]| -> u8 {
+            (0..bounds.brokers).filter(|id| budgets[usize::from(*id)] > 0).map(|id| 1 << id).sum()
+        };
+        let (crashing, elects) = (having(&bounds.crashes), bounds.epochs > 0 && bounds.brokers > 1);
+        let restarting = if bounds.restarts { crashing } else { 0 };
+        // The controller also fences a broker that restarts.
+        let deactivates = bounds.fences > 0 && fenced != 0 || restarting != 0 || bounds.shutdowns > 0;
         vec![
             Key::number(
                 "brokers",
@@ -62,30 +71,64 @@ impl Tunable for Replication {
                 0..=6,
                 "Leader epoch after which the controller starts no election",
             ),
-            Key::number("preferred", &mut bounds.preferred, 0..=6, "Preferred leader elections"),
-            Key::number("chosen", &mut bounds.chosen, 0..=6, "Elections of any ISR member"),
+            Key::number("preferred", &mut bounds.preferred, 0..=6, "Preferred leader elections")
+                .fault(Event::PreferredElection, "preferred leader elections")
+                .needs(elects, "broker A in the ISR while another broker leads"),
+            Key::number("chosen", &mut bounds.chosen, 0..=6, "Elections of any ISR member")
+                .fault(Event::ChosenElection, "elections of any ISR member")
+                .needs(elects, "a follower in the ISR, and epochs above 0"),
             Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections, when there is no leader")
-                .kafka_switch("unclean.leader.election.enable"),
-            Key::number("fences", &mut bounds.fences, 0..=6, "Times that the controller fences a broker"),
+                .kafka_switch("unclean.leader.election.enable")
+                .fault(Event::UncleanElection, "unclean elections")
+                .needs(
+                    elects && deactivates,
+                    "every ISR member fenced or shut down while another broker runs; see fences, shutdowns and shrinks",
+                ),
+            Key::number("fences", &mut bounds.fences, 0..=6, "Times that the controller fences a broker")
+                .fault(Event::Fence, "fencing a live broker")
+                .needs(fenced != 0, "a broker in fenced"),
             Key::set("fenced", &mut bounds.fenced, BROKERS, "Brokers that can be fenced"),
-            Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that the controller unfences a broker"),
+            Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that the controller unfences a broker")
+                .fault(Event::Unfence, "the return of a fenced broker")
+                .needs(deactivates, "a broker that was fenced or has restarted"),
             Key::number("shutdowns", &mut bounds.shutdowns, 0..=4, "Controlled shutdowns")
-                .kafka_switch("controlled.shutdown.enable"),
-            Key::per_broker("crashes", &mut bounds.crashes, 6, "Crashes of each broker"),
-            Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead of crashing"),
-            Key::set("damages", &mut bounds.damages, BROKERS, "Brokers whose epoch checkpoint can be damaged"),
-            Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts"),
-            Key::set("lossy", &mut bounds.lossy, BROKERS, "Brokers that can lose unflushed records in a crash"),
+                .kafka_switch("controlled.shutdown.enable")
+                .fault(Event::Shutdown, "controlled shutdowns"),
+            Key::per_broker("crashes", &mut bounds.crashes, 6, "Crashes of each broker")
+                .fault(Event::Crash, "broker crashes"),
+            Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead of crashing")
+                .fault(Event::CleanStop, "clean stops")
+                .needs(crashing & stops != 0, "crashes for the same broker"),
+            Key::set("damages", &mut bounds.damages, BROKERS, "Brokers whose epoch checkpoint can be damaged")
+                .fault(Event::DamagedCheckpoint, "damaged epoch checkpoints")
+                .needs(restarting & damages != 0, "crashes for the same broker, and restarts"),
+            Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts").fault_if(
+                restarting != 0,
+                Event::Restart,
+                "broker restarts",
+            ),
+            Key::set("lossy", &mut bounds.lossy, BROKERS, "Brokers that can lose unflushed records in a crash")
+                .fault(Event::LostRecords, "losing unflushed records")
+                .needs(restarting & lossy != 0, "a record above flushed at a broker that crashes and restarts"),
             Key::number("flushed", &mut bounds.flushed, 0..=8, "Offset below which records survive a crash"),
-            Key::per_broker("fails", &mut bounds.fails, 7, "Request timeouts of each broker"),
-            Key::number("shrinks", &mut bounds.shrinks, 0..=4, "Times that each leader checks for lagging followers"),
-            Key::flag("expires", &mut bounds.expires, "A waiting fetch can time out"),
+            Key::per_broker("fails", &mut bounds.fails, 7, "Request timeouts of each broker")
+                .fault(Event::RequestTimeout, "request timeouts")
+                .needs(true, "a broker that fetches as a follower"),
+            Key::number("shrinks", &mut bounds.shrinks, 0..=4, "Times that each leader checks for lagging followers")
+                .fault(Event::LagShrink, "ISR shrinks for lag")
+                .needs(true, "an ISR member that is behind the leader's log end"),
+            Key::flag("expires", &mut bounds.expires, "A waiting fetch can time out")
+                .fault(Event::FetchTimeout, "fetch timeouts")
+                .needs(true, "a follower"),
             Key::flag("checkpoints", &mut bounds.checkpoints, "Running brokers checkpoint the high watermark"),
             Key::number("batch", &mut bounds.batch, 1..=255, "Metadata records that a broker applies at once"),
             Key::set("pairs", &mut bounds.pairs, BROKERS, "Brokers that append batches of two records"),
             Key::set("old_formats", &mut bounds.old_formats, BROKERS, "Brokers whose records have no leader epoch"),
-            Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk"),
-            Key::number("outages", &mut bounds.outages, 0..=15, "Outages of the disk that a replica moves to"),
+            Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk")
+                .fault(Event::Move, "moves to another disk"),
+            Key::number("outages", &mut bounds.outages, 0..=15, "Outages of the disk that a replica moves to")
+                .fault(Event::DiskOutage, "disk outages")
+                .needs(moves != 0, "moves"),
             Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
         ]
     }

@@ -5,7 +5,6 @@
 //! after the timers have run a few more times.
 
 use smallvec::SmallVec;
-use stateright::Model;
 
 use super::State;
 use super::logs::has_returned;
@@ -94,11 +93,11 @@ fn timeout(state: &State, id: u8, peer: u8) -> Option<ActionOf<Replication>> {
 
 /// Takes a step, and then delivers messages and applies metadata until neither is left.
 fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replication>) -> State {
-    let mut at = world.next_state(state, action).expect("a timer can always run out");
+    let mut at = world.peek(state, action).expect("a timer can always run out");
     for _ in 0..EXCHANGE_STEPS {
         let apply = || enabled(world, &at, |timer| matches!(timer, Timer::Apply(_))).pop();
         let Some(next) = at.network.first().copied().map(Action::Deliver).or_else(apply) else { break };
-        at = world.next_state(&at, next).expect("a listed action can be taken");
+        at = world.peek(&at, next).expect("a listed action can be taken");
     }
     at
 }

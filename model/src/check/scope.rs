@@ -1,0 +1,175 @@
+//! What a finished run did and did not establish. Every command and page takes its words for that from here.
+
+use std::fmt;
+
+use serde::Serialize;
+
+use crate::engine::events::{Fault, Observed};
+use crate::engine::runs::Counted;
+use crate::engine::survey::Facts;
+use crate::registry::Subject;
+
+const LEAN: &str = "by the lean search";
+
+/// The result of a property that no state violated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Standing {
+    /// It was exercised, and checked in every reachable state.
+    Holds,
+    /// It was exercised, but only on a sample of the states.
+    Sampled,
+    /// It was exercised, but switched off in some states, such as "after an unclean election".
+    Conditional(String),
+    /// It was never exercised, and switched off in some or all states.
+    NotChecked(String),
+    NotExercised,
+}
+
+impl Standing {
+    pub(crate) fn is_exercised(&self) -> bool {
+        matches!(self, Self::Holds | Self::Sampled | Self::Conditional(_))
+    }
+}
+
+impl fmt::Display for Standing {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Holds => formatter.write_str("holds"),
+            Self::Sampled => formatter.write_str("not violated, but only sampled"),
+            Self::Conditional(when) => write!(formatter, "not violated, but not checked {when}"),
+            Self::NotChecked(when) => write!(formatter, "not exercised, and not checked {when}"),
+            Self::NotExercised => formatter.write_str("not exercised"),
+        }
+    }
+}
+
+/// The properties of one configuration that no state violated, and the faults that they were tested with.
+pub(crate) struct Unviolated {
+    /// The properties whose precondition was true in some state, so the run really tested them.
+    pub(crate) exercised: Vec<&'static str>,
+    /// The properties whose precondition was never true, so the run says nothing about them.
+    pub(crate) not_exercised: Vec<&'static str>,
+    /// The events in this run, such as an unclean election, after which some properties were not checked.
+    pub(crate) unchecked: Vec<Unchecked>,
+    /// True if the run took random walks, so that no property is known to hold.
+    pub(crate) sampled: bool,
+    /// The faults that did not occur, and that the bounds rule out.
+    pub(crate) impossible: Vec<&'static str>,
+    /// `None` for a model that records no events.
+    pub(crate) observed: Option<Observed>,
+}
+
+/// Properties that were not checked in some reachable states.
+#[derive(Serialize)]
+pub(crate) struct Unchecked {
+    /// The situation in which the properties were not checked, such as "after an unclean election".
+    pub(crate) when: &'static str,
+    pub(crate) properties: Vec<&'static str>,
+}
+
+impl Unchecked {
+    /// True if `--unconditional` would check the properties.
+    pub(crate) fn is_condition(&self) -> bool {
+        self.when != LEAN
+    }
+}
+
+impl Unviolated {
+    /// For a run of `subject` that has just ended. Returns `None` if it was cut short.
+    pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
+        let facts = Facts { failed: counted.failed, applied: counted.applied };
+        let observed = || subject.internal().and_then(|internal| internal.observed());
+        counted.cut.is_none().then(|| Self::new(subject, facts, subject.walks().is_some()).with(subject, observed()))
+    }
+
+    /// For the states of which `facts` are known, without the faults.
+    pub(crate) fn new(subject: &dyn Subject, facts: Facts, sampled: bool) -> Self {
+        let properties = subject.properties();
+        let ids = |bits: u64| -> Vec<_> {
+            let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !facts.failed & (1 << index) != 0);
+            chosen.map(|(_, property)| property.id).collect()
+        };
+        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| facts.applied >> bit & 1 == 1);
+        let unchecked = left.map(|(_, condition)| Unchecked {
+            when: condition.outside,
+            properties: ids(u64::MAX).into_iter().filter(|id| condition.properties.contains(id)).collect(),
+        });
+        Self {
+            exercised: ids(facts.applied),
+            not_exercised: ids(!facts.applied),
+            unchecked: unchecked.filter(|unchecked| !unchecked.properties.is_empty()).collect(),
+            sampled,
+            impossible: Vec::new(),
+            observed: None,
+        }
+    }
+
+    /// Adds the faults. Without a record of them, only the bounds of `subject` are known.
+    pub(crate) fn with(self, subject: &dyn Subject, observed: Option<Observed>) -> Self {
+        let ruled_out = |seen: &Observed| seen.words(&|fault| fault.is_ruled_out() && !seen.has(fault));
+        Self { impossible: observed.as_ref().map_or_else(|| subject.impossible_faults(), ruled_out), observed, ..self }
+    }
+
+    /// Notes that a lean search left out these properties, one bit each.
+    pub(crate) fn skip(&mut self, subject: &dyn Subject, skipped: u64) {
+        let properties = subject.properties().into_iter().enumerate();
+        let ids: Vec<_> = properties.filter(|(index, _)| skipped >> index & 1 == 1).map(|(_, one)| one.id).collect();
+        self.not_exercised.retain(|id| !ids.contains(id));
+        self.unchecked.extend((!ids.is_empty()).then_some(Unchecked { when: LEAN, properties: ids }));
+    }
+
+    /// The result of the unviolated property with this id.
+    pub(crate) fn standing(&self, id: &str) -> Standing {
+        let left = self.unchecked.iter().filter(|unchecked| unchecked.properties.contains(&id));
+        let when = left.map(|unchecked| unchecked.when).collect::<Vec<_>>().join(" or ");
+        match (self.exercised.contains(&id), when.is_empty()) {
+            (true, true) if self.sampled => Standing::Sampled,
+            (true, true) => Standing::Holds,
+            (true, false) => Standing::Conditional(when),
+            (false, true) => Standing::NotExercised,
+            (false, false) => Standing::NotChecked(when),
+        }
+    }
+
+    /// The exercised properties that were checked in every state of the run.
+    pub(crate) fn throughout(&self) -> impl Iterator<Item = &'static str> {
+        self.exercised.iter().copied().filter(|id| matches!(self.standing(id), Standing::Holds | Standing::Sampled))
+    }
+
+    /// Summarises what the run did not test, as in `9 hold, 12 not exercised`. Empty if every property was exercised
+    /// and checked in every state.
+    pub(crate) fn caveat(&self) -> String {
+        let hold = self.throughout().count();
+        let skipped = self.unchecked.iter().filter(|left| !left.is_condition()).map(|left| left.properties.len()).sum();
+        let rest = [
+            (self.exercised.len() - hold, "only under a condition"),
+            (self.not_exercised.len(), "not exercised"),
+            (skipped, "not checked"),
+        ];
+        let rest = rest.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
+        let verdict = match hold {
+            _ if self.sampled => "not violated",
+            1 => "holds",
+            _ => "hold",
+        };
+        let rest = rest.collect::<Vec<_>>().join(", ");
+        if rest.is_empty() { rest } else { format!("{hold} {verdict}, {rest}") }
+    }
+
+    /// The faults that did not occur, and for which `wanted` is true.
+    pub(crate) fn absent(&self, wanted: &dyn Fn(&Fault) -> bool) -> Vec<&'static str> {
+        self.observed.iter().flat_map(|seen| seen.words(&|fault| !seen.has(fault) && wanted(fault))).collect()
+    }
+
+    /// One warning if the run did no work, and one per enabled fault that never occurred. `is_users` selects the keys.
+    pub(crate) fn warnings(&self, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
+        let Some(seen) = &self.observed else { return Vec::new() };
+        let idle = seen.missing_work().map(|missing| format!("{missing}, so the run tests little."));
+        let absent = seen.faults.iter().filter(|fault| fault.enabled && is_users(&fault.key) && !seen.has(fault));
+        let absent = absent.map(|Fault { key, words, needs, .. }| {
+            let needs = needs.map(|needs| format!(" It needs {needs}.")).unwrap_or_default();
+            format!("The key `{key}` enables a fault that never occurred: {words}.{needs}")
+        });
+        idle.into_iter().chain(absent).collect()
+    }
+}

@@ -1,0 +1,46 @@
+//! Lists what a run did not establish.
+
+use super::{paragraph, wrapped};
+use crate::check::scope::Unviolated;
+use crate::registry::Subject;
+
+const INDENT: usize = 17;
+
+pub(super) fn list(title: &str, items: impl IntoIterator<Item = String>) -> String {
+    let mut items = items.into_iter().peekable();
+    let start = format!("  {:14}", format!("{title}:"));
+    if items.peek().is_none() { String::new() } else { wrapped(&start, INDENT, items) }
+}
+
+/// The faults that did not occur.
+pub(crate) fn faults(rest: &Unviolated) -> String {
+    let possible = rest.absent(&|fault| !fault.is_ruled_out());
+    list("Impossible", rest.impossible.iter().map(ToString::to_string))
+        + &list("Did not occur", possible.into_iter().map(str::to_owned))
+}
+
+pub(crate) fn names(subject: &dyn Subject, title: &str, ids: impl IntoIterator<Item = &'static str>) -> String {
+    list(title, ids.into_iter().map(|id| subject.property_name(id).to_owned()))
+}
+
+/// The properties that were not exercised, and those that were switched off in some states.
+pub(crate) fn gaps(subject: &dyn Subject, rest: &Unviolated) -> String {
+    let mut out = names(subject, "Not exercised", rest.not_exercised.iter().copied());
+    for left in &rest.unchecked {
+        out += &names(subject, &format!("Not checked {}", left.when), left.properties.iter().copied());
+    }
+    if rest.unchecked.iter().any(|left| left.is_condition()) {
+        out +=
+            &paragraph("The run reached states outside these properties' conditions. --unconditional checks them too.");
+    }
+    out
+}
+
+pub(crate) fn warnings(warnings: &[String]) -> String {
+    warnings.iter().map(|warning| paragraph(&format!("Warning: {warning}"))).collect()
+}
+
+/// Everything that a run of a user's question leaves open.
+pub(crate) fn open_points(subject: &dyn Subject, rest: &Unviolated) -> String {
+    faults(rest) + &gaps(subject, rest) + &warnings(&rest.warnings(&|_| true))
+}

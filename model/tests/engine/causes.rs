@@ -1,0 +1,102 @@
+//! A named cause is on its counterexample's path, and `hunt` can guard a design in CI.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+/// The finding, the known limit or the condition that `check` names for a property.
+fn cause(folder: &Folder, name: &str, property: &str) -> String {
+    expect(folder, &format!("check {name} --json r.json"), 1, &[]);
+    let report = folder.report();
+    let found = report["verdicts"].as_array().expect("a list").iter().find(|verdict| verdict["name"] == property);
+    let found = found.unwrap_or_else(|| panic!("{name} does not violate {property}"));
+    ["finding", "known_limit", "permitted"].iter().find_map(|key| found[key].as_str()).unwrap_or("new").to_owned()
+}
+
+#[test]
+fn a_cause_is_not_named_for_a_path_without_its_events() {
+    let folder = Folder::new();
+    // No AlterPartition request is sent, although the fix of `proposal-taken-back` removes the stall.
+    let stall = "replication/kafka-4.4/general:writes=1,0:fences=1:fenced=B:unfences=1:crashes=0,1:restarts=false";
+    assert!(cause(&folder, stall, "watermark-reaches-end").contains("waits for a replica outside the ISR"));
+    // Nothing is committed or stored.
+    let skip = "consumer/fixed/general:start.ends=1,0,0:start.read=1:appends=0,2,0:recreations=1:metadata=1:seeks=1:targets=end";
+    assert!(cause(&folder, skip, "truncation-reported").contains("ListOffsets response of the deleted topic"));
+}
+
+#[test]
+fn bounds_that_only_permit_a_limit_do_not_excuse_a_mutant() {
+    // A heartbeat may time out, but the group's target stays behind for another reason.
+    let name = "fencing/fixed+empty-group-lags/general:members=1:leaves=1:give_ups=1";
+    assert_eq!(cause(&Folder::new(), name, "group-converges"), "new");
+}
+
+#[test]
+fn a_limit_is_named_on_every_variant() {
+    for variant in ["kafka-4.4", "fixed", "kafka-4.4 --rule clamp=always"] {
+        let (variant, flags) = variant.split_once(' ').unwrap_or((variant, ""));
+        let name = format!("compaction/{variant}/general:offsets=3:rolls=3:clock=3:keys=2:watch=true {flags}");
+        assert!(
+            cause(&Folder::new(), &name, "idle-log-drops-tombstones").starts_with("No cleaning round runs"),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
+    let folder = Folder::new();
+    let hunt = "hunt replication/fixed --rule watermark_check=at-once --set unclean.leader.election.enable=true \
+                --set moves=none --set outages=0 --until permitted-after-an-unclean-election --time-limit 600";
+    let title = "Permitted by the settings: no-acked-record-lost is violated after an unclean election";
+    let text = expect(&folder, &format!("{hunt} --json r.json --junit j --save saved"), 0, &[title, "--unconditional"]);
+    assert!(!text.contains("NEW") && !text.contains("Warning") && !read(&folder, "j").contains("<failure"), "{text}");
+    let entry = folder.report()["verdicts"][0].take();
+    assert!(entry["new"] == false && entry["steps"].to_string().contains("unclean"), "{entry}");
+    let name = entry["configuration"].as_str().expect("a name");
+    assert_eq!(cause(&folder, name, "no-acked-record-lost"), "after an unclean election");
+    expect(&folder, "check --config saved", 0, &["no-acked-record-lost fails in"]);
+}
+
+#[test]
+fn only_a_new_cause_fails_a_hunt_with_fail_on_new() {
+    let folder = Folder::new();
+    let known =
+        "hunt fencing/fixed --set outside=1 --set max_size=1 --until limit-the-group-is-full-which-is --time-limit 600";
+    expect(&folder, known, 1, &["Known limit"]);
+    expect(&folder, &format!("{known} --fail-on new --json r.json --junit j --markdown m"), 0, &["Known limit"]);
+    assert!(folder.report()["exit_code"] == 0 && !read(&folder, "j").contains("<failure"));
+    assert!(read(&folder, "m").contains("## Hunt: no new cause found"));
+    expect(&folder, "hunt fencing/fixed+revoked-at-once --until new --fail-on new --time-limit 600", 1, &["NEW"]);
+}
+
+#[test]
+fn check_reads_several_question_files_and_folders() {
+    let folder = Folder::new();
+    let path = |name: &str| folder.0.path().join(name);
+    fs::create_dir_all(path("q/inner")).expect("a folder");
+    fs::create_dir(path("empty")).expect("a folder");
+    std::os::unix::fs::symlink("..", path("q/inner/loop")).expect("a link");
+    for (file, commits) in [("q/a.yaml", 1), ("q/b.yaml", 2), ("q/inner/c.yml", 3)] {
+        fs::write(path(file), format!("configuration: fencing/fixed/general:members=1:commits={commits}"))
+            .expect("written");
+    }
+    fs::write(path("q/notes.txt"), "no question").expect("written");
+    for (arguments, expected) in [
+        ("--config q", &["q/a.yaml", "q/b.yaml", "q/inner/c.yml"][..]),
+        ("--config q/*.yaml", &["q/a.yaml", "q/b.yaml"]),
+        ("--config q/b.yaml --config q/inner/c.yml", &["q/b.yaml", "q/inner/c.yml"]),
+    ] {
+        expect(&folder, &format!("check {arguments} --json r.json"), 0, expected);
+        let report = folder.report();
+        let files: Vec<&Value> =
+            report["verdicts"].as_array().expect("a list").iter().map(|one| &one["file"]).collect();
+        assert_eq!(files, expected);
+    }
+    expect(&folder, "check --config q/a.yaml fencing/fixed/general", 0, &["2 verdicts"]);
+    expect(&folder, "check --config empty", 2, &["no question file"]);
+    expect(&folder, "check --config q --json q/b.yaml", 2, &["an input"]);
+}
