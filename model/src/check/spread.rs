@@ -2,6 +2,7 @@
 //!
 //! The results have the shape of a local check's, and are compared with the same matrix.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -30,6 +31,8 @@ pub struct Spread {
 struct Told<'a> {
     watcher: &'a dyn Watcher,
     items: &'a [Item],
+    /// The violated properties of the search that was cut short.
+    violated: Cell<u64>,
 }
 
 impl Shown for Told<'_> {
@@ -43,6 +46,10 @@ impl Shown for Told<'_> {
         if let Some(item) = self.items.get(task) {
             self.watcher.finished(item);
         }
+    }
+
+    fn cut_short(&self, violated: u64) {
+        self.violated.set(violated);
     }
 }
 
@@ -69,17 +76,18 @@ pub(super) fn execute(
         models: if spread.team.hosts.len() < 2 { 0 } else { Fingerprint::of(&identities().collect::<Vec<u8>>()) },
     };
     watcher.begin(items);
-    let ran = run(&spread.team, tasks.collect(), &common, &options.limits, &Told { watcher, items });
+    let told = Told { watcher, items, violated: Cell::new(0) };
+    let ran = run(&spread.team, tasks.collect(), &common, &options.limits, &told);
     watcher.end();
     let ran = ran?;
     let mut results: Vec<Results> =
         items.iter().zip(&ran.done).map(|(item, done)| of_run(item, done, options)).collect();
     let mut cut = ran.cut;
-    for _ in ran.done.len()..items.len() {
+    for item in &items[ran.done.len()..] {
         // Only the first unfinished item had started, so only it has progress.
         let (why, progress) = cut.unwrap_or((Cut::Interrupted, Progress::default()));
         cut = Some((why, Progress::default()));
-        results.push(cut_short(why, progress));
+        results.push(cut_short(item, options, why, progress, told.violated.take()));
     }
     // The last search may have finished and still exceed the state limit.
     if let (Some((why, _)), Some(counted)) = (ran.cut, results.last_mut().and_then(|last| last.counted.as_mut())) {
@@ -89,9 +97,14 @@ pub(super) fn execute(
     Ok((results, places))
 }
 
-fn cut_short(why: Cut, progress: Progress) -> Results {
-    let counted = Counted { progress, failed: 0, applied: 0, ignored: None, cut: Some(why), cost: Cost::default() };
-    Results { counted: Some(counted), ..Results::default() }
+/// Keeps the violations in `failed`. They have no paths, because only a finished search can rebuild those.
+fn cut_short(item: &Item, options: &Options, why: Cut, progress: Progress, failed: u64) -> Results {
+    let (cut, cost) = (Some(why), Cost::default());
+    let counted = Counted { progress, failed, applied: 0, ignored: None, cut, cost };
+    if failed == 0 {
+        return Results { counted: Some(counted), ..Results::default() };
+    }
+    collect(item, options, counted, &|_| Shortest { path: None, progress, cut, cost })
 }
 
 /// Converts the result of a distributed search into the form that a local check uses.

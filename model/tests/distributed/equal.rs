@@ -1,5 +1,6 @@
 //! Any number of workers gives Stateright's state counts and counterexample lengths, and the same paths.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use fencepost_model::engine::distributed::fingerprint::Width;
@@ -104,6 +105,23 @@ fn a_limit_ends_all_workers_without_a_verdict() {
     let limits = Limits { states: Some(100), ..Limits::default() };
     let ran = run(&team, vec![task(Puzzle::up_to(9), Width::Short)], &common(&team), &limits, &Unseen).expect("run");
     assert_eq!(ran.cut.map(|(cut, _)| cut), Some(Cut::States));
+}
+
+#[test]
+fn a_limit_keeps_the_violations_that_were_found() {
+    struct Violated(Cell<Option<u64>>);
+    impl Shown for Violated {
+        fn progress(&self, _: usize, _: Progress) {}
+        fn finished(&self, _: usize) {}
+        fn cut_short(&self, violated: u64) {
+            self.0.set(Some(violated));
+        }
+    }
+    // The first two properties fail within 9 steps, and so among the first 715 of this puzzle's billions of states.
+    let (team, shown) = (Team::local(2), Violated(Cell::new(None)));
+    let limits = Limits { states: Some(5_000), ..Limits::default() };
+    run(&team, vec![task(Puzzle::up_to(200), Width::Short)], &common(&team), &limits, &shown).expect("run");
+    assert_eq!(shown.0.get(), Some(0b11));
 }
 
 #[test]

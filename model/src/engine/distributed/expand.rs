@@ -4,29 +4,25 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use stateright::{Expectation, Model, Property};
 
-use super::fingerprint::{Encoder, Fingerprint, decode};
-use super::records::Record;
+use super::fingerprint::{Encoder, decode};
 
 /// The depth and fingerprint of the first violation of an `always` property, or the first example of a `sometimes`
 /// property. Among states at the same depth, the smallest fingerprint wins.
-pub(super) type Find<F> = Option<(u32, F)>;
+pub(super) type Find = Option<(u32, u128)>;
 
-/// A model as a trait object, so that the dataflow is compiled once for all models.
-pub(super) trait Expand<F: Fingerprint> {
-    /// Returns the number of properties.
-    fn properties(&self) -> usize;
-    /// Passes each initial state to `give`, with its fingerprint.
-    fn start(&mut self, give: &mut dyn FnMut(F, &[u8])) -> Result<(), String>;
-    /// Checks the properties of an encoded state and passes each successor to `give`. Returns the number of successors.
+/// Receives an encoded state, with its index among the initial states or the index of the action that leads to it.
+pub(super) type Give<'a> = &'a mut dyn FnMut(usize, &[u8]);
+
+/// A model as a trait object, so that everything else is compiled once for all models.
+pub(super) trait Expand {
+    /// Returns the kind of each property.
+    fn expectations(&self) -> Vec<Expectation>;
+    /// Passes each initial state to `give`.
+    fn start(&mut self, give: Give<'_>) -> Result<(), String>;
+    /// Checks the properties of an encoded state and passes each successor to `give`.
     ///
-    /// `here` is the state's depth and fingerprint.
-    fn expand(
-        &mut self,
-        encoded: &[u8],
-        here: (u32, F),
-        first: &mut [Find<F>],
-        give: &mut dyn FnMut(Record<'_, F>),
-    ) -> Result<u64, String>;
+    /// `here` is the state's depth and fingerprint. Only the properties that have an entry in `first` are checked.
+    fn expand(&mut self, encoded: &[u8], here: (u32, u128), first: &mut [Find], give: Give<'_>) -> Result<(), String>;
 }
 
 /// Implements [`Expand`] for a Stateright model.
@@ -43,7 +39,7 @@ impl<M: Model> Expander<M> {
     }
 
     /// Checks a state against each property, unless that property already has an earlier [`Find`].
-    fn look<F: Fingerprint>(&self, state: &M::State, here: (u32, F), first: &mut [Find<F>]) {
+    fn look(&self, state: &M::State, here: (u32, u128), first: &mut [Find]) {
         for (property, first) in self.properties.iter().zip(first) {
             if first.is_some_and(|first| first <= here) {
                 continue;
@@ -61,47 +57,36 @@ impl<M: Model> Expander<M> {
     }
 }
 
-impl<M, F> Expand<F> for Expander<M>
+impl<M> Expand for Expander<M>
 where
     M: Model,
     M::State: Serialize + DeserializeOwned,
-    F: Fingerprint,
 {
-    fn properties(&self) -> usize {
-        self.properties.len()
+    fn expectations(&self) -> Vec<Expectation> {
+        self.properties.iter().map(|property| property.expectation.clone()).collect()
     }
 
-    fn start(&mut self, give: &mut dyn FnMut(F, &[u8])) -> Result<(), String> {
-        for state in self.model.init_states() {
-            if self.model.within_boundary(&state) {
-                let encoded = self.encoder.encode(&state)?;
-                give(F::of(encoded), encoded);
+    fn start(&mut self, give: Give<'_>) -> Result<(), String> {
+        for (index, state) in self.model.init_states().iter().enumerate() {
+            if self.model.within_boundary(state) {
+                give(index, self.encoder.encode(state)?);
             }
         }
         Ok(())
     }
 
-    fn expand(
-        &mut self,
-        encoded: &[u8],
-        here: (u32, F),
-        first: &mut [Find<F>],
-        give: &mut dyn FnMut(Record<'_, F>),
-    ) -> Result<u64, String> {
+    fn expand(&mut self, encoded: &[u8], here: (u32, u128), first: &mut [Find], give: Give<'_>) -> Result<(), String> {
         let state: M::State = decode(encoded)?;
         self.look(&state, here, first);
         self.actions.clear();
         self.model.actions(&state, &mut self.actions);
-        let mut generated = 0;
-        for action in self.actions.drain(..) {
-            let Some(next) = self.model.next_state(&state, action) else { continue };
-            if !self.model.within_boundary(&next) {
-                continue;
+        for (index, action) in self.actions.drain(..).enumerate() {
+            if let Some(next) = self.model.next_state(&state, action)
+                && self.model.within_boundary(&next)
+            {
+                give(index, self.encoder.encode(&next)?);
             }
-            generated += 1;
-            let encoded = self.encoder.encode(&next)?;
-            give(Record { fingerprint: F::of(encoded), parent: here.1, encoded });
         }
-        Ok(generated)
+        Ok(())
     }
 }

@@ -19,16 +19,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
 
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use stateright::Model;
+use stateright::Expectation;
 use timely::container::{CapacityContainerBuilder, DrainContainer};
 use timely::dataflow::channels::pact::ExchangeCore;
 use timely::dataflow::operators::generic::Operator;
 use timely::dataflow::operators::{Capability, ConnectLoop, Feedback, Probe};
 use timely::worker::Worker;
 
-use super::expand::{Expand, Expander, Find};
+use super::expand::{Expand, Find};
 use super::fingerprint::Fingerprint;
 use super::known::{DEEPEST, Known};
 use super::live::{Live, Stopped};
@@ -42,19 +40,29 @@ const CHUNK: usize = 256;
 /// How long an idle worker parks before it checks the stop flag.
 const PARK_TIMEOUT: Duration = Duration::from_millis(20);
 
-/// One worker's partition of the state space.
-pub(super) struct Owned<F: Fingerprint> {
-    /// The visited states that this worker owns.
-    pub known: Known<F>,
+/// One worker's partition of the state space after a search, with fingerprints of either width as `u128`.
+pub(super) struct Owned {
+    pub model: Box<dyn Expand>,
+    /// Hashes an encoded state.
+    pub fingerprint: fn(&[u8]) -> u128,
+    /// Returns the parent and depth of a state, or `None` if this worker does not own it.
+    pub parent: Box<dyn Fn(u128) -> Option<(u128, u32)>>,
+    /// The number of distinct states that this worker owns.
+    pub unique: u64,
     /// The number of states that this worker generated, including duplicates.
     pub generated: u64,
+    /// The greatest depth of this worker's states, in steps.
+    pub depth: u32,
     /// For each property, the first violation or example among this worker's states.
-    pub first: Vec<Find<F>>,
+    pub first: Vec<Find>,
 }
 
 struct Explorer<F: Fingerprint> {
-    expander: Box<dyn Expand<F>>,
-    owned: Owned<F>,
+    expander: Box<dyn Expand>,
+    /// The visited states that this worker owns.
+    known: Known<F>,
+    generated: u64,
+    first: Vec<Find>,
     /// This worker's index. `peers` is the total number of workers.
     index: u64,
     peers: u64,
@@ -62,21 +70,22 @@ struct Explorer<F: Fingerprint> {
     broken: Option<String>,
 }
 
-impl<F: Fingerprint> Explorer<F> {
-    fn new(expander: Box<dyn Expand<F>>, worker: &Worker) -> Self {
-        let first = vec![None; expander.properties()];
-        let owned = Owned { known: Known::default(), generated: 0, first };
-        Self { expander, owned, index: worker.index() as u64, peers: worker.peers() as u64, broken: None }
+impl<F: Fingerprint + Into<u128> + TryFrom<u128>> Explorer<F> {
+    fn new(expander: Box<dyn Expand>, worker: &Worker) -> Self {
+        let first = vec![None; expander.expectations().len()];
+        let (index, peers) = (worker.index() as u64, worker.peers() as u64);
+        Self { expander, known: Known::default(), generated: 0, first, index, peers, broken: None }
     }
 
     /// Returns the initial states that this worker owns.
     fn start(&mut self) -> Waiting<F> {
         let mut waiting = Waiting::default();
-        let Self { owned, index, peers, .. } = self;
-        let started = self.expander.start(&mut |fingerprint, encoded| {
+        let Self { known, generated, index, peers, .. } = self;
+        let started = self.expander.start(&mut |_, encoded| {
+            let fingerprint = F::of(encoded);
             if fingerprint.bits() % *peers == *index {
-                owned.generated += 1;
-                if owned.known.insert(fingerprint, fingerprint, 0) {
+                *generated += 1;
+                if known.insert(fingerprint, fingerprint, 0) {
                     waiting.push(fingerprint, encoded);
                 }
             }
@@ -94,44 +103,48 @@ impl<F: Fingerprint> Explorer<F> {
         deeper: &mut Waiting<F>,
         give: &mut dyn FnMut(Record<'_, F>),
     ) {
-        let Self { expander, owned: Owned { known, generated, first }, index, peers, .. } = self;
+        let Self { expander, known, generated, first, index, peers, .. } = self;
         for _ in 0..CHUNK * usize::try_from(*peers).unwrap_or(1) {
-            let Some((fingerprint, encoded)) = waiting.pop() else { break };
-            let made = expander.expand(encoded, (depth, fingerprint), first, &mut |record| {
-                if record.fingerprint.bits() % *peers != *index {
-                    give(record);
-                } else if known.insert(record.fingerprint, record.parent, depth + 1) {
-                    deeper.push(record.fingerprint, record.encoded);
+            let Some((parent, encoded)) = waiting.pop() else { break };
+            let before = *generated;
+            let expanded = expander.expand(encoded, (depth, parent.into()), first, &mut |_, encoded| {
+                *generated += 1;
+                let fingerprint = F::of(encoded);
+                if fingerprint.bits() % *peers != *index {
+                    give(Record { fingerprint, parent, encoded });
+                } else if known.insert(fingerprint, parent, depth + 1) {
+                    deeper.push(fingerprint, encoded);
                 }
             });
-            match made {
-                Ok(made) if made > 0 && depth >= DEEPEST => {
-                    self.broken = Some(format!("a state is more than {DEEPEST} steps from the start"));
-                    break;
-                }
-                Ok(made) => *generated += made,
-                Err(broken) => {
-                    self.broken = Some(broken);
-                    break;
-                }
+            let too_deep = *generated > before && depth >= DEEPEST;
+            let too_deep = too_deep.then(|| format!("a state is more than {DEEPEST} steps from the start"));
+            if let Some(broken) = expanded.err().or(too_deep) {
+                self.broken = Some(broken);
+                break;
             }
         }
     }
+
+    fn finish(self) -> Owned {
+        let Self { expander, known, generated, first, .. } = self;
+        let (unique, depth) = (known.unique(), known.deepest());
+        let parent = Box::new(move |state| {
+            let (parent, depth) = known.parent(F::try_from(state).ok()?)?;
+            Some((parent.into(), depth))
+        });
+        Owned { model: expander, fingerprint: |encoded| F::of(encoded).into(), parent, unique, generated, depth, first }
+    }
 }
 
-/// Searches all states of a model. Every worker must call this.
-pub(super) fn explore<M, F>(worker: &mut Worker, model: M, live: &Live) -> Result<Owned<F>, Stopped>
+/// Searches all states of a model, with fingerprints of the type `F`. Every worker must call this.
+pub(super) fn explore<F>(worker: &mut Worker, expander: Box<dyn Expand>, live: &Live) -> Result<Owned, Stopped>
 where
-    M: Model + 'static,
-    M::State: Serialize + DeserializeOwned,
-    F: Fingerprint,
+    F: Fingerprint + Into<u128> + TryFrom<u128>,
 {
-    run(worker, Box::new(Expander::new(model)), live)
-}
-
-fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: &Live) -> Result<Owned<F>, Stopped> {
-    let explorer = Rc::new(RefCell::new(Explorer::new(expander, worker)));
+    let explorer = Rc::new(RefCell::new(Explorer::<F>::new(expander, worker)));
     let counters = live.counters(worker);
+    counters.violated().push(0);
+    let expectations = explorer.borrow().expander.expectations();
     let inside = Rc::clone(&explorer);
     let probe = worker.dataflow::<u32, _, _>(|scope| {
         let (handle, arrivals) = scope.feedback::<Records<F>>(1);
@@ -155,7 +168,7 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
                         let Some(depth) = capability.least().copied() else { return };
                         let mut level = levels.remove(&depth);
                         for Record { fingerprint, parent, encoded } in records.drain() {
-                            if explorer.owned.known.insert(fingerprint, parent, depth) {
+                            if explorer.known.insert(fingerprint, parent, depth) {
                                 let (_, waiting) = level.get_or_insert_with(|| {
                                     (capability.delayed(&depth, output.output_index()), Waiting::default())
                                 });
@@ -182,7 +195,12 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
                             again.activate();
                         }
                     }
-                    let Owned { known, generated, .. } = &explorer.owned;
+                    let Explorer { known, generated, first, .. } = &*explorer;
+                    for (property, (first, expectation)) in (0..u64::BITS).zip(first.iter().zip(&expectations)) {
+                        if first.is_some() && *expectation == Expectation::Always {
+                            *counters.violated().last_mut().expect("this search has an entry") |= 1 << property;
+                        }
+                    }
                     counters.set(known.unique(), *generated, known.deepest());
                 }
             },
@@ -202,7 +220,7 @@ fn run<F: Fingerprint>(worker: &mut Worker, expander: Box<dyn Expand<F>>, live: 
         step(worker, live)?;
     }
     match Rc::try_unwrap(explorer) {
-        Ok(explorer) => Ok(explorer.into_inner().owned),
+        Ok(explorer) => Ok(explorer.into_inner().finish()),
         Err(_) => Err(live.broken("a dataflow that is over did not go".to_owned())),
     }
 }

@@ -117,7 +117,6 @@ impl Default for Encoder {
 
 impl Encoder {
     /// Encodes a state, and doubles the buffer until it fits.
-    #[inline]
     pub(crate) fn encode<S: Serialize>(&mut self, state: &S) -> Result<&[u8], String> {
         let length = loop {
             match postcard::serialize_with_flavor(state, Into { buffer: &mut self.0, at: 0 }) {

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::Mutex;
+use std::sync::MutexGuard;
 use std::sync::PoisonError;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 
@@ -20,6 +21,8 @@ pub struct Counters {
     unique: AtomicU64,
     generated: AtomicU64,
     depth: AtomicU32,
+    /// For each of the worker's searches so far, the properties that it found violated, one bit each.
+    violated: Mutex<Vec<u64>>,
 }
 
 impl Counters {
@@ -28,6 +31,10 @@ impl Counters {
         self.unique.store(unique, Ordering::Relaxed);
         self.generated.store(generated, Ordering::Relaxed);
         self.depth.store(depth, Ordering::Relaxed);
+    }
+
+    pub(super) fn violated(&self) -> MutexGuard<'_, Vec<u64>> {
+        self.violated.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -67,6 +74,11 @@ impl Live {
             sum.depth = sum.depth.max(u64::from(worker.depth.load(Ordering::Relaxed)) + 1);
         }
         sum
+    }
+
+    /// Returns the properties that this process's workers found violated in the search with this index.
+    pub(super) fn violated(&self, search: usize) -> u64 {
+        self.workers.iter().fold(0, |bits, worker| bits | worker.violated().get(search).unwrap_or(&0))
     }
 
     /// Sets the stop flag for all workers of this process.

@@ -42,6 +42,7 @@ use serde::de::DeserializeOwned;
 use stateright::Model;
 use timely::worker::Worker;
 
+use expand::{Expand, Expander};
 use fingerprint::Width;
 use live::{Live, Stopped};
 use settle::Explored;
@@ -60,14 +61,13 @@ where
     M: Model + Clone + 'static,
     M::State: Serialize + DeserializeOwned,
 {
+    let owned = search(worker, Box::new(Expander::new(model.clone())), width, live)?;
+    settle::settle(worker, owned, remark(), live)
+}
+
+fn search(worker: &mut Worker, model: Box<dyn Expand>, width: Width, live: &Live) -> Result<explore::Owned, Stopped> {
     match width {
-        Width::Short => {
-            let owned = explore::explore::<M, u64>(worker, model.clone(), live)?;
-            settle::settle(worker, model, owned, remark(), live)
-        }
-        Width::Exact => {
-            let owned = explore::explore::<M, u128>(worker, model.clone(), live)?;
-            settle::settle(worker, model, owned, remark(), live)
-        }
+        Width::Short => explore::explore::<u64>(worker, model, live),
+        Width::Exact => explore::explore::<u128>(worker, model, live),
     }
 }

@@ -1,26 +1,21 @@
 //! Combines the workers' results after a search, and reconstructs the counterexample paths.
 //!
-//! A path is rebuilt backwards. The owner of a state appends the state's parent, and forwards the partial path to the
-//! parent's owner. The model then replays the resulting fingerprints, and takes the first action that leads to each.
+//! A path is rebuilt backwards, in rounds. In each round the owner of its earliest state broadcasts that state's parent.
+//! The model then replays the resulting fingerprints, and takes the first action that leads to each.
 //! Ties between violations and between parents go to the smallest fingerprint, so the path is the same for any number
 //! of workers.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use stateright::{Expectation, Model};
-use timely::ExchangeData;
-use timely::dataflow::operators::vec::{Broadcast, Filter, Map, ToStream};
-use timely::dataflow::operators::{Concat, ConnectLoop, Exchange, Feedback, Inspect, Probe};
+use stateright::Expectation;
+use timely::Bincode;
 use timely::worker::Worker;
 
 use crate::engine::limits::resident_bytes;
 use crate::engine::path::Indices;
 
+use super::expand::Find;
 use super::explore::{Owned, step};
-use super::fingerprint::{Encoder, Fingerprint};
 use super::live::{Live, Stopped};
 
 /// One worker's statistics.
@@ -78,66 +73,56 @@ impl Explored {
     }
 }
 
-#[derive(Clone, Serialize, Deserialize)]
-struct Sum<F> {
+#[derive(Serialize, Deserialize)]
+struct Sum {
     share: Share,
     depth: u32,
-    first: Vec<Option<(u32, F)>>,
+    first: Vec<Find>,
     remark: Option<String>,
-}
-
-/// A partly rebuilt path for one property. The fingerprints start with the last state, and `begins` is true once they
-/// reach an initial state.
-#[derive(Clone, Serialize, Deserialize)]
-struct Chain<F> {
-    property: usize,
-    fingerprints: Vec<F>,
-    begins: bool,
 }
 
 /// Combines the results of all workers, and rebuilds the path to each violation.
 ///
 /// If several workers pass a `remark`, the result has that of the lowest-numbered one.
-pub(super) fn settle<M, F>(
+pub(super) fn settle(
     worker: &mut Worker,
-    model: &M,
-    owned: Owned<F>,
+    mut owned: Owned,
     remark: Option<String>,
     live: &Live,
-) -> Result<Explored, Stopped>
-where
-    M: Model,
-    M::State: Serialize + DeserializeOwned,
-    F: Fingerprint,
-{
+) -> Result<Explored, Stopped> {
     let share = Share {
         worker: worker.index(),
         process: live.process_of(worker),
-        unique: owned.known.unique(),
+        unique: owned.unique,
         generated: owned.generated,
         memory_bytes: resident_bytes().unwrap_or(0),
     };
-    let sum = Sum { share, depth: owned.known.deepest(), first: owned.first.clone(), remark };
-    let mut sums = gather(worker, sum, live)?;
-    sums.sort_by_key(|sum| sum.share.worker);
-    let properties = model.properties();
-    let mut finds: Vec<Option<(u32, F)>> = vec![None; properties.len()];
-    for sum in &sums {
-        for (find, other) in finds.iter_mut().zip(&sum.first) {
-            *find = find.iter().chain(other).min().copied();
+    let sums = gather(worker, &Sum { share, depth: owned.depth, first: owned.first.clone(), remark }, live)?;
+    let mut first = Vec::new();
+    // The fingerprints of each violation's path, starting with its last state.
+    let mut chains = Vec::new();
+    for (property, expectation) in owned.model.expectations().into_iter().enumerate() {
+        let find = sums.iter().filter_map(|sum| *sum.first.get(property)?).min();
+        first.push(find.map(|(depth, _)| First { depth, path: None }));
+        chains.push(find.filter(|_| expectation == Expectation::Always).map(|(_, last)| vec![last]));
+    }
+    // Every worker has the same chains, so all take the same number of rounds.
+    let violations = first.iter().zip(&chains).filter_map(|(first, chain)| chain.as_ref().and(first.as_ref()));
+    for _ in 0..violations.map(|first| first.depth).max().unwrap_or(0) {
+        let parent = |chain: &Option<Vec<u128>>| (owned.parent)(*chain.as_ref()?.last()?);
+        let parents: Vec<Vec<Option<(u128, u32)>>> = gather(worker, &chains.iter().map(parent).collect(), live)?;
+        for (property, chain) in chains.iter_mut().enumerate() {
+            let Some(chain) = chain else { continue };
+            match parents.iter().find_map(|parents| *parents.get(property)?) {
+                Some((_, 0)) => {}
+                Some((parent, _)) => chain.push(parent),
+                None => return Err(live.broken(format!("no worker knows the state {:?}", chain.last()))),
+            }
         }
     }
-    let wanted = finds.iter().zip(&properties).enumerate().filter_map(|(property, (find, declared))| {
-        let (_, last) = find.filter(|_| declared.expectation == Expectation::Always)?;
-        Some(Chain { property, fingerprints: vec![last], begins: false })
-    });
-    let chains = rebuild(worker, &wanted.collect::<Vec<_>>(), owned, live)?;
-    let mut first: Vec<Option<First>> =
-        finds.iter().map(|find| find.map(|(depth, _)| First { depth, path: None })).collect();
-    for Chain { property, fingerprints, .. } in chains {
-        let path = replay(model, &fingerprints).map_err(|why| live.broken(why))?;
-        if let Some(Some(first)) = first.get_mut(property) {
-            first.path = Some(path);
+    for (first, chain) in first.iter_mut().zip(&chains) {
+        if let (Some(first), Some(chain)) = (first, chain) {
+            first.path = Some(replay(&mut owned, chain).map_err(|why| live.broken(why))?);
         }
     }
     Ok(Explored {
@@ -148,101 +133,49 @@ where
     })
 }
 
-/// Broadcasts one value from each worker, and returns the values of all workers.
-fn gather<D: ExchangeData + Clone>(worker: &mut Worker, said: D, live: &Live) -> Result<Vec<D>, Stopped> {
-    let heard = Rc::new(RefCell::new(Vec::new()));
-    let ear = Rc::clone(&heard);
-    let probe = worker.dataflow::<u32, _, _>(move |scope| {
-        let said = Some(said).to_stream(scope).broadcast().inspect(move |said| ear.borrow_mut().push(said.clone()));
-        said.probe().0
-    });
-    while !probe.done() {
-        step(worker, live)?;
-    }
-    Ok(heard.take())
+/// Broadcasts one value from each worker, and returns the values in the order of the workers.
+fn gather<D: Serialize + DeserializeOwned>(worker: &mut Worker, value: &D, live: &Live) -> Result<Vec<D>, Stopped> {
+    let broken = |error| live.broken(format!("the workers' results cannot be exchanged: {error}"));
+    let values = gather_bytes(worker, postcard::to_stdvec(value).map_err(broken)?, live)?;
+    values.iter().map(|bytes| postcard::from_bytes(bytes).map_err(broken)).collect()
 }
 
-/// Follows parent links from owner to owner. Every worker passes the same `wanted` chains and receives all completed
-/// ones.
-fn rebuild<F: Fingerprint>(
-    worker: &mut Worker,
-    wanted: &[Chain<F>],
-    owned: Owned<F>,
-    live: &Live,
-) -> Result<Vec<Chain<F>>, Stopped> {
-    // All workers have the same chains, so only worker 0 submits them.
-    let asked = if worker.index() == 0 { wanted.to_vec() } else { Vec::new() };
-    let whole = Rc::new(RefCell::new(Vec::new()));
-    let stranger = Rc::new(RefCell::new(None));
-    let (ear, mark) = (Rc::clone(&whole), Rc::clone(&stranger));
-    let probe = worker.dataflow::<u32, _, _>(move |scope| {
-        let (handle, again) = scope.feedback::<Vec<Chain<F>>>(1);
-        let at_owner = asked
-            .to_stream(scope)
-            .concat(again)
-            .exchange(|chain: &Chain<F>| chain.fingerprints.last().map_or(0, |last| last.bits()));
-        let longer = at_owner.flat_map(move |mut chain| {
-            let last = chain.fingerprints.last().copied();
-            match last.and_then(|last| owned.known.parent(last)) {
-                Some((_, 0)) => chain.begins = true,
-                Some((parent, _)) => chain.fingerprints.push(parent),
-                None => {
-                    *mark.borrow_mut() = last;
-                    return None;
-                }
-            }
-            Some(chain)
-        });
-        longer.clone().filter(|chain| !chain.begins).connect_loop(handle);
-        let whole = longer.filter(|chain| chain.begins).broadcast();
-        whole.inspect(move |chain| ear.borrow_mut().push(chain.clone())).probe().0
-    });
-    while !probe.done() {
+/// This uses one of timely's channels directly, because a dataflow's operators take long to compile.
+fn gather_bytes(worker: &mut Worker, bytes: Vec<u8>, live: &Live) -> Result<Vec<Vec<u8>>, Stopped> {
+    // A message activates the operator at the channel's address. No dataflow has this index, so it only wakes the worker.
+    let (mut sender, mut receiver) =
+        worker.broadcast::<Bincode<(usize, Vec<u8>)>>(worker.new_identifier(), [usize::MAX].into());
+    sender.send((worker.index(), bytes).into());
+    sender.done();
+    let mut values = vec![None; worker.peers()];
+    // The first step also flushes this worker's message.
+    while values.contains(&None) {
         step(worker, live)?;
+        while let Some(Bincode { payload: (index, bytes) }) = receiver.recv() {
+            values[index] = Some(bytes);
+        }
     }
-    if let Some(stranger) = stranger.take() {
-        return Err(live.broken(format!("the owner of the state {stranger:?} does not know it")));
-    }
-    Ok(whole.take())
+    Ok(values.into_iter().flatten().collect())
 }
 
 /// Converts a list of fingerprints, which starts with the last state, into action indices.
-fn replay<M, F>(model: &M, fingerprints: &[F]) -> Result<Indices, String>
-where
-    M: Model,
-    M::State: Serialize,
-    F: Fingerprint,
-{
-    let mut encoder = Encoder::default();
-    let mut along = fingerprints.iter().rev();
-    let mut named = |state: &M::State, wanted: &F| Ok::<_, String>(F::of(encoder.encode(state)?) == *wanted);
-    let lost = |step: usize| format!("the model does not follow a path that it was found by, at step {step}");
-    let start = along.next().ok_or_else(|| lost(0))?;
-    let mut at = None;
-    for (index, state) in model.init_states().into_iter().enumerate() {
-        if named(&state, start)? {
-            at = Some((index, state));
-            break;
-        }
-    }
-    let (index, mut state) = at.ok_or_else(|| lost(0))?;
-    let mut path = vec![index];
-    let mut actions = Vec::new();
-    for (step, wanted) in along.enumerate() {
-        actions.clear();
-        model.actions(&state, &mut actions);
+fn replay(owned: &mut Owned, fingerprints: &[u128]) -> Result<Indices, String> {
+    let (mut path, mut state) = (Vec::new(), None::<Vec<u8>>);
+    for (step, wanted) in fingerprints.iter().rev().enumerate() {
         let mut next = None;
-        for (index, action) in actions.drain(..).enumerate() {
-            if let Some(reached) = model.next_state(&state, action)
-                && named(&reached, wanted)?
-            {
-                next = Some((index, reached));
-                break;
+        let mut give = |index, encoded: &[u8]| {
+            if next.is_none() && (owned.fingerprint)(encoded) == *wanted {
+                next = Some((index, encoded.to_vec()));
             }
+        };
+        match &state {
+            None => owned.model.start(&mut give)?,
+            Some(state) => owned.model.expand(state, (0, 0), &mut [], &mut give)?,
         }
-        let (index, reached) = next.ok_or_else(|| lost(step + 1))?;
+        let (index, reached) =
+            next.ok_or_else(|| format!("the model does not follow a path that it was found by, at step {step}"))?;
         path.push(index);
-        state = reached;
+        state = Some(reached);
     }
     Ok(Indices(path))
 }

@@ -59,6 +59,10 @@ pub trait Shown {
     fn progress(&self, task: usize, progress: Progress);
     /// Reports that the task with this index has finished.
     fn finished(&self, task: usize);
+    /// Reports the properties that this process found violated, one bit each, in the task that a limit or signal ended.
+    fn cut_short(&self, violated: u64) {
+        let _ = violated;
+    }
 }
 
 /// The result of a finished task.
@@ -124,8 +128,15 @@ pub fn run(
     let (builders, others) = connect(team, peers, &tell).map_err(TeamError::Start)?;
     let count = tasks.len();
     let guards = start(builders, others, tasks, &live, &tell).map_err(TeamError::Start)?;
-    Watch::new(team, &live, limits, shown, links, count).over(guards, &events, &tell)
+    let ran = Watch::new(team, &live, limits, shown, links, count).over(guards, &events, &tell)?;
+    if ran.done.len() < count {
+        shown.cut_short(live.violated(ran.done.len()));
+    }
+    Ok(ran)
 }
+
+/// Builds with the same version number can exchange different messages. Raise the format's number when those change.
+const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), " (message format 2)");
 
 /// Performs the handshake with the other processes, if there are any.
 fn assemble(team: &Team, common: &Common, limits: &Limits) -> Result<Vec<Peer>, TeamError> {
@@ -136,5 +147,5 @@ fn assemble(team: &Team, common: &Common, limits: &Limits) -> Result<Vec<Peer>, 
         eprintln!("warning: {warning}");
     }
     let interrupted = || limits.reached(0).is_some();
-    Ok(meet(&team.hosts, team.process, common, env!("CARGO_PKG_VERSION"), team.wait, &interrupted)?)
+    Ok(meet(&team.hosts, team.process, common, VERSION, team.wait, &interrupted)?)
 }
