@@ -5,13 +5,12 @@
 
 use std::collections::VecDeque;
 use std::fmt;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use fencepost_fixtures::program::printable;
+use fencepost_reference::storage::digest;
 use serde::Serialize;
-use twox_hash::XxHash3_128;
 
 use super::VerifyError;
 use super::checkpoints::Checkpoints;
@@ -250,14 +249,11 @@ impl<'a> Replica<'a> {
         batch.check_crc().map_err(|error| error.fault)?;
         self.end = batch.next_offset().0;
         for record in batch.unpacked(DECOMPRESSED_LIMIT)?.records()? {
-            let mut hasher = DefaultHasher::new();
-            (record.key, record.value, record.timestamp.0, batch.producer_id().0).hash(&mut hasher);
-            record.headers.iter().for_each(|header| (&header.key, &header.value).hash(&mut hasher));
             self.entries.push_back(Entry {
                 offset: record.offset.0,
                 epoch: leader_epoch(&batch),
-                key: record.key.map(XxHash3_128::oneshot),
-                digest: hasher.finish(),
+                key: record.key.map(digest::of_key),
+                digest: digest::of_record(&record, batch.producer_id().0),
                 is_plain_value: record.value.is_some() && !batch.is_transactional() && record.offset.0 >= self.start,
             });
         }

@@ -83,6 +83,10 @@ impl<'a> Contents<'a> {
         let (producer, offset) = (batch.producer_id().0, batch.base_offset().0);
         // Records below the log start offset never enter the cleaner's offset map, so their keys may be duplicates.
         let clean = self.listing.start()..self.listing.first_dirty.unwrap_or(0);
+        if offset >= clean.end && !batch.is_legacy() && !batch.is_control() && !batch.is_transactional() {
+            // Plain records above the checkpoint are most of a log, and no rule applies to them.
+            return;
+        }
         let clean = records.iter().filter(|record| clean.contains(&record.offset.0));
         let keys = clean.filter_map(|record| Some((record.key?, record.offset.0)));
         let mut broken = None;

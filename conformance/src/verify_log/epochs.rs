@@ -1,6 +1,7 @@
 //! Compares `leader-epoch-checkpoint` with the epochs in the batches (KIP-101).
 
 use std::io;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use fencepost_reference::storage::leader_epoch_checkpoint::FILE_NAME;
@@ -13,6 +14,8 @@ pub(super) struct Epochs {
     path: PathBuf,
     /// Each epoch with its start offset.
     entries: Vec<(i32, i64)>,
+    /// The epoch that the latest check confirmed, with its offsets. Most batches are in the same one.
+    confirmed: Option<(i32, Range<i64>)>,
 }
 
 impl Epochs {
@@ -40,7 +43,7 @@ impl Epochs {
                 )));
             }
         }
-        Ok(Self { path, entries })
+        Ok(Self { path, entries, confirmed: None })
     }
 
     /// The first epoch's start offset. The broker raises it with the log start offset, up to a minute before it
@@ -49,14 +52,24 @@ impl Epochs {
         self.entries.first().map(|(_, start)| *start)
     }
 
-    pub(super) fn check(&self, offset: i64, epoch: i32) -> Option<Problem> {
-        let (listed, _) = self.entries[..self.entries.partition_point(|(_, start)| *start <= offset)].last()?;
-        (*listed != epoch).then(|| {
-            self.problem(
-                offset,
-                format!("the file puts offset {offset} in epoch {listed}, but its batch has epoch {epoch}"),
-            )
-        })
+    /// Checks the epoch of the batch with the offsets `first` to `last`.
+    pub(super) fn check(&mut self, first: i64, last: i64, epoch: i32) -> Option<Problem> {
+        if matches!(&self.confirmed, Some((known, offsets)) if *known == epoch && offsets.start <= first && last < offsets.end)
+        {
+            return None;
+        }
+        self.check_offset(first, epoch).or_else(|| self.check_offset(last, epoch))
+    }
+
+    fn check_offset(&mut self, offset: i64, epoch: i32) -> Option<Problem> {
+        let (before, after) = self.entries.split_at(self.entries.partition_point(|(_, start)| *start <= offset));
+        let &(listed, start) = before.last()?;
+        if listed == epoch {
+            self.confirmed = Some((epoch, start..after.first().map_or(i64::MAX, |(_, end)| *end)));
+            return None;
+        }
+        let text = format!("the file puts offset {offset} in epoch {listed}, but its batch has epoch {epoch}");
+        Some(self.problem(offset, text))
     }
 
     pub(super) fn check_end(&self, log_end: i64) -> Option<Problem> {

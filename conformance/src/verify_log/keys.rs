@@ -1,6 +1,6 @@
 //! Finds duplicate keys in the cleaned part of a log, for the property `clean-keys-unique` (S13).
 
-use twox_hash::XxHash3_128;
+use fencepost_reference::storage::digest;
 
 /// A set of record keys, each with its newest offset.
 ///
@@ -17,7 +17,7 @@ impl Keys {
     /// Adds a committed record, and returns the newest other offset of its key. Records may come in any order, because
     /// those of a transaction count only when its marker is read.
     pub fn take(&mut self, key: &[u8], offset: i64) -> Option<i64> {
-        self.insert(XxHash3_128::oneshot(key), offset)
+        self.insert(digest::of_key(key), offset)
     }
 
     /// Like [`Self::take`], for a key that is already hashed.

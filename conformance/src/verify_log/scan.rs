@@ -202,7 +202,11 @@ impl Scan<'_> {
             return self.damage(problem(Rule::Checksum, error.fault.to_string()));
         }
         let unpacked = batch.unpacked(DECOMPRESSED_LIMIT);
-        let records = match unpacked.as_ref().map_err(BatchError::clone).and_then(|unpacked| unpacked.records()) {
+        let records = match &unpacked {
+            Ok(unpacked) => unpacked.records(),
+            Err(error) => Err(error.clone()),
+        };
+        let records = match records {
             Ok(records) => records,
             Err(BatchError { fault: Fault::DecompressedTooLarge(_), .. }) => {
                 self.lose_track("a batch is too large to decompress");
@@ -239,10 +243,15 @@ impl Scan<'_> {
             self.gaps.last_compacted = Some(first - 1);
         }
         self.next = Some(self.log_end);
-        if let Some(epoch) = leader_epoch(batch).filter(|_| self.problems.count(Check::Epochs) == 0) {
-            self.problems.extend(self.epochs.check(first, epoch).or_else(|| self.epochs.check(last, epoch)));
+        if let Some(epoch) = leader_epoch(batch)
+            && let Some(problem) = self.epochs.check(first, last, epoch)
+            && self.problems.count(Check::Epochs) == 0
+        {
+            self.problems.add(problem);
         }
-        self.indexes.iter_mut().for_each(|index| index.take(batch, position, first));
+        for index in &mut self.indexes {
+            index.take(batch, position, first);
+        }
         self.contents.take(batch, &records, (file, position), &mut self.problems);
     }
 

@@ -71,6 +71,8 @@ pub mod checkpoint;
 pub mod clean_times;
 pub mod cleaner;
 pub mod cleaner_manager;
+#[doc(hidden)]
+pub mod digest;
 pub mod fs;
 pub mod leader_epoch_checkpoint;
 pub mod log;
