@@ -3,7 +3,7 @@
 # that keeps their APIs between runs, and their commits.
 #
 # cargo-semver-checks would resolve and compile the dependencies once per crate and side. Generating the rustdoc JSON
-# here uses the lock files, and the dependencies that the docs gate has compiled.
+# here uses the lock files, and compiles them once. For today's sources, a warning of rustdoc is an error.
 set -euo pipefail
 cache=$1
 shift
@@ -14,12 +14,12 @@ trap 'rm -rf "$work"' EXIT
 printf '#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc "$@"\n' >"$work/rustdoc"
 chmod +x "$work/rustdoc"
 
-# Leaves the JSON files in target/doc.
+# document LINTS [OPTION...]: leaves the JSON files in target/doc.
 document() {
   rm -rf target/doc
   RUSTDOC=$work/rustdoc \
-    RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow" \
-    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "$@"
+    RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items $1" \
+    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "${@:2}"
 }
 
 baseline() { echo "$cache/api-$1-$(rustc --version | cut -d ' ' -f 2)"; }
@@ -33,13 +33,14 @@ for release in "$@"; do
   cp rust-toolchain.toml "$work/$release"
   mkdir -p "$work/target"
   ln -s ../target "$work/$release/target"
-  (cd "$work/$release" && document --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
+  (cd "$work/$release" && document --cap-lints=allow --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
   mv "$work/target/doc" "$(baseline "$release")"
 done
-document
+document -Dwarnings
 for release in "$@"; do
   for crate in fixtures reference conformance model; do
     cargo semver-checks --release-type minor \
       --baseline-rustdoc "$(baseline "$release")/fencepost_$crate.json" --current-rustdoc "target/doc/fencepost_$crate.json"
   done
 done
+python3 .ci/released/signatures.py "$(baseline "${*: -1}")" target/doc

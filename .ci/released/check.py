@@ -12,12 +12,14 @@ import sys
 import tempfile
 from pathlib import Path
 
+import formats
 from sources import compiler, run, type_check
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 MODEL = ROOT / "target/debug/fencepost-model"
 CONFORMANCE = ROOT / "target/debug/fencepost-conformance"
+HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
 
 
@@ -34,17 +36,30 @@ def require_corrected(release: str, changes: set[tuple[str, str]], what: str) ->
         sys.exit(f"{what} since {release}, but corrected.txt does not list them:\n" + "\n".join(missing))
 
 
-def traces(release: str, old: Path) -> None:
-    def ids(root: Path) -> set[str]:
-        files = [file for home in ("generated", "written") for file in (root / "fixtures" / home).rglob("*.yaml")]
-        return {found for file in files for found in re.findall(r"^id: (\S+)", file.read_text(), re.MULTILINE)}
+def inputs_and_answers(root: Path) -> dict[str, str]:
+    """Returns each trace by its id, without the text that only describes it."""
+    prose = re.compile(
+        r"^ *#.*\n|^(?:title|origin|rests_on|holds_for):.*\n(?:[ -].*\n|\n)*"
+        r"|^( +)note:.*\n(?:\1 .*\n|\n)*|^\n",
+        re.MULTILINE,
+    )
+    files = [file for home in HOMES for file in (root / home).rglob("*.yaml")]
+    texts = [prose.sub("", text) for file in files for text in file.read_text().split("\n---\n")]
+    return {name: text for text in texts for name in re.findall(r"^id: (\S+)", text, re.MULTILINE)}
 
-    released = ids(old)
-    if lost := released - ids(ROOT):
+
+def traces(release: str, old: Path, *, is_newest: bool) -> None:
+    released, current = inputs_and_answers(old), inputs_and_answers(ROOT)
+    if lost := released.keys() - current.keys():
         sys.exit(f"trace ids were removed: {sorted(lost)}")
-    report = run(old, CONFORMANCE, "replay", "--format=json", "fixtures/generated", "fixtures/written", codes=(0, 1))
+    # Expectation lists name a trace's steps and messages, so a trace must stay as it is, even if both forms pass.
+    if is_newest:
+        changed = {(name, "") for name, text in released.items() if current[name] != text}
+        require_corrected(release, changed, "these traces changed")
+    homes = [home for home in HOMES if (old / home).is_dir()]
+    report = run(old, CONFORMANCE, "replay", "--format=json", *homes, codes=(0, 1))
     passed = {trace["id"] for trace in json.loads(report)["traces"] if trace["verdict"] == "passed"}
-    require_corrected(release, {(name, "") for name in released - passed}, "these traces no longer pass")
+    require_corrected(release, {(name, "") for name in released.keys() - passed}, "these traces no longer pass")
 
 
 def matrix(release: str, old: Path) -> None:
@@ -108,14 +123,17 @@ def main(releases: list[str]) -> None:
             old = Path(folder)
             run(ROOT, "git", "archive", f"--output={old}/release.tar", release)
             run(old, "tar", "-xf", "release.tar")
-            crates = type_check(ROOT, old, rustc)
+            hidden = HERE / release / "hidden.txt"
+            crates = type_check(ROOT, old, rustc, hidden.read_text().splitlines()[1:] if hidden.exists() else [])
             # The samples do not depend on the release, and the first release's programs use the oldest paths.
             if release == releases[0]:
                 programs(old, rustc)
                 expectation_lists(old)
                 question_file(old)
                 export_manifest(old)
-            traces(release, old)
+            if release == formats.SAMPLES.name:
+                formats.check(ROOT, old, MODEL, CONFORMANCE)
+            traces(release, old, is_newest=release == releases[-1])
             matrix(release, old)
         print(f"{crates} crates of {release} still compile, and its files still open")
 

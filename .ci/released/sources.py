@@ -50,8 +50,10 @@ def compiler(root: Path) -> list[str]:
     return [*variables, "rustc", *flags, *externs]
 
 
-def type_check(root: Path, old: Path, rustc: list[str]) -> int:
-    """Returns the number of crates that were checked."""
+def type_check(root: Path, old: Path, rustc: list[str], hidden: list[str]) -> int:
+    """Returns the number of crates that were checked. The files in `hidden` are left out."""
+    for name in hidden:
+        (old / name).write_text("")
     check = [*rustc, "--emit=metadata", f"--out-dir={old}/checked"]
     (old / "ctrlc.rs").write_text(CTRLC)
     run(root, "env", *check, "--crate-type=lib", old / "ctrlc.rs")
@@ -60,6 +62,7 @@ def type_check(root: Path, old: Path, rustc: list[str]) -> int:
     for package in PACKAGES:
         for pattern in ("tests/*.rs", "tests/*/main.rs", "examples/*.rs", "benches/*.rs"):
             crates += [(package, file) for file in sorted((old / package).glob(pattern))]
+    crates = [(package, file) for package, file in crates if file.read_text()]
     for package, file in crates:
         run(root, "env", f"CARGO_MANIFEST_DIR={old / package}", *check, "--test", file)
     return len(crates)

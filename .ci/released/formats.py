@@ -1,0 +1,77 @@
+"""Checks the formats that 583cfd58 added against its samples. That release wrote the reports among them."""
+
+import json
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from sources import run
+
+SAMPLES = Path(__file__).resolve().parent / "583cfd58"
+
+
+def keys(value: object, path: str = "") -> Iterator[str]:
+    """Yields the path of each key, and again with its type. A key with a slash is a configuration's name."""
+    yield path
+    if value is not None:
+        yield f"{path}: {'number' if type(value) in (int, float) else type(value).__name__}"
+    if isinstance(value, dict):
+        for key, part in value.items():
+            yield from keys(part, f"{path}.{'*' if '/' in key else key}")
+    elif isinstance(value, list):
+        for part in value:
+            yield from keys(part, f"{path}[]")
+
+
+def require_keys(sample: str, report: Path) -> None:
+    released, current = (set(keys(json.loads(file.read_text()))) for file in (SAMPLES / sample, report))
+    if lost := released - current:
+        sys.exit(f"today's report lacks these keys of {sample}: {sorted(lost)}")
+
+
+def hunts(old: Path, model: Path) -> None:
+    finding = "late-commit-after-second-revocation"
+    run(old, model, "hunt", "fencing/kafka-4.4", "--threads=1", f"--until={finding}", "--report=hunt.json", codes=(1,))
+    require_keys("hunt.json", old / "hunt.json")
+    # A saved hunt must fail until its cause is fixed.
+    run(old, model, "check", f"--config={SAMPLES}/hunt/{finding}.yaml", "--report=saved.json", codes=(1,))
+    if "S3" not in [verdict["property"] for verdict in json.loads((old / "saved.json").read_text())["verdicts"]]:
+        sys.exit("the saved hunt no longer violates no-zombie-commit")
+
+
+def findings(old: Path, model: Path) -> None:
+    """Programs read `findings --markdown`, because this release's `findings` has no JSON."""
+
+    def columns_and_pages(table: str) -> tuple[list[str], set[str]]:
+        return table.splitlines()[0].split("|")[:-1], set(re.findall(r"^\| \[.*?\]\((\S+\.md)\)", table, re.MULTILINE))
+
+    columns, pages = columns_and_pages((SAMPLES / "findings.md").read_text())
+    new_columns, new_pages = columns_and_pages(run(old, model, "findings", "--markdown"))
+    if new_columns[: len(columns)] != columns or pages - new_pages:
+        sys.exit(f"`findings --markdown` has the columns {new_columns}, and lacks the rows {sorted(pages - new_pages)}")
+
+
+def scenarios(root: Path, old: Path, conformance: Path) -> None:
+    def ids(tree: Path) -> set[str]:
+        text = "".join(file.read_text() for file in (tree / "conformance/scenarios").rglob("*.yaml"))
+        return set(re.findall(r"^id: (\S+)", text, re.MULTILINE))
+
+    if lost := ids(old) - ids(root):
+        sys.exit(f"scenario ids were removed: {sorted(lost)}")
+    serve: list[str | Path] = [conformance, "serve", "--group", "--json=serve.json"]
+    member = ["--", "python3", "conformance/tests/data/naive_member.py", "eager"]
+    run(old, *serve, SAMPLES / "scenario.yaml", *member)
+    require_keys("serve-passed.json", old / "serve.json")
+    run(old, *serve, "group/handover", *member, "invents", codes=(1,))
+    require_keys("serve-failed.json", old / "serve.json")
+    # A client that exits at once ends the run after all files have been read.
+    run(old, *serve, "conformance/scenarios", "--", "true", codes=(2,))
+    if json.loads((old / "serve.json").read_text())["totals"]["planned"] != len(ids(old)):
+        sys.exit("the release's group scenarios no longer open")
+
+
+def check(root: Path, old: Path, model: Path, conformance: Path) -> None:
+    hunts(old, model)
+    findings(old, model)
+    scenarios(root, old, conformance)
