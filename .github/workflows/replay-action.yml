@@ -1,9 +1,9 @@
-# Runs the replay action as a user would, including its build.
+# Runs both actions as a user would, including their builds.
 name: replay-action
 on:
   workflow_dispatch:
   pull_request:
-    paths: [.github/actions/replay/**]
+    paths: [.github/actions/**]
 permissions:
   contents: read
 jobs:
@@ -23,3 +23,11 @@ jobs:
         with:
           name: junit
           path: ${{ steps.fencepost.outputs.junit }}
+  hunt:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/check
+        with:
+          hunts: fencing/kafka-4.4 --time-limit 10

@@ -32,12 +32,22 @@ runs:
       if: inputs.program == ''
       shell: bash
       run: |
-        cd "$GITHUB_ACTION_PATH/../../.."
-        hash=$(find Cargo.* rust-toolchain.toml fixtures conformance -type f -not -path 'conformance/drivers/*' |
-          sort | git hash-object --stdin-paths | git hash-object --stdin)
-        echo "revision=${ImageOS:-$RUNNER_OS}-$RUNNER_ARCH-$hash" >>"$GITHUB_OUTPUT"
-    - if: inputs.program == ''
-      uses: actions/cache@v4
+        source "$GITHUB_ACTION_PATH/../shared.sh"
+        echo "revision=$(revision conformance)" >>"$GITHUB_OUTPUT"
+    - id: cache
+      if: inputs.program == ''
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
+        key: fencepost-${{ steps.sources.outputs.revision }}
+    - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      run: source "$GITHUB_ACTION_PATH/../shared.sh" && install_program conformance
+      env:
+        INPUT_REVISION: ${{ steps.sources.outputs.revision }}
+    # The build is saved before the run, so that a failed job keeps it too.
+    - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
       with:
         path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
         key: fencepost-${{ steps.sources.outputs.revision }}

@@ -1,33 +1,17 @@
 #!/usr/bin/env bash
-# The action's only step. action.yml describes the INPUT_* variables.
+# Runs the replayer. action.yml describes the INPUT_* variables.
 set -euo pipefail
+# shellcheck source=.github/actions/shared.sh
+source "$(dirname "$0")/../shared.sh"
 
 if [ "${INPUT_BOOTSTRAP:+set}" = "${INPUT_DRIVER:+set}" ]; then
   echo "::error::Set exactly one of the inputs bootstrap and driver."
   exit 2
 fi
 
-program=${INPUT_PROGRAM:-}
-if [ -z "$program" ]; then
-  program=$RUNNER_TEMP/fencepost-${INPUT_REVISION:-build}/bin/fencepost-conformance
-  # rustup chooses the toolchain by the working directory. The caller's may be too old for fencepost.
-  [ -x "$program" ] || (
-    cd "$(dirname "$0")/../../.."
-    unset RUSTUP_TOOLCHAIN
-    ! command -v rustup >/dev/null || rustup show active-toolchain >/dev/null 2>&1 || rustup toolchain install
-    cargo install --locked --quiet --root "${program%/bin/*}" --path conformance
-  )
-fi
-
-# xargs removes quotes as a shell does, but expands and runs nothing.
-words=$(mktemp)
-trap 'rm -f "$words"' EXIT
-if ! xargs printf '%s\0' >"$words" <<<"${INPUT_ARGUMENTS:-}"; then
-  echo "::error::The input arguments has an unmatched quote."
-  exit 2
-fi
-arguments=()
-while IFS= read -r -d '' word; do [ -z "$word" ] || arguments+=("$word"); done <"$words"
+program=${INPUT_PROGRAM:-$(install_program conformance)}
+split_words arguments "${INPUT_ARGUMENTS:-}"
+arguments=("${words[@]}")
 option() { [ -z "$2" ] || arguments+=("$1=$2"); }
 option --bootstrap "${INPUT_BOOTSTRAP:-}"
 option --target "${INPUT_DRIVER:-}"
@@ -38,10 +22,6 @@ option --junit "${INPUT_JUNIT:-}"
 option --markdown "$GITHUB_STEP_SUMMARY"
 
 status=0
-# The report quotes the target, whose lines the runner must not take for workflow commands.
-token=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-echo "::stop-commands::$token"
-"$program" replay "${arguments[@]}" 2>&1 || status=$?
-echo "::$token::"
+quoted "$program" replay "${arguments[@]}" || status=$?
 echo "exit-code=$status" >>"$GITHUB_OUTPUT"
 exit "$status"

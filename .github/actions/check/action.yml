@@ -1,0 +1,59 @@
+name: fencepost check
+description: Check question files and hunt for new violations, with JUnit reports, a job summary and a gallery of counterexamples.
+inputs:
+  questions:
+    description: Question files, or folders of them, separated by white space. Quotes group words, and nothing is expanded.
+  hunts:
+    description: The arguments of one hunt per line, such as `replication/kafka-4.4 --time-limit 120`. Only a new cause fails the job.
+  out:
+    description: The folder for the reports, the question files that the hunts save, and the gallery.
+    default: fencepost-results
+  artifact:
+    description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing.
+    default: fencepost-results
+  program:
+    description: An installed fencepost-model. By default, the action builds its own revision with Cargo, and caches it.
+outputs:
+  exit-code:
+    description: The most severe exit code of the check and the hunts.
+    value: ${{ steps.check.outputs.exit-code }}
+runs:
+  using: composite
+  steps:
+    - id: sources
+      if: inputs.program == ''
+      shell: bash
+      run: |
+        source "$GITHUB_ACTION_PATH/../shared.sh"
+        echo "revision=$(revision model)" >>"$GITHUB_OUTPUT"
+    - id: cache
+      if: inputs.program == ''
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
+        key: fencepost-${{ steps.sources.outputs.revision }}
+    - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      run: source "$GITHUB_ACTION_PATH/../shared.sh" && install_program model
+      env:
+        INPUT_REVISION: ${{ steps.sources.outputs.revision }}
+    # The build is saved before the run, so that a failed job keeps it too.
+    - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
+        key: fencepost-${{ steps.sources.outputs.revision }}
+    - id: check
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/run.sh"
+      env:
+        INPUT_QUESTIONS: ${{ inputs.questions }}
+        INPUT_HUNTS: ${{ inputs.hunts }}
+        INPUT_OUT: ${{ inputs.out }}
+        INPUT_PROGRAM: ${{ inputs.program }}
+        INPUT_REVISION: ${{ steps.sources.outputs.revision }}
+    - if: ${{ !cancelled() && inputs.artifact != '' }}
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ inputs.artifact }}
+        path: ${{ inputs.out }}

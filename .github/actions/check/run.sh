@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Runs the checker. action.yml describes the INPUT_* variables.
+set -euo pipefail
+# shellcheck source=.github/actions/shared.sh
+source "$(dirname "$0")/../shared.sh"
+
+split_words questions "${INPUT_QUESTIONS:-}"
+questions=("${words[@]/#/--config=}")
+mapfile -t hunts < <(grep '[^[:space:]]' <<<"${INPUT_HUNTS:-}")
+if [ "${#questions[@]}" = 0 ] && [ "${#hunts[@]}" = 0 ]; then
+  echo "::error::Set at least one of the inputs questions and hunts."
+  exit 2
+fi
+program=${INPUT_PROGRAM:-$(install_program model)}
+out=${INPUT_OUT:?}
+codes=()
+
+# report NAME ARGUMENT...: a failure does not stop the later commands.
+report() {
+  quoted "$program" "${@:2}" "--junit=$out/$1.xml" "--markdown=$out/$1.md" || codes+=($?)
+  [ ! -f "$out/$1.md" ] || cat "$out/$1.md" >>"$GITHUB_STEP_SUMMARY"
+}
+
+[ "${#questions[@]}" = 0 ] || report check check "${questions[@]}"
+for number in "${!hunts[@]}"; do
+  split_words hunts "${hunts[number]}"
+  saved=$out/hunt-$((number + 1))
+  report "${saved##*/}" hunt "${words[@]}" --fail-on=new "--save=$saved"
+  ! compgen -G "$saved/*.yaml" >/dev/null || questions+=("--config=$saved")
+done
+if [ "${#questions[@]}" != 0 ]; then
+  quoted "$program" gallery "${questions[@]}" "--out=$out/gallery" || echo "::warning::The gallery is missing or incomplete."
+fi
+
+# Of several exit codes, fencepost returns the first of 2, 4, 3 and 1. Any other code comes from a crash.
+status=${codes[0]:-0}
+for code in 1 3 4 2; do [[ " ${codes[*]} " != *" $code "* ]] || status=$code; done
+echo "exit-code=$status" >>"$GITHUB_OUTPUT"
+exit "$status"
