@@ -11,6 +11,13 @@ gate_scripts() {
   bash .ci/checks/skipped-gates.sh
 }
 
+gate_workflows() {
+  needs "Go 1.26" have_go || return 0
+  go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+}
+
+gate_one-build() { bash .ci/checks/one-build.sh; }
+
 gate_lint() { cargo clippy --workspace --all-targets --all-features --locked -- -D warnings; }
 
 gate_deny() {
@@ -24,8 +31,7 @@ gate_advisories() {
   cargo deny check advisories
 }
 
-gate_docs() { RUSTDOCFLAGS="-D warnings" cargo doc --workspace --lib --no-deps --quiet; }
-
+# The same run of rustdoc also checks the documentation comments.
 gate_semver() {
   install_semver_checks
   bash .ci/checks/semver.sh "$tools" "${releases[@]:?}"
@@ -75,25 +81,25 @@ gate_audit() {
   "$FENCEPOST_MODEL" audit --states 10000
 }
 
-# spread STATES: compares workers and processes on the default configurations of up to this size.
-spread() {
+# Compares workers and processes on all default configurations. The tests do so on the smallest.
+gate_spread() {
   build_release
-  FENCEPOST_SPREAD_STATES=$1 cargo test --workspace --test distributed protocols::
+  FENCEPOST_SPREAD_STATES=1000000000 cargo test --workspace --test distributed protocols::
 }
-
-gate_spread-small() { spread 5000; }
-gate_spread() { spread 1000000000; }
 
 gate_fixtures() {
   build_release
   "$FENCEPOST_MODEL" export --check
-  "$FENCEPOST_CONFORMANCE" replay
-  python3 docs/matrix.py --reference-only --bin-dir "${bin:?}"
+}
+
+gate_lists() {
+  build_release
+  python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
 }
 
 gate_agreement() {
   build_release
-  python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+  python3 .ci/checks/agreement.py --bin-dir "${bin:?}" --seed 1798154055
   # Mutants in bounds where the two implementations of the planted bug can easily differ.
   xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
 }
@@ -104,7 +110,7 @@ questions() {
   python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" "$@"
 }
 
-gate_questions() { questions --seed 1 --count 300; }
+gate_questions() { questions --seed 1 --count 300 --pinned .ci/checks/questions.json; }
 gate_questions-fresh() { questions --count 5000; }
 
 gate_python() {
@@ -140,10 +146,15 @@ with_java() {
   bash ".ci/checks/$1" "${@:2}"
 }
 
-gate_broker-driver() { with_java broker-driver.sh; }
+gate_broker-driver() {
+  needs_java || return 0
+  build_release
+  "$drivers/kafka-broker/replay"
+}
+
 gate_bootstrap() { with_java bootstrap-kafka.sh; }
-gate_stock-kafka() { with_java stock-kafka.sh 3.9.1 4.4.0; }
-gate_older-stock-kafka() { with_java stock-kafka.sh 4.0.2 4.1.2; }
+gate_stock-kafka() { with_java stock-kafka.sh 3.9.1; }
+gate_older-stock-kafka() { with_java stock-kafka.sh 4.0.2 4.1.2 4.4.0; }
 gate_configured-kafka() { with_java stock-kafka.sh quota reauthentication old-transactions; }
 gate_clients() { with_java clients.sh; }
 gate_all-clients() { with_java clients.sh --real-cluster; }
@@ -178,6 +189,16 @@ gate_explorer() {
   needs "Chromium" install_chromium && needs "Node.js" have npm || return 0
   build_release
   bash .ci/checks/explorer.sh
+}
+
+gate_check-action() {
+  build_release
+  bash .ci/checks/check-action.sh
+}
+
+gate_archive() {
+  build_release
+  FENCEPOST_BIN=$bin bash .ci/checks/archive.sh
 }
 
 gate_oldest-rust() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Shows kfake's seven bugs through the GitHub Action's script, and lints the workflows. Needs Go 1.26.
+# Shows kfake's seven bugs through the GitHub Action's script. Needs Go 1.26.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 kfake=conformance/drivers/kfake
@@ -7,7 +7,6 @@ action=.github/actions/replay/run.sh
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 [ -z "$(gofmt -l "$kfake")" ]
 
 export INPUT_PROGRAM=${FENCEPOST_CONFORMANCE:?} INPUT_JUNIT=$work/junit.xml

@@ -18,7 +18,19 @@ for gate in franz-go kafka broker fuzz; do
 done
 last=$(bash .ci/run advisories | tail -n 1)
 [[ $last == *"SKIPPED advisories"* ]] || { echo "the last line does not name the skipped gate: $last" >&2; exit 1; }
-if output=$(bash .ci/run format advisories docs 2>&1) || [[ $output != *"== FAILED: format docs; SKIPPED advisories"* ]]; then
+if output=$(bash .ci/run format advisories lint 2>&1) || [[ $output != *"== FAILED: format lint; SKIPPED advisories"* ]]; then
   echo "the run did not continue after a failure and report every result: $output" >&2
   exit 1
 fi
+
+# The nightly run gives each part its own verdict, and a failure in the first does not prevent the second.
+mkdir -p "$stubs/copy/.ci"
+cp .ci/{run,tools.sh} "$stubs/copy/.ci"
+for broken in strength hunts; do
+  sed -n "s/^\(gate_[a-z-]*\)().*/\1() { [ \1 != gate_$broken ]; }/p" .ci/gates.sh >"$stubs/copy/.ci/gates.sh"
+  if output=$(bash "$stubs/copy/.ci/run" nightly); then echo "the nightly run passed although $broken failed" >&2 && exit 1; fi
+  verdicts=$(grep -E '^== (results|FAILED)' <<<"$output" | xargs)
+  expected="== results of the regression gates == FAILED: strength == results of the searches"
+  [ "$broken" = strength ] || expected="== results of the regression gates == results of the searches == FAILED: hunts"
+  [ "$verdicts" = "$expected" ] || { echo "the nightly run reported: $verdicts" >&2; exit 1; }
+done

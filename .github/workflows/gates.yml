@@ -41,15 +41,17 @@ jobs:
           key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh') }}
       - run: rustup toolchain install
       - run: rustup toolchain install nightly --profile minimal
-        if: inputs.gates == 'nightly'
+        if: inputs.gates == 'searches'
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
       - uses: actions/upload-artifact@v4
+        if: inputs.gates == 'regression'
         with:
           name: tables
           path: target/tables
       - uses: actions/upload-artifact@v4
+        if: inputs.gates == ''
         with:
           name: gallery
           path: target/gallery

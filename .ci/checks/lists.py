@@ -1,0 +1,49 @@
+"""Checks that every expectation list that we ship knows every built-in trace.
+
+A trace that is newer than a list cannot fail a run. That suits users' lists, but would silence our own gates.
+The replayer decides which traces are new. It runs each list on a driver that supports nothing, which must also fail.
+"""
+
+import json
+import shlex
+import subprocess
+import sys
+from pathlib import Path
+
+HELLO = {"protocol_version": 0, "name": "idle", "version": "1", "protocols": ["fencing"], "kinds": ["function"]}
+
+
+def idle_driver() -> None:
+    for command in map(json.loads, sys.stdin):
+        if command["cmd"] == "bye":
+            return
+        response = {key: command[key] for key in ("trace", "at") if key in command}
+        response |= {"hello": HELLO} if command["cmd"] == "hello" else {"skipped": "idle"}
+        print(json.dumps(response), flush=True)
+
+
+def problem(replayer: str, path: str) -> str | None:
+    driver = shlex.join([sys.executable, __file__])
+    command = [replayer, "replay", f"--target={driver}", f"--expect={path}", "--hold-against=all", "--format=json"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    report = json.loads(done.stdout)
+    if not report["traces"] or done.returncode == 0:
+        return f"{path}: the run of an idle driver exited with {done.returncode}\n{done.stderr}"
+    return next((f"{path}: {note}" for note in report["notes"] if note.startswith("New traces")), None)
+
+
+def main(replayer: str) -> None:
+    lists = subprocess.check_output(["git", "grep", "-l", "^- pinned:", "--", "conformance/*.yaml"], text=True).split()
+    # A release's sample never learns a trace, so it shows that this check still notices new ones.
+    if "New traces" not in (problem(replayer, str(Path(__file__).parents[1] / "released/ed8d5f1/pinned.yaml")) or ""):
+        sys.exit("the replayer reported no new trace for an old list")
+    if problems := [found for path in lists if (found := problem(replayer, path))]:
+        sys.exit("\n".join([*problems, "Run conformance/drivers/update-lists."]))
+    print(f"{len(lists)} expectation lists know every built-in trace")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) > 1:
+        main(sys.argv[1])
+    else:
+        idle_driver()
