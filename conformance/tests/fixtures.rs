@@ -4,7 +4,8 @@
 //! A trace that was recorded with a mutant is replayed with the reference's mutant of the same name.
 //!
 //! This shows that each counterexample reproduces under its variant, that its twin passes with the fix, and that
-//! `holds_for` has no missing or extra variant.
+//! `holds_for` has no missing or extra variant. With `FENCEPOST_BLESS` set, it rewrites the `holds_for` of the written
+//! traces instead. `fencepost-model export` does that for the generated ones.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -98,6 +99,23 @@ fn says(document: &Document, verdict: &Verdict) -> String {
     }
 }
 
+/// Replaces the file's `holds_for` by `passed`, unless it has the same variants. The rest of the text stays as it is.
+fn bless(file: &corpus::File, listed: &[String], passed: &[&str]) -> Result<(), Failed> {
+    if listed.iter().map(String::as_str).collect::<BTreeSet<_>>() == passed.iter().copied().collect() {
+        return Ok(());
+    }
+    let (before, rest) = file.text.split_once("\nholds_for:").ok_or("it has no holds_for")?;
+    let old_list: usize = rest
+        .split_inclusive('\n')
+        .enumerate()
+        .take_while(|(at, line)| *at == 0 || line.starts_with("- "))
+        .map(|(_, line)| line.len())
+        .sum();
+    let list = if passed.is_empty() { " []".to_owned() } else { format!("\n- {}", passed.join("\n- ")) };
+    let path = format!("{}/../fixtures/{}", env!("CARGO_MANIFEST_DIR"), file.path);
+    Ok(std::fs::write(path, format!("{before}\nholds_for:{list}\n{}", &rest[old_list..]))?)
+}
+
 fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     let header = document.header();
     let own = header.mutant.as_deref();
@@ -117,10 +135,18 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     if fencepost_fixtures::Document::narrow_exactly(document).is_none() {
         spares_an_older_target(document, Settings { variant: Some(&header.variant), slip: own, only: None })?;
     }
-    for variant in variants::of(header.protocol) {
+    let verdicts = variants::of(header.protocol).map(|variant| {
         let settings = Settings { variant: Some(variant.name), ..Settings::default() };
         let passed_above = own.is_none() && variant.name == header.variant;
-        let verdict = if passed_above { Verdict::Passed } else { replay(document, settings) };
+        (variant, if passed_above { Verdict::Passed } else { replay(document, settings) })
+    });
+    let verdicts: Vec<_> = verdicts.collect();
+    let file = corpus::files().iter().find(|file| file.id == header.id.as_str() && file.path.starts_with("written"));
+    if let Some(file) = file.filter(|_| std::env::var_os("FENCEPOST_BLESS").is_some()) {
+        let passed = verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Passed);
+        return bless(file, &header.holds_for, &passed.map(|(variant, _)| variant.name).collect::<Vec<_>>());
+    }
+    for (variant, verdict) in verdicts {
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}
@@ -128,7 +154,11 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
             // age.
             Verdict::Failed(_) | Verdict::Inconclusive(_) if !expected => {}
             Verdict::Passed => {
-                return Err(format!("passes under {}, which is not in its holds_for", variant.name).into());
+                return Err(format!(
+                    "passes under {}, which is not in its holds_for; run fixtures/bless",
+                    variant.name
+                )
+                .into());
             }
             other => {
                 return Err(format!("is said to hold for {}:\n{}", variant.name, says(document, other)).into());

@@ -23,7 +23,7 @@
 - cause: "H5: a static member that repeats its own join gets UNRELEASED_INSTANCE_ID."
   properties: [fenced-client-rejoins]
   trigger: [RepeatedJoin + StaticUnreleased]
-  fix: commit_check=assignment-epoch-owned
+  fix: static_rejoin=accepted
 
 # After a fail-over to a Kafka release, the coordinator has the bugs of that release.
 

@@ -13,7 +13,7 @@ use super::bounds::Setting;
 use super::commit::CommitRequest;
 use super::consumer::Consumer;
 use super::coordinator::{Coordinator, HeartbeatRequest};
-use super::fail_over::{Held, failed, rules_of};
+use super::fail_over::{Held, added_rules_of, failed, rules_of};
 use super::labels::Trail;
 use super::message::{Commit, Fetch, Heartbeat, Msg, Timer};
 use super::mutant::Mutant;
@@ -133,13 +133,13 @@ pub struct Effect {
 impl Broker {
     /// Handles a message from actor `src`. A successful response may have to wait for the high watermark.
     pub fn receive(&mut self, setting: &Setting, src: u8, msg: Msg) -> Effect {
-        self.receive_with(setting, added::FencingRules::default(), src, msg)
+        self.receive_with(setting, added::FencingRules::implied_by(&setting.rules), src, msg)
     }
 
     pub(super) fn receive_with(&mut self, setting: &Setting, added: added::FencingRules, src: u8, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
-        let rules = rules_of(setting, &self.now);
+        let (rules, added) = (rules_of(setting, &self.now), added_rules_of(setting, &self.now, added));
         let lagged = self.held.as_ref().is_some_and(|held| held.lags(&self.now));
         let now = &mut self.now;
         let (answer, refused) = match msg {
@@ -347,7 +347,7 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
-        self.deliver(added::FencingRules::default(), state, src, msg, out);
+        self.deliver(added::FencingRules::implied_by(&self.setting.rules), state, src, msg, out);
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {

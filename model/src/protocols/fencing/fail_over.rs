@@ -8,7 +8,7 @@
 //! requests fail with `NOT_COORDINATOR`.
 
 use fencepost_fixtures::kafka_error::KafkaError;
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit, added};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -59,6 +59,16 @@ impl Held {
     pub(super) fn expire_interval(&mut self) {
         self.replicated.interval_runs = false;
     }
+}
+
+/// Like [`rules_of`], for the added rules. The other release rejects a static member's repeated join.
+pub(super) fn added_rules_of(
+    setting: &Setting,
+    coordinator: &Coordinator,
+    own: added::FencingRules,
+) -> added::FencingRules {
+    let is_other = setting.bounds.other.is_some() && coordinator.other;
+    if is_other { added::FencingRules { static_rejoin: added::StaticRejoin::Rejected, ..own } } else { own }
 }
 
 /// Returns the rules of the current coordinator. They change after a fail-over to another release.

@@ -114,7 +114,13 @@ impl Fencing {
             roles.push(Role::Producer);
         }
         let actors = roles.into_iter().map(|role| Actor { role, setting, start }).collect();
-        Self { setting, added: added::FencingRules::default(), actors, unconditional: false, events: Events::new() }
+        Self {
+            setting,
+            added: added::FencingRules::implied_by(&setting.rules),
+            actors,
+            unconditional: false,
+            events: Events::new(),
+        }
     }
 
     fn with_added(setting: Setting, added: added::FencingRules) -> Self {

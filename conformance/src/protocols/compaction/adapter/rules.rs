@@ -1,6 +1,7 @@
 //! Converts a variant's name to the rules of the reference's log.
 
 use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::added::ReferenceRules;
 use fencepost_fixtures::variants::{
     self, AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
     StampRule, Worth,
@@ -21,7 +22,10 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<LogRules, 
     let Some(variants::Rules::Compaction(rules)) = known else {
         return Err(Unavailable::variant(Protocol::Compaction, name));
     };
-    let cleaner = reference::Rules { mutation: mutant(Mutation::ALL, slip)?, ..cleaner(&rules) };
+    let cleaner = reference::Rules {
+        mutation: mutant(Mutation::ALL, slip)?,
+        ..cleaner(&rules, ReferenceRules::of(Protocol::Compaction, name))
+    };
     let empty_marker = match rules.emptied_marker {
         EmptiedMarker::ForgetsEpoch => EmptyMarker::Ignored,
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
@@ -29,7 +33,7 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<LogRules, 
     Ok(LogRules { cleaner, empty_marker })
 }
 
-fn cleaner(rules: &CompactionRules) -> reference::Rules {
+fn cleaner(rules: &CompactionRules, own: ReferenceRules) -> reference::Rules {
     let removal = match (rules.tombstones, rules.markers) {
         (HorizonRule::BatchHeader, HorizonRule::BatchHeader) => reference::Removal::DeleteHorizon,
         (HorizonRule::BatchHeader, HorizonRule::SegmentMtime) => reference::Removal::DeleteHorizonOfTombstones,
@@ -58,11 +62,10 @@ fn cleaner(rules: &CompactionRules) -> reference::Rules {
             StampRule::Clean => reference::Stamping::OnlyIfClean,
         },
         last_of_round,
-        // Kafka 4.0 started both to keep a round's last batch and to convert old message formats (docs/compaction.md
-        // 0.1). The designs that KIP-534 rejected are older, so they never convert.
-        legacy: match (last_of_round, removal.has_horizons()) {
-            (reference::LastOfRound::Off, _) | (_, false) => reference::LegacyBatches::PassThrough,
-            (_, true) => reference::LegacyBatches::Convert,
+        legacy: if own.converts_old_formats {
+            reference::LegacyBatches::Convert
+        } else {
+            reference::LegacyBatches::PassThrough
         },
         index_filter: match rules.aborted {
             AbortedRule::WholeSegment => reference::IndexFilter::LogStart,

@@ -1,6 +1,7 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
 use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::added::ReferenceRules;
 use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
 use fencepost_reference::coordinator::{self as reference, Mutation, Rules};
 
@@ -19,10 +20,11 @@ fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
     let mutation = mutant(Mutation::ALL, slip)?;
-    Ok(Rules { mutation, ..rules_of(find(variant)?) })
+    let own = ReferenceRules::of(Protocol::Fencing, variant.unwrap_or(DEFAULT));
+    Ok(Rules { mutation, ..rules_of(find(variant)?, own) })
 }
 
-fn rules_of(fencing: FencingRules) -> Rules {
+fn rules_of(fencing: FencingRules, own: ReferenceRules) -> Rules {
     let release = match fencing.release {
         Release::V4_0 => Rules::kafka_4_0(),
         Release::V4_2 => Rules::kafka_4_2(),
@@ -40,12 +42,8 @@ fn rules_of(fencing: FencingRules) -> Rules {
         UnrevokedExit::EpochBumped => reference::UnrevokedExit::EpochBumped,
         UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
     };
-    let replay_checks = match fencing.commit_check {
-        // Only the fixed variant has this commit check. It also loads every compacted `__consumer_offsets` log, which
-        // Kafka may fail to do.
-        CommitCheck::AssignmentEpochOwned => Rules::assignment_epoch_owned().replay_checks,
-        _ => release.replay_checks,
-    };
+    let replay_checks =
+        if own.loads_any_compacted_log { Rules::assignment_epoch_owned().replay_checks } else { release.replay_checks };
     Rules { commit_check, unrevoked_exit, replay_checks, ..release }
 }
 

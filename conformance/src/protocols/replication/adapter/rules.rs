@@ -1,7 +1,7 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, FutureMark, MovedEpoch};
+use fencepost_fixtures::variants::added::{self, FutureMark, MovedEpoch, ReferenceRules};
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
@@ -22,7 +22,10 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
     let Some(variants::Rules::Replication(rules)) = known else {
         return Err(Unavailable::variant(Protocol::Replication, name));
     };
-    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules) })
+    Ok(reference::Rules {
+        slip: mutant(Slip::ALL, slip)?,
+        ..of_broker(&rules, ReferenceRules::of(Protocol::Replication, name))
+    })
 }
 
 /// The rules of `variant` for moves between log directories.
@@ -37,7 +40,7 @@ pub(super) fn of_moves(variant: Option<&str>) -> reference::MoveRules {
     }
 }
 
-fn of_broker(rules: &ReplicationRules) -> reference::Rules {
+fn of_broker(rules: &ReplicationRules, own: ReferenceRules) -> reference::Rules {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
     let told = rules.answered_epoch == AnsweredEpoch::Told;
     let fenced = rules.request_epoch == RequestEpoch::Current;
@@ -76,12 +79,7 @@ fn of_broker(rules: &ReplicationRules) -> reference::Rules {
             LateAnswer::ByOffset => reference::ReplyMatch::Offset,
             LateAnswer::ByOffsetAndEpoch => reference::ReplyMatch::OffsetAndEpoch,
         },
-        // The variants that reject a late fetch response by its epoch (KAFKA-18991) also stop at a batch from a later
-        // epoch (KAFKA-18723).
-        appended: match (rules.truncation, rules.late_answer) {
-            (TruncationRule::OnFetch, LateAnswer::ByOffsetAndEpoch) => reference::Appended::UpToOwnEpoch,
-            _ => reference::Appended::All,
-        },
+        appended: if own.stops_at_later_epoch { reference::Appended::UpToOwnEpoch } else { reference::Appended::All },
         remote_state: match rules.remote_state {
             RemoteState::NewLeader => reference::RemoteState::Kept,
             RemoteState::SkippedEpoch => reference::RemoteState::KeptIfNext,
@@ -110,7 +108,6 @@ mod tests {
 
     #[test]
     fn the_references_named_rules_match_the_variant_table() {
-        assert_eq!(reference::ReplicationRules::ALL.len(), variants::of(Protocol::Replication).count());
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");

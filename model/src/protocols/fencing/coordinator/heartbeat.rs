@@ -1,8 +1,8 @@
 //! Heartbeat handling (`docs/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
-use fencepost_fixtures::variants::added::{self, RevocationSent};
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
+use fencepost_fixtures::variants::added::{self, RevocationSent, StaticRejoin};
+use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
 use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
@@ -21,7 +21,7 @@ impl Coordinator {
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
-        self.heartbeat_with(setting, rules, added::FencingRules::default(), request, trail)
+        self.heartbeat_with(setting, rules, added::FencingRules::implied_by(rules), request, trail)
     }
 
     pub(in crate::protocols::fencing) fn heartbeat_with(
@@ -56,7 +56,7 @@ impl Coordinator {
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
-        let slot = self.find_or_create(setting, rules, request, trail)?;
+        let slot = self.find_or_create(setting, rules, added, request, trail)?;
         let index = usize::from(slot);
         // A change to the assignor's input raises the group epoch, which marks the target assignment as outdated
         // (`docs/fencing.md` 2.4).
@@ -131,6 +131,7 @@ impl Coordinator {
         &mut self,
         setting: &Setting,
         rules: &FencingRules,
+        added: added::FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<u8, KafkaError> {
@@ -170,7 +171,7 @@ impl Coordinator {
             (_, 0, Some(resident)) if self.member(resident).epoch != AWAY => {
                 // The fixed variant lets a static member repeat its own join, like a dynamic member. Kafka returns
                 // `UNRELEASED_INSTANCE_ID` until the session expires.
-                if resident == slot && rules.commit_check == CommitCheck::AssignmentEpochOwned {
+                if resident == slot && added.static_rejoin == StaticRejoin::Accepted {
                     return self.check_epoch(setting, rules, request, trail).map(|()| slot);
                 }
                 trail.mark(Label::StaticUnreleased);

@@ -91,7 +91,7 @@ impl Interpreter {
         Ok(Self {
             setting: Setting { rules, mutant, bounds },
             rules,
-            added: added::FencingRules::default(),
+            added: added::FencingRules::implied_by(&rules),
             coordinator,
             held_configured: held.is_some(),
             held,
@@ -216,6 +216,7 @@ impl Interpreter {
                 if let Some(variant) = &fail_over.variant {
                     let rules = configurations::rules(variant).ok_or_else(|| unsupported("such variant"))?;
                     self.rules = FencingRules { client: self.rules.client, ..rules };
+                    self.added.static_rejoin = added::FencingRules::of(variant).static_rejoin;
                 }
                 let mut held = self.held.take().unwrap_or_else(|| Held::new(&self.coordinator));
                 self.coordinator.take_over(&self.setting, &self.rules, &mut held, &mut reply.trail);
