@@ -36,16 +36,16 @@ def compiler(root: Path) -> list[str]:
     metadata = json.loads(run(root, "cargo", "metadata", "--format-version=1", "--locked"))
     members = [node for node in metadata["resolve"]["nodes"] if node["id"] in metadata["workspace_members"]]
     direct = {dependency for node in members for dependency in node["dependencies"]}
-    libraries: dict[str, str] = {}
+    libraries: dict[str, tuple[tuple[bool, int], str]] = {}
     for line in run(root, "cargo", "test", "--workspace", "--no-run", "--message-format=json").splitlines():
         message = json.loads(line)
         for file in (file for file in message.get("filenames", []) if file.endswith((".rlib", ".so"))):
-            # Of several versions of a crate, the workspace's own sources need the one that they name.
-            name = message["target"]["name"]
-            if name not in libraries or message["package_id"] in direct:
-                libraries[name] = file
+            # Of several versions of a crate, the workspace's own sources need the one that they name. A build script's
+            # copy of that version has fewer features.
+            name, rank = message["target"]["name"], (message["package_id"] in direct, len(message["features"]))
+            libraries[name] = max(libraries.get(name, (rank, file)), (rank, file))
     variables = [f"{name}={value}" for name, value in COMPILE_TIME_VARIABLES.items()]
-    externs = [f"--extern={name}={file}" for name, file in libraries.items()]
+    externs = [f"--extern={name}={file}" for name, (_, file) in libraries.items()]
     flags = ["--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/debug/deps"]
     return [*variables, "rustc", *flags, *externs]
 
