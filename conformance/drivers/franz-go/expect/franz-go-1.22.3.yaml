@@ -262,8 +262,32 @@
   step: '8'
   message: 'sends: expected nothing, got to C: fetch at 3, leader epoch 2'
   reason: same cause as consumer/s20/same-leader-returns
+- trace: consumer/follower-fetch/connection-lost
+  step: '4'
+  message: 'sends f4: expected to A: fetch at 2, leader epoch 0, got nothing'
+  reason: after a lost connection it waits before it fetches again (README 8)
+- trace: consumer/follower-fetch/error-during-validation
+  step: '8'
+  message: 'sends v1: expected to A: OffsetForLeaderEpoch: epoch 0, leader epoch 0, got nothing'
+  reason: a seek with an epoch, of a partition that is in use, validates nothing (README 5)
+- trace: consumer/old-brokers/no-epoch-in-a-fetch
+  step: '1'
+  message: 'answer: expected committed 2 behind a record of epoch 0, got committed 2'
+  reason: with brokers that predate KIP-320, its commit has no leader epoch
+- trace: consumer/old-message-format/latest-offset
+  step: '5'
+  message: 'sends: expected nothing, got to B: ListOffsets: latest, leader epoch 1'
+  reason: a new leader epoch cancels the ListOffsets request in flight, and it is sent again (README 7)
+- trace: consumer/reset/error-while-another-request-is-in-flight
+  step: '9'
+  message: 'sends l4: expected to A: ListOffsets: latest, leader epoch 0, got nothing'
+  reason: after a seek to the end and an error, it sends no further ListOffsets request within its backoff
+- trace: consumer/reset/none-before-any-metadata
+  step: '3'
+  message: 'answer: expected NoOffsetForPartitionException, got no answer'
+  reason: before it has metadata, it does not report a missing committed offset
 - pinned:
-    count: 388
+    count: 412
     compared:
     - consumer/*
     except:
@@ -274,6 +298,7 @@
     - consumer/detect-truncation/*
     - consumer/divergence/*
     - consumer/fetch-reply/*
+    - consumer/fetch/leader-behind-the-metadata
     - consumer/history/kept-over-a-restart
     - consumer/late-answers/metadata-twice
     - consumer/late-hearing/strict/2-metadata-is-passed-over
@@ -286,9 +311,11 @@
     - consumer/preferred-replica/strict/4-the-high-watermark-rises
     - consumer/regression/redpanda-26583-epoch-of-the-earliest-offset
     - consumer/reset-target/*
+    - consumer/reset/empty-log
     - consumer/restart/strict/5-the-application-restarts
     - consumer/seek/end-that-is-truncated
     - consumer/seek/to-nearest
+    - consumer/seek/to-nearest-with-a-policy
     - consumer/stored-no-policy/seek-to-nearest/violates-p5-exception
     - consumer/topic-created-anew/strict/8-a-fetch-for-another-topic
     - consumer/transition/*
@@ -296,19 +323,19 @@
     known: |
       00ce3136 00e08662 02c35d90 03334fdb
       050aba2d 0558f471 05ca6a16 069a7822 069d11b0 06f0e03f
-      093f0d07 0985d430 0a64fb91 0a719437 0be7ae8e
+      088a397c 093f0d07 0985d430 0a64fb91 0a719437 0a9ad270 0be7ae8e
       0c483333 0cc2e1d5 0e53d24f 0e7693eb 0eef2d49 0f89a668
       1066f6ce 1136df69 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02
       14d3460a 15b85e1e 16660cb7 16b3f8cb 179f6799
       18528b7e 18d2576a 18f95fc7 1a0ab122 1b2151bb
-      1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13
-      2021e45a 20cb0c08 20e723c5 20e932cf 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
-      24e81e97 2542f403 25885abf 26bdd2ea 2754e291
+      1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13 1f4a12df
+      2021e45a 209f95e6 20cb0c08 20e723c5 20e932cf 20ea1dab 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
+      240f8d4f 24e81e97 2542f403 25885abf 26bdd2ea 2754e291
       282fb1e4 290a8f40 293a796e 2960ad4f 29ad18b2 29d5066d 2acf24a6 2ba507b1 2bf2ee43
-      2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2ef35d1c 2f1891db
-      30022713 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32d3f6d3
+      2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2e65a56b 2ef35d1c 2f1891db
+      30022713 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32bc2209 32d3f6d3 33da8ebd
       340b145c 34682837 34f55f2d 365cc255 36a4b4c2 36cd0e93 36f0b97c 36f29c4d 37963728 37fca9e3
-      38c5d91f 38d7df67 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
+      38c5d91f 38d7df67 38f57789 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
       3cd22d5b 3cdd4ed9 3d21b0f2 3dfcafbb 3f339705
       400a5d6e 400f21a8 411186b1 415fbafa 417d7336 42ca9fc7 42eec87d 43ce267a
       452d4d82 4534a1d6 4610dc66 46157822 47a4911d
@@ -319,42 +346,42 @@
       587fa353 5996aac7 5a7b80bb 5ad81d7b 5b8385d9 5bca9dfc
       5c8b5996 5d344f89 5d61276a 5ddff93d 5defbdb8 5df571b6 5ef800b8 5fa2fcb1
       603a6b86 6054089d 619bc2ca 61c65556 61d541c0 63ce3fdf
-      640c5c04 64680409 661f6664
+      640c5c04 64680409 64fd54d3 661f6664
       694f7c10 6a137ef8 6bcf19db
       6c59f6f3 6c7f8914 6d72ef63 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991
-      729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
-      741a5569 756f56b6 75f78952 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
+      71d6feee 729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
+      741a5569 756f56b6 75f78952 7625e55b 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
       785887f3 7871aa45 7942e182 79f77e86 7a4e7031 7b22ec44
-      7c5c4643 7c83bfb4 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
+      7c5c4643 7c6f64b8 7c83bfb4 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
       802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83c65c90
       8463d2b6 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
       8bae8706
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
-      901ca494 90f74fb4 92244adf 938352a7
+      901ca494 905b9212 90f74fb4 92244adf 938352a7
       940ff8e7 94428f60 94e98dde 9516ad04 95939c71 9791d3db
       9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
       a41019a9 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
-      a995161b aaaa9229 ab6af6ae abb78259
-      accaf53e ae592ffb aff6b83b
+      a8aa9ac2 a951e250 a995161b aaaa9229 ab6af6ae abb78259
+      accaf53e ae35f2a7 ae592ffb aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
-      b410a7cc b455f753 b4bd10ee b5ee1d89 b61e0eea b65e8403 b6929dc8
+      b410a7cc b455f753 b4bd10ee b5ee1d89 b61e0eea b65e8403 b6929dc8 b7765db5
       ba1371dd ba1ee515 baddbd2d bb762b5c
       bc0f29d3 bcb29b17 bd8cd3a7 bebf4093 bee74788
       c0b231db c0f5a061 c2389c86 c37aa4b2 c3f8cf5f
       c4039ab2 c4e1d75e c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
-      c8b0c7d0 c92c8405 c9cb78e0 cabe8d60 cacfa900
+      c8b0c7d0 c92c8405 c9cb78e0 caa7db80 cabe8d60 cacfa900
       ccf0fbd6 cf164eac cf1b664f cfbfb5eb cfe1315c
       d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d3a0a180
-      d4863a05 d66bddbd d672e86e d67eb939
+      d4863a05 d55a569d d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc
       e086c49a e13539f3 e1dd727f e3e210a2
       e4213f43 e45360f9 e47e97ac e4862874 e64d69ab
       e8323aef e97b83bb e9bed50d e9cd4773 eb4bd27f
       ec18a7df ecad71b6 ede189aa ee057a4d ee2b5e51 ee5039ad eea17166
-      f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929
+      f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929 f3bf3c66
       f57e26f2 f59ae20d f648f9f6 f7ab1b68
-      f94680ad fb23df71
-      fc110f3d fc905347 fcc0c46b fdfc41cc fe92f96d ff19da0d ffabfeee ffd6f037
+      f8791bdc f94680ad fb23df71
+      fc110f3d fc905347 fcc0c46b fde5032a fdfc41cc fe92f96d ff19da0d ffabfeee ffd6f037
