@@ -58,8 +58,8 @@ pub struct ReplayArgs {
     target: TargetArgs,
     #[command(flatten)]
     broker: BootstrapArgs,
-    /// The variant to run, if the target supports several [default: each trace's own variant]
-    #[arg(long, value_name = "VARIANT", value_parser = variant_name)]
+    /// The variant or Kafka release to run, if the target supports several [default: each trace's own variant]
+    #[arg(long, value_name = "VARIANT")]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
     #[arg(long, value_name = "BROKER")]
@@ -101,12 +101,6 @@ fn protocol() -> impl TypedValueParser<Value = Protocol> {
         .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }
 
-/// Spells a release such as `4.4.0` as the variants do. An unknown name is reported later, so that the reports show it.
-#[expect(clippy::unnecessary_wraps, reason = "clap needs a result")]
-fn variant_name(name: &str) -> Result<String, std::convert::Infallible> {
-    Ok(variants::release(name).map_or_else(|| name.to_owned(), |release| format!("kafka-{release}")))
-}
-
 pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
     let properties = arguments.broker.command_config();
     run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, properties, || run(arguments))
@@ -144,7 +138,7 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     notes.extend(input_notes(arguments, &input, &run));
     let mut assessment = match arguments.release() {
         Some(release) => {
-            notes.insert(0, format!("Compared with {release}."));
+            notes.splice(..0, [format!("Compared with {release}.")].into_iter().chain(release.untried()));
             Assessment::of_compatibility(run, &annotations)
         }
         None => Assessment::new(run, apart),
@@ -156,9 +150,14 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })
 }
 
+fn is_variant(name: &str) -> bool {
+    variants::all().any(|known| known.name == name)
+}
+
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
     if let Some(variant) = &arguments.variant
-        && !variants::all().any(|known| known.name == variant)
+        && !is_variant(variant)
+        && variants::release(variant).is_none()
     {
         let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();
         return Err(format!("unknown variant `{variant}`; choose from {}", Vec::from_iter(known).join(", ")));
@@ -187,6 +186,10 @@ fn run_target(
             if let Some(cluster) = cluster {
                 return cluster.judge(document, arguments.release());
             }
+            // A release has another variant in each protocol.
+            let of_release = |name| variants::resolve(document.header().protocol, name).filter(|_| !is_variant(name));
+            let variant = settings.variant.map(|name| of_release(name).map_or(name, |variant| variant.name));
+            let settings = Settings { variant, ..settings };
             let mut play = |document: &Document, settings: Settings<'_>| {
                 replay_annotated(document, hello, implementation, settings)
             };

@@ -9,6 +9,8 @@ use std::str::FromStr;
 
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Trace};
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::{Protocol, variants};
 
 use super::annotation::Annotated;
@@ -23,25 +25,32 @@ use crate::targets::{Hello, Settings};
 /// the rules of this one.
 const OLDEST_FENCING: &str = "kafka-4.0";
 
-/// Fixes that a release lacks although its variant has them: the release, the report, and the mutant that reverts it.
-const LATER_FIXES: [(&str, &str, &str); 1] = [("4.0", "KAFKA-18202", "new-transaction-takes-any-sequence")];
-
 /// A Kafka release, such as `kafka-4.4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Release {
-    version: &'static str,
-    /// In the order of [`Protocol::ALL`]. A patch release can have other variants than its minor release.
-    variants: [Option<&'static str>; Protocol::ALL.len()],
-}
+pub(crate) struct Release(KafkaRelease);
 
 impl Release {
     pub(crate) fn baseline() -> Self {
-        "4.4".parse().expect("a known release")
+        Self(KafkaRelease::latest())
     }
 
     /// The variant of `protocol` that this release implements.
     pub(crate) fn variant(self, protocol: Protocol) -> Option<&'static str> {
-        Protocol::ALL.into_iter().zip(self.variants).find(|(known, _)| *known == protocol)?.1
+        self.0.variant(protocol).map(|variant| variant.name)
+    }
+
+    /// A warning for the report, unless stock brokers of this minor release are known to pass.
+    pub(crate) fn untried(self) -> Option<String> {
+        let replayed = &history().replayed;
+        let versions: Vec<_> = replayed.iter().map(ToString::to_string).collect();
+        (!replayed.iter().any(|tried| tried.shares_branch(self.0))).then(|| {
+            format!(
+                "The built-in traces were never run on stock brokers of Kafka {}, so those may fail some. \
+                 They pass on {}.",
+                self.0.minor(),
+                versions.join(", ")
+            )
+        })
     }
 
     /// The fix that this release lacks, if the reference fails in the same way without it.
@@ -54,7 +63,9 @@ impl Release {
     ) -> Option<&'static str> {
         let Verdict::Failed(failure) = verdict else { return None };
         let hello = Hello { variants: settings.variant.map(str::to_owned).into_iter().collect(), ..hello.clone() };
-        LATER_FIXES.into_iter().filter(|(release, ..)| *release == self.version).find_map(|(_, report, mutant)| {
+        let mut bugs = self.0.bugs().filter(|bug| bug.protocol == document.header().protocol.name());
+        bugs.find_map(|bug| {
+            let (report, mutant) = (bug.id.as_str(), bug.in_reference.as_deref()?);
             let settings = Settings { slip: Some(mutant), ..settings };
             let reverted = replay_annotated(document, &hello, &mut Reference::default(), settings).replay.verdict;
             let is_alike =
@@ -151,17 +162,15 @@ impl FromStr for Release {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let version = variants::release(text).ok_or_else(|| {
+        KafkaRelease::named(text).map(Self).ok_or_else(|| {
             let known: BTreeSet<&str> = variants::all().flat_map(|variant| variant.kafka).copied().collect();
-            format!("expected a Kafka release, one of {}", Vec::from_iter(known).join(", "))
-        })?;
-        let variants = Protocol::ALL.map(|protocol| variants::resolve(protocol, text).map(|variant| variant.name));
-        Ok(Self { version, variants })
+            format!("expected a Kafka release, one of {}, or latest", Vec::from_iter(known).join(", "))
+        })
     }
 }
 
 impl fmt::Display for Release {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "kafka-{}", self.version)
+        write!(formatter, "kafka-{}", self.0.minor())
     }
 }

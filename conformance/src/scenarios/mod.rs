@@ -9,7 +9,8 @@ mod reading;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use fencepost_fixtures::TraceId;
+use fencepost_fixtures::variants::{self, KafkaRelease};
+use fencepost_fixtures::{Protocol, TraceId};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use strum::Display;
@@ -59,17 +60,27 @@ pub(crate) enum GroupProtocol {
     Classic,
 }
 
-#[derive(Clone, Copy, Debug, Default, Deserialize, JsonSchema)]
-pub(crate) enum CoordinatorRelease {
-    #[serde(rename = "kafka-4.0")]
-    V4_0,
-    #[serde(rename = "kafka-4.2")]
-    V4_2,
-    #[serde(rename = "kafka-4.3")]
-    V4_3,
-    #[default]
-    #[serde(rename = "kafka-4.4")]
-    V4_4,
+/// A Kafka release from 4.0, such as `4.2`, `kafka-4.3.1` or `latest`.
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[serde(try_from = "String")]
+#[schemars(extend("type" = ["string", "number"]))]
+pub(crate) struct CoordinatorRelease(pub(crate) variants::Release);
+
+impl TryFrom<String> for CoordinatorRelease {
+    type Error = String;
+
+    fn try_from(name: String) -> Result<Self, String> {
+        match KafkaRelease::named(&name).and_then(|release| Some(release.variant(Protocol::Fencing)?.rules)) {
+            Some(variants::Rules::Fencing(rules)) => Ok(Self(rules.release)),
+            _ => Err(format!("`{name}` is not a Kafka release from 4.0 to {}", KafkaRelease::latest().minor())),
+        }
+    }
+}
+
+impl Default for CoordinatorRelease {
+    fn default() -> Self {
+        "latest".to_owned().try_into().expect("the latest release has a coordinator")
+    }
 }
 
 /// A partition of the topic: 0, 1 or 2.

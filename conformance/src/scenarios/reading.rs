@@ -147,6 +147,20 @@ fn check_selector(Selector { request, partition }: Selector, holds_response: boo
 
 #[cfg(test)]
 mod tests {
+    use fencepost_fixtures::variants::Release;
+
+    #[test]
+    fn the_coordinator_takes_any_name_of_a_release() {
+        let release = |name| {
+            let scenario = super::parse(&format!("{{id: group/a, title: A, coordinator: {name}, steps: [remove]}}"));
+            scenario.map(|scenario| scenario.coordinator.0)
+        };
+        for (name, expected) in [("4.1", Release::V4_0), ("kafka-4.3.1", Release::V4_3), ("latest", Release::V4_4)] {
+            assert_eq!(release(name), Ok(expected));
+        }
+        assert!(release("3.9").unwrap_err().contains("not a Kafka release from 4.0"));
+    }
+
     #[test]
     fn an_unplayable_scenario_is_rejected_with_its_cause() {
         for (steps, error) in [

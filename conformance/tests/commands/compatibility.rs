@@ -33,6 +33,14 @@ fn reproducing_another_variants_bug_fails() {
 }
 
 #[test]
+fn a_release_that_was_never_run_gets_a_warning() {
+    let commit = "fencing/classic-group/commit/unknown-instance";
+    assert_contains(&replay(&format!("latest {commit} --variant 4.1.2"), 0), "Compared with kafka-4.4.");
+    assert_contains(&replay(&format!("2.6 {commit}"), 0), "never run on stock brokers of Kafka 2.6");
+    assert!(!replay(&format!("2.8.2 {commit}"), 0).contains("never run"));
+}
+
+#[test]
 fn an_unknown_release_or_one_without_the_protocol_never_passes() {
     assert_contains(&replay("4.40", 2), "expected a Kafka release");
     assert_contains(&replay("4.4.0 my-trace.yaml", 0), "Compared with kafka-4.4.");

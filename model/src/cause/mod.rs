@@ -12,7 +12,6 @@
 mod case;
 mod limits;
 mod repair;
-pub(crate) mod terms;
 #[cfg(test)]
 mod tests;
 mod trigger;
@@ -21,6 +20,8 @@ pub(crate) use case::{Case, Lab};
 pub(crate) use limits::Limit;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
+
+use fencepost_fixtures::variants::history::Bug;
 
 use crate::engine::path::Indices;
 use crate::findings::{FINDINGS, Finding};
@@ -31,6 +32,8 @@ use crate::registry::{Registry, Subject};
 pub(crate) enum Cause {
     /// The finding's own fix removes the violation, and the path has its trigger.
     Finding(&'static Finding),
+    /// The design is a Kafka release with this bug, and the change that stands for Kafka's later fix removes the violation.
+    FixedInKafka(&'static Bug, Repair),
     /// The path has the trigger of this known limit.
     Limit(&'static Limit),
     /// The property is not claimed on this path. The text says where, as in "after an unclean election".
@@ -50,7 +53,7 @@ impl Cause {
     pub(crate) fn repair(&self) -> Option<Repair> {
         match self {
             Self::Finding(finding) => Repair::of(finding),
-            Self::Design(repair) => Some(repair.clone()),
+            Self::Design(repair) | Self::FixedInKafka(_, repair) => Some(repair.clone()),
             Self::Limit(limit) => limit.fix.clone(),
             Self::Permitted(_) | Self::Several | Self::Unknown => None,
         }
@@ -58,6 +61,10 @@ impl Cause {
 
     pub(crate) fn finding(&self) -> Option<&'static Finding> {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
+    }
+
+    pub(crate) fn kafka_bug(&self) -> Option<&'static Bug> {
+        if let Self::FixedInKafka(bug, _) = self { Some(bug) } else { None }
     }
 
     pub(crate) fn limit(&self) -> Option<&'static Limit> {
@@ -86,7 +93,13 @@ impl Cause {
         let path = case.events();
         let triggered = repair.findings(case.custom.protocol).filter(|finding| trigger_of(finding).is_on(&path));
         let best = triggered.min_by_key(|finding| !finding.properties.contains(&case.property_id()));
-        best.map_or_else(|| Self::Design(repair.clone()), Self::Finding)
+        let is_about =
+            |bug: &&Bug| !bug.shares_rule || bug.shown_by.as_ref().is_some_and(|[_, id]| id == case.property_id());
+        match (best, repair.kafka_bug(&case.custom).filter(is_about)) {
+            (Some(finding), _) => Self::Finding(finding),
+            (None, Some(bug)) => Self::FixedInKafka(bug, repair.clone()),
+            (None, None) => Self::Design(repair.clone()),
+        }
     }
 
     /// The cause of a violation that no repair removes.
@@ -168,6 +181,7 @@ pub(crate) fn known_cause(
     // Shrinking takes time, and no known cause can fit a path that lacks its trigger.
     let may_be_known = case.question.unconditional
         || Limit::fitting(&case).next().is_some()
+        || Repair::all(&case.custom).iter().any(|repair| repair.kafka_bug(&case.custom).is_some())
         || findings.any(|finding| trigger_of(finding).is_on(&events));
     may_be_known.then(|| lab.cause(&case)).filter(|cause| !cause.is_new())
 }

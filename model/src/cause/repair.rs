@@ -4,10 +4,14 @@ use std::fmt;
 
 use serde::Deserialize;
 
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Bug, history};
+
 use crate::engine::keys::text;
-use crate::findings::{FINDINGS, Finding, LATEST_RELEASE};
+use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::registry::names::Name;
+use crate::registry::release::{FIXED, closest, key_of};
 use crate::registry::shipped::Shipped;
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -50,6 +54,24 @@ impl Repair {
         !is_standard && own.findings(custom.protocol).next().is_none()
     }
 
+    /// The bug that this change fixes, if the design is a Kafka release that has it.
+    pub(crate) fn kafka_bug(&self, custom: &Custom) -> Option<&'static Bug> {
+        let rule = custom.rules.iter().find(|rule| self.changes(&rule.name))?;
+        let (own, question) = (text(&rule.value), Question::parse(custom.subject.name()).ok()?);
+        let has_it = |bug: &&Bug| {
+            key_of(bug) == rule.name || bug.rules.iter().any(|[key, buggy, _]| *key == rule.name && *buggy == own)
+        };
+        let bug = history()
+            .bugs
+            .iter()
+            .filter(|bug| bug.protocol == custom.protocol && !bug.fixed.is_empty())
+            .find(has_it)?;
+        let variants = (Shipped::named(custom.protocol)?.variants)();
+        let is_unreleased =
+            variants.iter().any(|one| one.name == Name::of(&question.base).variant && one.kafka.is_empty());
+        (!is_unreleased && question.rules.iter().all(|(key, _)| *key != rule.name)).then_some(bug)
+    }
+
     fn changes(&self, rule: &str) -> bool {
         matches!(self, Self::Rule { key, .. } if key == rule)
     }
@@ -82,7 +104,7 @@ fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
     let shipped = Shipped::named(custom.protocol)?;
     let variants = (shipped.variants)();
     let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
-    let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).unwrap_or(fixed);
+    let kafka = closest(shipped.name, &variants, KafkaRelease::latest()).unwrap_or(fixed);
     Some([kafka.rules.clone(), fixed.rules.clone()])
 }
 
@@ -99,7 +121,11 @@ impl Repair {
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());
         first.extend(name.mutant.map(|mutant| Repair::Mutant(mutant.to_owned())));
-        for rule in &custom.rules {
+        // The rules that no variant has are the bugs of a release.
+        let (bugs, rules): (Vec<_>, Vec<_>) = custom.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());
+        let present = bugs.into_iter().filter(|bug| bug.value != FIXED);
+        first.extend(present.map(|bug| Repair::Rule { key: bug.name.clone(), value: FIXED.to_owned() }));
+        for rule in rules {
             let to = |value| Repair::Rule { key: rule.name.clone(), value: text(value) };
             let [own, kafka, fixed] = [&rule.value, &kafka[&rule.name], &fixed[&rule.name]].map(to);
             let known: Vec<_> = known.iter().filter(|fix| fix.changes(&rule.name)).collect();

@@ -193,7 +193,7 @@ pub(crate) fn against(
         let first = runs.last().map_or(0, |run| run.verdicts.end);
         runs.push(run_of((item, results, decider), own, named, first, &mut report));
     }
-    Ok(Outcome { report, runs, not_run })
+    Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
 
 /// Describes a configuration whose verdicts start at the index `first`, and compares them with the user's expectations.

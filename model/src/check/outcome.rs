@@ -58,6 +58,8 @@ pub(crate) struct Outcome {
     pub(crate) runs: Vec<Run>,
     /// The large configurations that match the arguments but need `--all`.
     pub(crate) not_run: Vec<String>,
+    /// What the models of the named Kafka releases assume.
+    pub(crate) assumptions: Vec<String>,
 }
 
 impl Outcome {
@@ -86,6 +88,9 @@ impl Outcome {
         let mut json = json!(self.report);
         json["exit_code"] = json!(self.report.exit_code());
         json["not_run"] = json!(self.not_run);
+        if !self.assumptions.is_empty() {
+            json["assumptions"] = json!(self.assumptions);
+        }
         for run in &self.runs {
             let summary = &mut json["verdicts"][run.verdicts.start];
             summary["engine"] = json!(<&str>::from(run.decider));
@@ -117,6 +122,7 @@ impl Outcome {
                 line["name"] = json!(run.property_name(id));
                 match run.causes.get(id) {
                     Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
+                    Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),
                     Some(Cause::Limit(limit)) => line["known_limit"] = json!(limit.cause),
                     Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
                     _ => {}

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_fixtures::program::Outputs;
+use indexmap::IndexSet;
 
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::Overrides;
@@ -154,13 +155,20 @@ fn is_question(argument: &str, registry: &Registry) -> bool {
 
 impl Flags {
     /// Splits the arguments into globs over the registered configurations and the user's own configurations.
-    fn select(&self, arguments: &[String], registry: &Registry) -> Result<(Vec<String>, Vec<OwnCheck>), CliError> {
+    fn select(&self, args: &CheckArgs, registry: &Registry) -> Result<Selected, CliError> {
         let changed = self.overrides.change_keys() || self.walks.is_some() || self.print_config;
         let (mut globs, mut names) = (Vec::new(), Vec::new());
-        let arguments = arguments.iter().map(|argument| registry.unaliased(argument));
+        let arguments = args.globs.iter().map(|argument| registry.unaliased(argument));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
-        let expand =
-            |argument: &str| if is_name(argument) { vec![argument.to_owned()] } else { registry.expand(argument) };
+        let mut assumptions = IndexSet::new();
+        let expand = |argument: &str| {
+            if is_name(argument) {
+                return vec![argument.to_owned()];
+            }
+            let expanded = registry.expand_releases(argument, args.all);
+            assumptions.extend(expanded.assumptions);
+            [expanded.globs, expanded.names].concat()
+        };
         let arguments: Vec<_> = arguments.flat_map(expand).collect();
         for argument in &arguments {
             let is_name = is_name(argument);
@@ -176,8 +184,19 @@ impl Flags {
             CliError::Unknown(unknown) => CheckError::from(unknown).into(),
             other => other,
         })?;
-        if changed && own.is_empty() { Err(CliError::Usage(NEEDS_NAME)) } else { Ok((globs, own)) }
+        if changed && own.is_empty() {
+            return Err(CliError::Usage(NEEDS_NAME));
+        }
+        assumptions.extend(own.iter().filter_map(|check| check.custom.assumptions.clone()));
+        Ok(Selected { globs, own, assumptions: assumptions.into_iter().collect() })
     }
+}
+
+struct Selected {
+    globs: Vec<String>,
+    own: Vec<OwnCheck>,
+    /// What the models of the named releases assume.
+    assumptions: Vec<String>,
 }
 
 const NEEDS_NAME: &str =
@@ -221,7 +240,7 @@ fn check(
     directory: Option<&Path>,
     reports: &Reports,
 ) -> Result<Option<Outcome>, CliError> {
-    let (globs, own) = flags.select(&args.globs, registry)?;
+    let Selected { globs, own, assumptions } = flags.select(args, registry)?;
     if args.list {
         return list(&globs, &own, registry).map(|()| None);
     }
@@ -275,6 +294,7 @@ fn check(
     // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
     drop(watchdog);
     outcome.attribute(registry);
+    outcome.assumptions = assumptions;
     Ok(Some(outcome))
 }
 

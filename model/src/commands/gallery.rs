@@ -62,6 +62,7 @@ impl Arguments {
             }
         }
         let checks = self.overrides.checks(&names, None, registry)?;
+        checks.iter().filter_map(|check| check.custom.assumptions.as_deref()).for_each(warn);
         let mut own: Vec<_> = checks.into_iter().map(|check| check.custom.subject).collect();
         if self.globs.is_empty() && self.overrides.is_empty() {
             own = without_stored_results(registry);

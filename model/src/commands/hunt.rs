@@ -18,6 +18,8 @@ use crate::engine::program;
 use crate::hunt::{FailOn, Hunt, Options, Outcome, report};
 use crate::registry::Registry;
 use crate::registry::custom::{Question, key_and_value};
+use crate::registry::names::Name;
+use crate::registry::release::Release;
 
 /// The time after the limit in which the last violation may still be shrunk.
 const SHRINKING: Duration = Duration::from_secs(60);
@@ -95,6 +97,9 @@ impl Arguments {
             return Err(CliError::Usage("hunt chooses its own walks; remove `walks=`"));
         }
         question.base = registry.least_bounds(&question.base)?;
+        // The hunt must not switch on a feature that the release lacks.
+        let Name { protocol, variant, .. } = Name::of(&question.base);
+        question.bounds.splice(..0, Release::of(protocol, variant).map(Release::missing_bounds).unwrap_or_default());
         question.bounds.extend_from_slice(&self.set);
         question.rules.extend_from_slice(&self.rule);
         question.unconditional |= self.unconditional;

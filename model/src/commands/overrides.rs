@@ -78,11 +78,16 @@ impl Overrides {
     /// The full name of the one configuration that `given` and the flags describe. Without flags it is `given`.
     pub(super) fn name(&self, given: &str, registry: &Registry) -> Result<String, CliError> {
         if self.is_empty() {
+            let custom = Question::parse(given).and_then(|question| registry.customize(&question));
+            custom.ok().and_then(|custom| custom.assumptions).inspect(|assumptions| warn(assumptions));
             return Ok(given.to_owned());
         }
         let names = Some(given).filter(|name| !name.is_empty());
         match self.checks(names.as_slice(), None, registry)?.as_slice() {
-            [check] => Ok(check.custom.subject.name().to_owned()),
+            [check] => {
+                check.custom.assumptions.as_deref().inspect(|assumptions| warn(assumptions));
+                Ok(check.custom.subject.name().to_owned())
+            }
             _ => Err(CliError::Usage("give exactly one configuration: a name, or --config FILE")),
         }
     }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::Origin;
-use fencepost_fixtures::variants;
 use serde::Serialize;
 
 use crate::cause::{Cause, known_cause};
@@ -15,7 +14,7 @@ use crate::engine::protocol::Aim;
 use crate::findings::{FINDINGS, Finding};
 use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
-use crate::registry::{Registry, RenderError, Subject};
+use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::show;
 
 /// A section of the index.
@@ -96,13 +95,9 @@ pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
 }
 
 fn group(name: Name<'_>) -> Group {
-    let version = |text: &&str| text.split('.').map(|part| part.parse().ok()).collect::<Vec<Option<u32>>>();
-    let latest = variants::all()
-        .filter(|variant| variant.protocol().name() == name.protocol)
-        .max_by_key(|variant| variant.kafka.last().map(version));
     match name.mutant {
         Some(_) => Group::Mutant,
-        None if latest.is_some_and(|latest| latest.name == name.variant) => Group::LatestRelease,
+        None if variant_of_release(name.protocol, "latest") == Some(name.variant) => Group::LatestRelease,
         None => Group::Design,
     }
 }
@@ -149,6 +144,7 @@ impl Counterexample {
         let one = Self::new(name, Arc::clone(subject), id, finding);
         let bug = format!("{} {}", subject.name(), one.bug);
         let explanation = match cause {
+            Some(Cause::FixedInKafka(bug, _)) => Some(format!("Kafka bug {}: {}", bug.label(), bug.title)),
             Some(Cause::Limit(limit)) => Some(format!("Known limit: {}", limit.cause)),
             Some(Cause::Permitted(when)) => {
                 Some(format!("The settings permit this: the property is not claimed {when}."))

@@ -1,6 +1,10 @@
 //! The bugs that fencepost has found in released Kafka. Each has a data file in `model/findings`, which `build.rs`
 //! embeds. The README there describes the keys.
 
+pub(crate) mod settings;
+pub(crate) mod terms;
+
+use fencepost_fixtures::variants::KafkaRelease;
 use serde::Serialize;
 
 /// The findings for which the model has a counterexample, most harmful first.
@@ -9,9 +13,6 @@ pub static FINDINGS: &[Finding] = include!(concat!(env!("OUT_DIR"), "/modelled.r
 
 /// The findings that no model shows.
 static UNMODELLED: &[Finding] = include!(concat!(env!("OUT_DIR"), "/unmodelled.rs"));
-
-/// The latest Kafka release that the models describe.
-pub(crate) const LATEST_RELEASE: &str = "4.4";
 
 /// A bug in released Kafka.
 #[derive(Debug)]
@@ -137,6 +138,12 @@ impl Finding {
     /// Its position in [`Self::all`].
     pub(crate) fn rank(&self) -> usize {
         Self::all().take_while(|other| other.name != self.name).count()
+    }
+
+    /// True if the release has the code that the bug is in. That alone is no evidence of the bug.
+    pub(crate) fn can_be_in(&self, release: KafkaRelease) -> bool {
+        let since = self.notes.since.map(|name| KafkaRelease::named(name).expect("a known release"));
+        self.notes.features.iter().all(|feature| release.has(feature)) && since.is_none_or(|since| since <= release)
     }
 
     /// The releases that showed the bug, in words.

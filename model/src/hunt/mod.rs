@@ -65,6 +65,8 @@ pub(crate) enum FailOn {
 pub(crate) struct Outcome {
     /// The design, as the user named it.
     pub(crate) design: String,
+    /// If the design is a Kafka release, what its model assumes.
+    pub(crate) assumptions: Vec<String>,
     /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
     pub(crate) entries: Vec<Entry>,
     pub(crate) coverage: Coverage,
@@ -173,6 +175,7 @@ impl<'a> Hunt<'a> {
         let interrupted =
             (self.options.limits.stopped() == Some(Cut::Interrupted)).then(|| Cut::Interrupted.to_string());
         Outcome {
+            assumptions: Vec::from_iter(self.design.assumptions.clone()),
             design,
             entries,
             coverage: Coverage::new(&self, &work.ladder, &work.tally),

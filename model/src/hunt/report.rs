@@ -11,7 +11,7 @@ use crate::cause::{Case, Cause};
 use crate::check::verdict::Answer;
 use crate::render::check::ci::code_block;
 use crate::render::check::table::grouped;
-use crate::render::check::{paragraph, scope, wrapped};
+use crate::render::check::{assumptions, paragraph, scope, wrapped};
 
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let mut out = format!("{}\n", headline(outcome));
@@ -58,6 +58,7 @@ fn title(Entry { cause, case, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
+        Cause::FixedInKafka(bug, _) => format!("Kafka bug {}: {}", bug.label(), bug.title),
         Cause::Limit(limit) => format!("Known limit: {}", limit.cause),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
@@ -142,6 +143,7 @@ fn coverage(outcome: &Outcome) -> String {
     if !gaps.is_empty() {
         let _ = write!(out, "Properties:\n{gaps}");
     }
+    out += &assumptions(&outcome.assumptions);
     out + &scope::warnings(warnings) + "This says nothing about bounds that were not exhausted.\n"
 }
 
@@ -149,6 +151,7 @@ fn coverage(outcome: &Outcome) -> String {
 pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
     let json = json!({
         "design": outcome.design,
+        "assumptions": outcome.assumptions,
         "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
         "coverage": outcome.coverage,
         "warnings": outcome.coverage.warnings,
@@ -214,6 +217,7 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "cause": entry.name(),
         "new": entry.is_new(),
         "finding": entry.cause.finding().map(|finding| finding.name),
+        "kafka_bug": entry.cause.kafka_bug().map(|bug| &bug.id),
         "known_limit": entry.cause.limit().map(|limit| &limit.cause),
         "permitted": entry.cause.permitted(),
     })

@@ -65,6 +65,7 @@ fn name(cause: &Cause, case: &Case) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     match cause {
         Cause::Finding(finding) => finding.name.to_owned(),
+        Cause::FixedInKafka(bug, _) => bug.id.clone(),
         Cause::Design(repair) => repair_name(repair),
         Cause::Limit(limit) => limit.name(),
         Cause::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
@@ -81,6 +82,13 @@ fn repair_name(repair: &Repair) -> String {
 
 /// Checks the argument of `--until`, and replaces a finding's short id by its name.
 pub(super) fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
+    let bugs =
+        Repair::all(custom).into_iter().filter_map(|repair| Some((repair.kafka_bug(custom)?, repair_name(&repair))));
+    for (bug, of_repair) in bugs {
+        if bug.id.eq_ignore_ascii_case(name) || of_repair == name && !bug.shares_rule {
+            return Ok(bug.id.clone());
+        }
+    }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
     let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
     let repairs: Vec<_> = Repair::all(custom).iter().map(repair_name).collect();

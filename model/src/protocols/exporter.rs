@@ -107,9 +107,11 @@ impl<P: Exporter> Rendered<P> {
     }
 }
 
-/// The variant in the configuration's name, unless changed rules have turned it into another one.
+/// The variant in the configuration's name, unless changed rules have turned it into another one. A release stands for its
+/// closest variant.
 fn variant_name<'a, P: Exporter>(protocol: &P, configuration: &'a str) -> &'a str {
     let named = configuration.split(['/', '+']).nth(1).unwrap_or(configuration);
+    let named = variants::resolve(P::Vocabulary::PROTOCOL, named).map_or(named, |closest| closest.name);
     let matching = variants::of(P::Vocabulary::PROTOCOL).filter(|variant| protocol.has_rules_of(variant));
     matching.map(|variant| variant.name).min_by_key(|name| *name != named).unwrap_or(named)
 }

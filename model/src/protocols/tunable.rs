@@ -58,6 +58,32 @@ pub(crate) trait Tunable: Exported {
     }
     /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
+    /// Plants all bugs of a release, given a configuration whose mutant is the first of them.
+    ///
+    /// # Panics
+    /// By default, if there are several.
+    fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
+        assert!(bugs.len() <= 1, "the model of {} holds one mutant", Self::NAME);
+        self
+    }
+}
+
+/// A set of mutants of a released enum, by their numbers. A `Setting` holds only one, but an old release has many bugs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Bugs(u64);
+
+impl Bugs {
+    pub(crate) fn of(mutants: impl IntoIterator<Item = u8>) -> Self {
+        Self(mutants.into_iter().fold(0, |bits, mutant| bits | 1 << mutant))
+    }
+
+    pub(crate) fn contains(self, mutant: u8) -> bool {
+        self.0 >> mutant & 1 == 1
+    }
+
+    pub(crate) fn is_empty(self) -> bool {
+        self.0 == 0
+    }
 }
 
 /// The faults on a configuration's keys.

@@ -6,13 +6,14 @@
 use std::fmt::Write;
 use std::sync::Arc;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::{Value, json};
 
 use super::names::Name;
+use super::release::{self, Release};
 use super::shipped::Shipped;
-use super::shorthand::variant_of_release;
 use super::typed::Typed;
-use super::{Entry, Registry, Subject, UnknownName};
+use super::{Entry, GENERAL, Registry, Subject, UnknownName};
 use crate::engine::keys::{About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
@@ -41,6 +42,8 @@ pub(crate) struct Custom<S = Arc<dyn Subject>> {
     pub(crate) protocol: &'static str,
     pub(crate) bounds: Vec<About>,
     pub(crate) rules: Vec<About>,
+    /// If the question names a Kafka release, what the model has of it and where it is not faithful.
+    pub(crate) assumptions: Option<String>,
 }
 
 impl Custom {
@@ -146,62 +149,103 @@ impl Registry {
             return Err(QuestionError::Invalid(format!("{} has no keys for --set or --rule", question.base)));
         }
         let protocol = entry.expect("a registered configuration has a protocol").name;
-        Ok(Custom { subject, protocol, bounds: Vec::new(), rules: Vec::new() })
+        Ok(Custom { subject, protocol, bounds: Vec::new(), rules: Vec::new(), assumptions: None })
     }
 }
 
 pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace) -> Result<Custom, QuestionError> {
-    let Custom { subject, protocol, bounds, rules } = configure(question)?;
-    Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules })
+    let Custom { subject, protocol, bounds, rules, assumptions } = configure(question)?;
+    Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules, assumptions })
 }
 
 /// Like [`build`]. The key `split_fetches` selects another model.
 pub(super) fn build_replication(question: &Question) -> Result<Custom, QuestionError> {
-    let Custom { subject, protocol, bounds, rules } = configure::<Replication>(question)?;
+    let Custom { subject, protocol, bounds, rules, assumptions } = configure::<Replication>(question)?;
     let subject: Arc<dyn Subject> = if subject.protocol.splits_fetches() {
         Arc::new(Typed(subject.map(SplitFetch::around), StateSpace::cached))
     } else {
         Arc::new(Typed(subject, StateSpace::cached))
     };
-    Ok(Custom { subject, protocol, bounds, rules })
+    Ok(Custom { subject, protocol, bounds, rules, assumptions })
 }
 
-pub(super) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
+pub(crate) fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
     let mut name = Name::of(&question.base);
     let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::templates());
     let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
-    let variant = find_variant::<P>(&variants, name.variant)?;
+    let release = Release::named(P::NAME, &variants, name.variant);
+    let mut release = if name.mutant.is_some() { release.map(Release::without_mutants) } else { release };
+    let wanted = if name.variant == "fixed" { P::FIXED } else { name.variant };
+    let variant = find_variant(P::NAME, &variants, release.as_ref().map_or(wanted, |release| release.variant))?;
     name.variant = variant.name;
-    let mutant = name.mutant.map_or(Ok(&mutants[0]), |wanted| {
+    let find_mutant = |wanted| {
         let unknown = || UnknownName::new("mutant", wanted, mutants[1..].iter().map(|mutant| mutant.1.clone()));
-        mutants[1..].iter().find(|mutant| mutant.1 == wanted).ok_or_else(unknown)
-    })?;
+        mutants[1..].iter().find(|mutant| mutant.1 == wanted).map(|mutant| mutant.0).ok_or_else(unknown)
+    };
+    let mutant = name.mutant.map_or(Ok(mutants[0].0), find_mutant)?;
     let schema = schemars::schema_for!(P::Rules).to_value();
-    let mut bounds = configurations[template(&registered, name)?].protocol.bounds();
-    let mut rules = variant.rules.clone();
-    apply(question, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
-    P::validate(&bounds, mutant.0).map_err(QuestionError::Invalid)?;
+    let first_template = &configurations[template(&registered, name)?];
+    let (mut bounds, mut rules) = (first_template.protocol.bounds(), variant.rules.clone());
+    if let Some(release) = &release {
+        apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
+    }
+    let of_release = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    {
+        let (mut bounds, mut rules) = (P::keys(&mut bounds), rule_keys(&schema, &mut rules));
+        rules.extend(release.iter_mut().flat_map(Release::keys));
+        apply(question, &mut bounds, &mut rules)?;
+    }
+    P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
+    let mut described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    let assumptions = release.as_ref().and_then(|release| release.assumptions(&described.0));
+    let bugs = release.iter().flat_map(|release| release.mutants(&described.0)).map(find_mutant);
+    let bugs = bugs.collect::<Result<Vec<_>, _>>()?;
 
-    // If the changed rules equal those of a known variant, use that variant's name. fencepost's reference
-    // implementation needs it to replay the traces.
-    let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
-    name.variant = variant.name;
-    let template = &configurations[template(&registered, name)?];
-    let described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
-    let mut name = name.to_string();
-    append_changes(&mut name, "", &P::keys(&mut template.protocol.bounds()), &described.0);
-    append_changes(&mut name, "rule.", &rule_keys(&schema, &mut variant.rules.clone()), &described.1);
+    // A release keeps its name if no variant has its bugs. A hunt starts from the general bounds and then raises them,
+    // so there it also keeps the bugs that have no effect yet.
+    let has_own_bugs =
+        |release: &Release| !bugs.is_empty() || name.bounds == GENERAL && !release.mutants(&[]).is_empty();
+    let (full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
+        let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
+        append_changes(&mut full_name, "", &of_release.0, &described.0);
+        append_changes(&mut full_name, "rule.", &of_release.1, &described.1);
+        for key in about(release.keys()) {
+            if key.value == release::FIXED {
+                let _ = write!(full_name, ":rule.{}={}", key.name, release::FIXED);
+            }
+            described.1.push(key);
+        }
+        (full_name, variant, first_template)
+    } else {
+        // If the changed rules equal those of a known variant, use that variant's name. fencepost's reference
+        // implementation needs it to replay the traces.
+        let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
+        name.variant = variant.name;
+        let (template, mut full_name) = (&configurations[template(&registered, name)?], name.to_string());
+        append_changes(&mut full_name, "", &about(P::keys(&mut template.protocol.bounds())), &described.0);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut variant.rules.clone())), &described.1);
+        (full_name, variant, template)
+    };
     let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
-    let protocol = template.protocol.rebuilt(variant.name, rules, mutant.0, bounds);
-    let subject = Configuration { name, tier: Tier::Full, reason: template.reason, walks: template.walks, protocol };
-    Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1 })
+    let protocol = template.protocol.rebuilt(variant.name, rules, bugs.first().copied().unwrap_or(mutant), bounds);
+    let Configuration { reason, walks, .. } = *template;
+    let subject =
+        Configuration { name: full_name, tier: Tier::Full, reason, walks, protocol: protocol.with_bugs(&bugs) };
+    Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1, assumptions })
 }
 
-/// Also accepts `fixed`, and any release that a variant lists, such as `4.4`, `4.4.0` or `kafka-3.9.1`.
-fn find_variant<'a, P: Tunable>(variants: &'a [Variant], name: &str) -> Result<&'a Variant, UnknownName> {
-    let wanted = if name == "fixed" { P::FIXED } else { variant_of_release(P::NAME, name).unwrap_or(name) };
-    let found = variants.iter().find(|variant| variant.name == wanted);
-    found.ok_or_else(|| UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())))
+fn find_variant<'a>(protocol: &str, variants: &'a [Variant], name: &str) -> Result<&'a Variant, QuestionError> {
+    variants.iter().find(|variant| variant.name == name).ok_or_else(|| {
+        let oldest =
+            variants.iter().flat_map(|variant| variant.kafka).filter_map(|name| KafkaRelease::named(name)).min();
+        match KafkaRelease::named(name).zip(oldest) {
+            Some((release, oldest)) => QuestionError::Invalid(format!(
+                "there is no variant `{name}`: the {protocol} model starts with Kafka {}, and does not cover {release}",
+                oldest.minor()
+            )),
+            None => UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())).into(),
+        }
+    })
 }
 
 /// Returns the index of the registered configuration from which to copy the bounds in `name`. If several use that
@@ -257,7 +301,8 @@ pub(super) fn apply<'a>(
                 question.base
             )));
         };
-        if (key.store)(&key.about.translated(name, value)).is_none() {
+        let translated = release::among_values(&key.about, value).unwrap_or_else(|| key.about.translated(name, value));
+        if (key.store)(&translated).is_none() {
             let About { name: own, help, allowed, .. } = &key.about;
             return Err(QuestionError::Invalid(format!(
                 "{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}"
@@ -271,8 +316,8 @@ pub(super) fn about(keys: Vec<Key<'_>>) -> Vec<About> {
     keys.into_iter().map(|key| key.about).collect()
 }
 
-pub(super) fn append_changes(name: &mut String, prefix: &str, before: &[Key<'_>], after: &[About]) {
-    for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.about.value != after.value) {
+pub(super) fn append_changes(name: &mut String, prefix: &str, before: &[About], after: &[About]) {
+    for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.value != after.value) {
         let _ = write!(name, ":{prefix}{}={}", changed.name, text(&changed.value));
     }
 }

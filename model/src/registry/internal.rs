@@ -123,10 +123,10 @@ impl<P: Exported> Internal for Typed<P> {
         let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
         custom::apply(question, &mut protocol.adjustable(), &mut [])?;
         let bounds = custom::about(protocol.adjustable());
-        custom::append_changes(&mut name, "", &self.0.protocol.clone().adjustable(), &bounds);
+        custom::append_changes(&mut name, "", &custom::about(self.0.protocol.clone().adjustable()), &bounds);
         let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
         let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
         let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1));
-        Ok(Custom { subject, protocol: P::NAME, bounds, rules: Vec::new() })
+        Ok(Custom { subject, protocol: P::NAME, bounds, rules: Vec::new(), assumptions: None })
     }
 }

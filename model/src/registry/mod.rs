@@ -5,6 +5,7 @@ pub(crate) mod custom;
 mod custom_tests;
 mod internal;
 pub(crate) mod names;
+pub(crate) mod release;
 pub(crate) mod shipped;
 mod shorthand;
 mod subject;

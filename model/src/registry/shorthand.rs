@@ -1,28 +1,31 @@
 //! The short names that people type: a finding for its configuration, and a Kafka release for its variant.
 
-use fencepost_fixtures::trace::Protocol;
-use fencepost_fixtures::variants;
+use fencepost_fixtures::variants::KafkaRelease;
 
-use super::custom::QuestionError;
+use super::custom::{Question, QuestionError};
 use super::names::Name;
+use super::release::{Release, closest};
 use super::shipped::Shipped;
 use super::{GENERAL, Registry, UnknownName, matches};
-use crate::engine::protocol::Protocol as _;
+use crate::engine::protocol::Tier;
 use crate::findings::Finding;
-use crate::protocols::classic::Classic;
-use crate::protocols::tunable::{Tunable, Variant};
 
-/// The variant with this name, or the one that behaves like this release.
+/// The variant with this name, or the one that is closest to this release.
 pub(crate) fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
-    // Classic groups have no table in the trace format. Each release that a table lists has the same rules for them.
-    if protocol == Classic::NAME {
-        return Protocol::ALL.into_iter().find_map(|other| variants::resolve(other, name)).and_then(|variant| {
-            let is_listed = |own: &Variant| variant.kafka.iter().any(|release| own.kafka.contains(release));
-            Some(Classic::variants().into_iter().find(is_listed)?.name)
-        });
-    }
-    let protocol = Protocol::ALL.into_iter().find(|known| known.name() == protocol)?;
-    variants::resolve(protocol, name).map(|variant| variant.name)
+    let variants = (Shipped::named(protocol)?.variants)();
+    let named = variants.iter().find(|variant| variant.name == name);
+    Some(named.or_else(|| closest(protocol, &variants, KafkaRelease::named(name)?))?.name)
+}
+
+/// What a glob selects.
+#[derive(Default)]
+pub(crate) struct Expanded {
+    /// Globs over the registered configurations.
+    pub(crate) globs: Vec<String>,
+    /// Configurations of a release, which are not registered.
+    pub(crate) names: Vec<String>,
+    /// See [`Custom::assumptions`](super::custom::Custom::assumptions).
+    pub(crate) assumptions: Vec<String>,
 }
 
 impl Registry {
@@ -54,6 +57,45 @@ impl Registry {
             globs.push(glob.to_owned());
         }
         globs
+    }
+
+    /// Like [`Self::expand`], but a release that differs from its variant selects its own configurations.
+    ///
+    /// Those have the bounds that the variant is checked with, and the bounds that show the release's bugs. Of the former,
+    /// the large ones need `all`.
+    pub(crate) fn expand_releases(&self, glob: &str, all: bool) -> Expanded {
+        let mut parts = glob.splitn(3, '/');
+        let [protocols, rules, bounds] = [(); 3].map(|()| parts.next().unwrap_or(""));
+        let mut expanded = Expanded { globs: self.expand(glob), ..Expanded::default() };
+        for entry in self.protocols.iter().filter(|entry| matches(protocols, entry.name)) {
+            let Some(release) = Release::of(entry.name, rules) else { continue };
+            let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
+            let registered = entry.subjects.iter().map(|subject| (Name::of(subject.name()), subject.tier()));
+            let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
+            let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name && !bug.alone);
+            let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0].as_str(), Tier::Smoke)));
+            let (mut names, mut differs) = (Vec::new(), false);
+            for (bounds, tier) in
+                registered.map(|(name, tier)| (name.bounds, tier)).chain(of_bugs).filter(|(name, _)| is_selected(name))
+            {
+                let base = format!("{}/{rules}/{bounds}", entry.name);
+                let Ok(custom) = Question::parse(&base).and_then(|question| self.customize(&question)) else {
+                    continue;
+                };
+                let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
+                differs |= custom.subject.name() != of_variant || entry.subject(&of_variant).is_none();
+                expanded.assumptions.extend(custom.assumptions);
+                if !names.contains(&base) && (all || tier == Tier::Smoke) {
+                    names.push(base);
+                }
+            }
+            if differs && !names.is_empty() {
+                expanded.globs.retain(|other| other != glob && !other.starts_with(&format!("{}/", entry.name)));
+                expanded.names.extend(names);
+            }
+        }
+        expanded.assumptions.dedup();
+        expanded
     }
 
     /// Completes `PROTOCOL/VARIANT[+MUTANT]` with the bounds from which a hunt starts.

@@ -1,7 +1,5 @@
 //! `hunt`, `findings`, and the naming of findings in `check`. The nightly run measures how much a hunt finds.
 
-use std::fs;
-
 use serde_json::Value;
 
 use crate::program::Folder;
@@ -154,41 +152,6 @@ fn releases_and_findings_work_as_names() {
         expect(&folder, &format!("check --list {name}"), 0, &[listed]);
     }
     expect(&folder, "simulate h1 --depth 3", 0, &["fencing/kafka-4.3/two-members-two-targets"]);
-}
-
-#[test]
-fn findings_follow_the_release_and_the_settings() {
-    let folder = Folder::new();
-    let settings = "--set cleanup.policy=delete --set unclean.leader.election.enable=false";
-    let words = ["lost-ack: ", "model, cluster (3.9.2)", "no rules for fencing"];
-    let text = expect(&folder, &format!("findings --release 3.9.1 {settings}"), 0, &words);
-    let (listed, ruled_out) = text.split_once("Ruled out").expect("a list");
-    for name in ["late-answer", "stale-abort-entry"] {
-        assert!(!listed.contains(name) && ruled_out.contains(name), "{text}");
-    }
-    // Raising min.insync.replicas does not prevent the loss.
-    expect(&folder, "findings --set min.insync.replicas=3", 0, &["lost-ack: "]);
-    let text = expect(&folder, "findings --release 4.1 --release 4.2 --set replication.factor=1", 0, &[]);
-    let (new, both) = text.split_once("In both").expect("a list");
-    assert!(new.contains("second-revocation") && both.contains("early-stamp"), "{text}");
-    for (flags, cause) in
-        [("--release 9.9", "latest is"), ("--set elr=maybe", "true, false"), ("--set min.insync=2", "did you mean")]
-    {
-        expect(&folder, &format!("findings {flags}"), 2, &[cause]);
-    }
-}
-
-#[test]
-fn the_manual_has_the_table_of_findings() {
-    let (path, table) = ("../docs/findings/README.md", expect(&Folder::new(), "findings --markdown", 0, &[]));
-    let page = fs::read_to_string(path).expect("the page");
-    let (before, rest) = page.split_at(page.find("| Finding |").expect("a table"));
-    let (stored, after) = rest.split_at(rest.find("\n\n").expect("text after it") + 1);
-    if std::env::var_os("FENCEPOST_BLESS").is_some() {
-        fs::write(path, [before, &table, after].concat()).expect("written");
-    } else {
-        assert_eq!(stored, table, "run the tests with FENCEPOST_BLESS=1");
-    }
 }
 
 #[test]

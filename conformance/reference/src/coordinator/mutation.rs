@@ -212,6 +212,9 @@ pub enum Mutation {
     ClassicAnonymousCommit,
     /// A classic group accepts every transactional commit, as before KIP-447.
     ClassicTransactionNotChecked,
+    /// A classic group ignores an unknown instance id, and a transactional commit's missing member or generation, as
+    /// before Kafka 3.0.
+    ClassicPartialChecks,
 }
 
 impl Mutation {

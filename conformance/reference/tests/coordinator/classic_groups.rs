@@ -127,6 +127,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<fn(Rules) -> bool> {
     Some(match mutation {
         Mutation::ClassicMemberNotChecked => |rules| stable(rules).classic_commit("b", None, 1).is_err(),
         Mutation::ClassicGenerationNotChecked => |rules| stable(rules).classic_commit("a", None, 0).is_err(),
+        Mutation::ClassicPartialChecks => |rules| stable(rules).classic_commit("a", Some("unknown"), 1).is_err(),
         Mutation::ClassicAnonymousCommit => |rules| stable(rules).classic_commit("", None, -1).is_err(),
         Mutation::ClassicInstanceNotChecked => |rules| {
             let mut group = Group::stable(rules, of_instance("a"));

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Instant;
 
+use fencepost_fixtures::variants::Release;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
 use fencepost_reference::coordinator::{ErrorCode, Rules};
 
@@ -13,7 +14,7 @@ use super::ledger::Ledger;
 use super::rules::{End, Harm, Violation};
 use super::steps::Progress;
 use super::traps::{Traits, Traps};
-use crate::scenarios::{CoordinatorRelease, GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
+use crate::scenarios::{GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
 use crate::serve::Options;
 use crate::serve::coordinator::{Call, Group, Reply};
 use crate::targets::FaultKind;
@@ -42,11 +43,11 @@ pub(super) struct Stage {
 
 impl Stage {
     pub(super) fn new(scenario: &Scenario, options: &Options<'_>) -> Self {
-        let rules = match scenario.coordinator {
-            CoordinatorRelease::V4_0 => Rules::kafka_4_0(),
-            CoordinatorRelease::V4_2 => Rules::kafka_4_2(),
-            CoordinatorRelease::V4_3 => Rules::kafka_4_3(),
-            CoordinatorRelease::V4_4 => Rules::kafka_4_4(),
+        let rules = match scenario.coordinator.0 {
+            Release::V4_0 => Rules::kafka_4_0(),
+            Release::V4_2 => Rules::kafka_4_2(),
+            Release::V4_3 => Rules::kafka_4_3(),
+            Release::V4_4 => Rules::kafka_4_4(),
         };
         let mut group = Group::new(rules, PARTITIONS, Partition::initial());
         let mut ledgers: BTreeMap<_, _> =

@@ -13,7 +13,8 @@ use crate::protocols::scenario::Scenarios;
 use crate::protocols::tunable::{Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
-pub(super) const KAFKA_RULES: Rules = Rules { transaction_metadata: true, stable_fetch: true };
+pub(super) const KAFKA_RULES: Rules =
+    Rules { transaction_metadata: true, stable_fetch: true, gap_loses_partitions: false };
 const BEFORE_KIP_447: &str = "before-kip-447";
 
 type List = Scenarios<Mutant, Bounds>;
@@ -125,13 +126,16 @@ impl Tunable for Classic {
             Variant {
                 name: BEFORE_KIP_447,
                 summary: "Before KIP-447: a transactional commit has no generation, and a fetch ignores open transactions.",
-                kafka: &[],
-                rules: json!(Rules { transaction_metadata: false, stable_fetch: false }),
+                kafka: &["0.9", "0.10", "0.11", "1.0", "1.1", "2.0", "2.1", "2.2", "2.3", "2.4"],
+                rules: json!(Rules { transaction_metadata: false, stable_fetch: false, ..KAFKA_RULES }),
             },
             Variant {
                 name: KAFKA,
-                summary: "A commit must come from a member of the current generation.",
-                kafka: &["3.9", "4.0", "4.1", "4.2", "4.3", "4.4"],
+                summary: "A commit must come from a member of the current generation. It is also the fixed variant, and has the finding static-member-misses-a-rebalance.",
+                kafka: &[
+                    "2.5", "2.6", "2.7", "2.8", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5", "3.6", "3.7", "3.8", "3.9",
+                    "4.0", "4.1", "4.2", "4.3", "4.4",
+                ],
                 rules: json!(KAFKA_RULES),
             },
         ]

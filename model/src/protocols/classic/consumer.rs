@@ -132,13 +132,17 @@ impl Consumer {
         }
     }
 
-    pub(super) fn receive(&mut self, member: MemberId, response: Response) -> Option<Request> {
+    pub(super) fn receive(&mut self, setting: &Setting, member: MemberId, response: Response) -> Option<Request> {
         if self.member != Some(member) {
             return None;
         }
         self.status = Status::Idle;
         match response {
             Response::Joined { generation, roster } => {
+                // A leader assigned the partitions in the missed generation, without a report from this member.
+                if setting.rules.gap_loses_partitions && self.generation.is_some_and(|own| own + 1 < generation) {
+                    self.owned = Partitions::NONE;
+                }
                 self.generation = Some(generation);
                 let Some(roster) = roster else { return Some(self.sync(None)) };
                 self.status = Status::Leading(roster);

@@ -99,7 +99,7 @@ impl Actor for Node {
                 self.coordinate(coordinator, Input::Request(request), out);
             }
             (State::Consumer(consumer), Msg::Response(member, response)) => {
-                if let Some(request) = consumer.receive(member, response) {
+                if let Some(request) = consumer.receive(&self.setting, member, response) {
                     out.send(to(COORDINATOR), Msg::Request(request));
                 }
             }

@@ -21,6 +21,8 @@ pub(crate) struct Rules {
     pub(super) transaction_metadata: bool,
     /// An offset fetch fails while a transaction has a pending offset for the partition (KIP-447).
     pub(super) stable_fetch: bool,
+    /// A member that learns that it has missed a generation treats its partitions as lost.
+    pub(super) gap_loses_partitions: bool,
 }
 
 /// A planted bug. Each comment is also its summary.

@@ -9,7 +9,7 @@ use super::bounds::Setting;
 use super::broker::{Broker, Role};
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
-use super::recopy::{Output, Pass, swap};
+use super::recopy::{Output, Pass, Rewrite, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
 
@@ -46,7 +46,10 @@ impl Broker {
 
     pub(super) fn build_map(&mut self, setting: &Setting, added: &Added, entries: u8, trail: &mut Trail) {
         let Some(round) = &mut self.round else { return };
-        if !round::build_map(setting, &self.log, round, entries, trail) {
+        // Of the bugs of a release, only this one concerns the offset map.
+        let mutant =
+            if added.bugs.contains(Mutant::GapNotSkipped as u8) { Mutant::GapNotSkipped } else { setting.mutant };
+        if !round::build_map(&Setting { mutant, ..*setting }, &self.log, round, entries, trail) {
             return self.fail_round();
         }
         // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
@@ -79,7 +82,7 @@ impl Broker {
             pairs: self.past_rounds(),
         };
         let mut tracker = round.tracker;
-        let mut output = pass.clean(&mut tracker, trail);
+        let mut output = Rewrite { pass, bugs: added.bugs }.clean(&mut tracker, trail);
         if added.has(AddedMutant::RecordsRenumbered) {
             // Mutant: a record moves to the offset of the removed record before it.
             output.batches.iter_mut().for_each(Batch::renumber);

@@ -14,6 +14,7 @@ use super::log::{Entry, Log, Producer};
 use super::mutant::Mutant;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
+use crate::protocols::tunable::Bugs;
 
 /// The inputs for rewriting one group of segments.
 #[derive(Clone, Copy, Debug)]
@@ -82,12 +83,29 @@ impl Pass<'_> {
     /// Rewrites the round's next group of segments. The same `tracker` must be passed for all groups of a round.
     #[must_use]
     pub fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
-        let Self { setting, log, round, .. } = *self;
+        Rewrite { pass: *self, bugs: Bugs::default() }.clean(tracker, trail)
+    }
+}
+
+/// A [`Pass`] with the bugs of a release, which that released struct cannot hold.
+pub(super) struct Rewrite<'a> {
+    pub(super) pass: Pass<'a>,
+    pub(super) bugs: Bugs,
+}
+
+impl Rewrite<'_> {
+    fn has(&self, bug: Mutant) -> bool {
+        self.pass.setting.mutant == bug || self.bugs.contains(bug as u8)
+    }
+
+    /// See [`Pass::clean`].
+    pub(super) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
+        let Pass { setting, log, round, .. } = self.pass;
         let mutant = setting.mutant;
         let first = log.segment_of(round.next);
         let producers = log.producers;
         let mut output = Output { base: log.segments[first].base, ..Output::default() };
-        if mutant == Mutant::TrackerPerGroup {
+        if self.has(Mutant::TrackerPerGroup) {
             // Mutant: the tracker forgets earlier groups' data, so a marker can expire before its data (KAFKA-8351).
             *tracker = Tracker::default();
         }
@@ -119,7 +137,7 @@ impl Pass<'_> {
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
             // Mutant: the cleaner cannot write a segment's output if it has only empty batches (KAFKA-7385).
-            output.failed |= mutant == Mutant::EmptyOutputFails && headers_alone;
+            output.failed |= self.has(Mutant::EmptyOutputFails) && headers_alone;
         }
         trail.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
         output.entries.sort_unstable();
@@ -129,13 +147,13 @@ impl Pass<'_> {
 
     /// The aborted transactions that overlap a segment.
     fn aborted_in(&self, base: u8, end: u8) -> Waiting {
-        let mutant = self.setting.mutant;
+        let mutant = self.pass.setting.mutant;
         // The whole segment is rewritten, so the cleaner also needs the aborted transactions beyond the range of the
         // offset map.
         // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
-        let upper = if mutant == Mutant::IndexOfMapped { end.min(self.round.cleaned_to) } else { end };
-        let index = self.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
-        waiting(index.filter(|entry| entry.last >= base.max(self.log.start) && entry.first < upper))
+        let upper = if self.has(Mutant::IndexOfMapped) { end.min(self.pass.round.cleaned_to) } else { end };
+        let index = self.pass.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
+        waiting(index.filter(|entry| entry.last >= base.max(self.pass.log.start) && entry.first < upper))
     }
 
     /// Rewrites the source segment with the index `at`, and appends the retained batches to `output`.
@@ -148,12 +166,12 @@ impl Pass<'_> {
         output: &mut Output,
         trail: &mut Trail,
     ) {
-        let Self { setting, log, round, .. } = *self;
+        let Pass { setting, log, round, .. } = self.pass;
         let mutant = setting.mutant;
         let mut entries = SmallVec::new();
         for batch in log.batches_of(at) {
             // Mutant: the cleaner reads the record of an empty control batch, and fails (KAFKA-7467).
-            output.failed |= mutant == Mutant::EmptiedMarkerFails && batch.is_control() && batch.is_empty();
+            output.failed |= self.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
             let discard = tracker.see(mutant, queue, batch, &mut entries, trail);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
@@ -162,7 +180,7 @@ impl Pass<'_> {
                 // Mutant: aborted data gets a delete horizon instead of being removed.
                 let mut stamped = *batch;
                 if stamped.horizon == 0 {
-                    stamped.horizon = round.now + self.retention;
+                    stamped.horizon = round.now + self.pass.retention;
                 }
                 Some(stamped)
             } else if aborted {
@@ -171,7 +189,7 @@ impl Pass<'_> {
                 self.data(*batch, source, output, trail)
             };
             if let Some(left) = left {
-                self.note_copy(batch, &left, output);
+                self.pass.note_copy(batch, &left, output);
                 output.batches.push(left);
             }
         }
@@ -219,7 +237,7 @@ impl Pass<'_> {
         output: &mut Output,
         trail: &mut Trail,
     ) -> bool {
-        let Self { setting, round, .. } = *self;
+        let Pass { setting, round, .. } = self.pass;
         let age = |trail: &mut Trail| self.age(setting.rules.tombstones, batch.horizon, offset, source, trail);
         if offset >= round.cleaned_to {
             // The map does not cover this record. Older records of its key remain, so even an expired tombstone must
@@ -246,7 +264,7 @@ impl Pass<'_> {
         }
         if setting.mutant == Mutant::TombstonesAtOnce {
             // Mutant: the tombstone gets no retention, so a consumer that read the old value can miss the deletion.
-            self.note_removal(batch, output);
+            self.pass.note_removal(batch, output);
             return false;
         }
         // A consumer may have read the deleted value, so the tombstone stays until its horizon to give it time to get
@@ -256,7 +274,7 @@ impl Pass<'_> {
             Age::Before => trail.mark(Label::B6),
             Age::Over => {
                 trail.mark(Label::B7);
-                self.note_removal(batch, output);
+                self.pass.note_removal(batch, output);
                 return false;
             }
         }
@@ -274,7 +292,7 @@ impl Pass<'_> {
     /// round at t=3                l=v     the horizon has been reached
     /// ```
     fn written(&self, batch: &Batch, mut left: Batch, output: &mut Output, trail: &mut Trail) -> Batch {
-        let Self { setting, round, .. } = *self;
+        let Pass { setting, round, .. } = self.pass;
         let rules = &setting.rules;
         let all = left.image()[4] == batch.image()[4];
         // A batch gets its delete horizon only once. Otherwise frequent cleaning rounds would postpone it forever.
@@ -297,10 +315,10 @@ impl Pass<'_> {
                 _ => false,
             };
             if stamps {
-                let delay = if rules.tombstones == HorizonRule::RecordHeader { 0 } else { self.retention };
+                let delay = if rules.tombstones == HorizonRule::RecordHeader { 0 } else { self.pass.retention };
                 left.horizon = round.now + delay;
                 trail.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
-                self.note_stamp(&left, output, trail);
+                self.pass.note_stamp(&left, output, trail);
             }
         }
         if left.horizon == batch.horizon {
@@ -312,7 +330,7 @@ impl Pass<'_> {
         }
         if left.has_tombstone() {
             let covered = batch.last() < round.cleaned_to;
-            self.note_retained(rules.tombstones, &mut left, covered, output);
+            self.pass.note_retained(rules.tombstones, &mut left, covered, output);
         }
         left
     }
@@ -334,19 +352,19 @@ impl Pass<'_> {
         output: &mut Output,
         trail: &mut Trail,
     ) -> Option<Batch> {
-        let Self { setting, round, .. } = *self;
+        let Pass { setting, round, .. } = self.pass;
         let commit = batch.kind() == Kind::Commit;
         let slot = MAX_KEYS + usize::from(!commit);
         let by_key = match setting.mutant {
             // Mutant: markers are looked up in the offset map, and key 0 has the bytes of a COMMIT's key (KAFKA-14055).
-            Mutant::MarkersByKey if commit => round.map[0],
+            _ if commit && self.has(Mutant::MarkersByKey) => round.map[0],
             // Mutant: markers enter the offset map with their type as the key, so a later marker supersedes an earlier
             // one.
             Mutant::MarkersMapped => round.map[slot],
             _ => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
-            self.note_removal(&batch, output);
+            self.pass.note_removal(&batch, output);
             let kept = setting.mutant == Mutant::MarkersMapped && self.keeps_header(&batch, source, trail);
             return kept.then(|| batch.emptied());
         }
@@ -368,7 +386,7 @@ impl Pass<'_> {
         match age {
             _ if at_once => {
                 // Mutant: the first round that reads the marker removes it.
-                self.note_removal(&batch, output);
+                self.pass.note_removal(&batch, output);
                 return None;
             }
             Age::Unstamped => {
@@ -379,7 +397,7 @@ impl Pass<'_> {
                 if dataless {
                     trail.mark(if commit { Label::CommitOfEmpty } else { Label::AbortOfEmpty });
                 }
-                left.horizon = round.now + self.retention;
+                left.horizon = round.now + self.pass.retention;
             }
             Age::Before => trail.mark(Label::A5),
             Age::Over => {
@@ -387,28 +405,28 @@ impl Pass<'_> {
                 let kept = self.keeps_header(&batch, source, trail);
                 trail.mark(if kept { Label::A6Header } else { Label::A6Gone });
                 trail.mark(if commit { Label::CommitExpired } else { Label::AbortExpired });
-                let swapped = self.log.batches.iter().take_while(|earlier| earlier.base < output.base);
+                let swapped = self.pass.log.batches.iter().take_while(|earlier| earlier.base < output.base);
                 if swapped.chain(&output.batches).any(|earlier| earlier.is_control() && !earlier.is_empty()) {
                     trail.mark(Label::LaterMarkerFirst);
                 }
-                self.note_removal(&batch, output);
+                self.pass.note_removal(&batch, output);
                 return kept.then(|| batch.emptied());
             }
         }
-        self.note_retained(setting.rules.markers, &mut left, true, output);
+        self.pass.note_retained(setting.rules.markers, &mut left, true, output);
         Some(left)
     }
 
     /// Returns true if the log has no transactional data from the marker's producer below the marker.
     fn is_first_of(&self, marker: &Batch) -> bool {
-        !self.log.batches.iter().any(|batch| {
+        !self.pass.log.batches.iter().any(|batch| {
             batch.base < marker.base && batch.producer() == marker.producer() && batch.is_transactional_data()
         })
     }
 
     /// Returns the retention status of the tombstone or marker at `offset`, under the design `rule`.
     fn age(&self, rule: HorizonRule, horizon: u8, offset: u8, source: &Source<'_>, trail: &mut Trail) -> Age {
-        let Self { setting, round, retention, .. } = *self;
+        let Pass { setting, round, retention, .. } = self.pass;
         let before = |end: u8| {
             // Kafka removes a record in a round that starts exactly at its horizon.
             // Mutant: `StaysAtHorizon` keeps it in that round.
@@ -429,7 +447,7 @@ impl Pass<'_> {
             }
             HorizonRule::CheckpointPair | HorizonRule::CheckpointList => {
                 // The retention counts from the first recorded round that cleaned past the record.
-                match self.pairs.iter().find(|(first_dirty, _)| *first_dirty > offset) {
+                match self.pass.pairs.iter().find(|(first_dirty, _)| *first_dirty > offset) {
                     Some((_, cleaned)) if !before(cleaned + retention) => Age::Over,
                     _ => Age::Before,
                 }
@@ -437,26 +455,26 @@ impl Pass<'_> {
         };
         // A follower that never fetches the tombstone or marker would keep the deleted key or the open transaction.
         // `RemovalRule::Replicated` therefore delays the removal until the follower has it.
-        let waits = setting.rules.removal == RemovalRule::Replicated && self.replicated <= offset;
+        let waits = setting.rules.removal == RemovalRule::Replicated && self.pass.replicated <= offset;
         if age == Age::Over && waits { Age::Before } else { age }
     }
 
     /// Returns true if a batch without remaining records must stay in the log as an empty header.
     fn keeps_header(&self, batch: &Batch, source: &Source<'_>, trail: &mut Trail) -> bool {
-        let Self { setting, log, round, .. } = *self;
+        let Pass { setting, log, round, .. } = self.pass;
         let producer = match batch.producer() {
             0 => None,
             producer => Some(&source.producers[usize::from(producer - 1)]).filter(|producer| producer.exists),
         };
         // Brokers rebuild producer state from the log. They need the producer's last data batch for its sequence number
         // or, if its epoch has no data, a marker for the epoch.
-        let last_of_producer = producer.is_some_and(|producer| match setting.mutant {
+        let last_of_producer = producer.is_some_and(|producer| match producer.last_data {
             // Mutant: the producer's last batch is removed like any other (KAFKA-5490).
-            Mutant::ProducerNotKept => false,
+            _ if self.has(Mutant::ProducerNotKept) => false,
             // Mutant: every data batch counts as the producer's last, so its header stays (KAFKA-8335).
-            Mutant::ProducerBySequence => !batch.is_control(),
-            _ if producer.last_data != NONE => batch.last() == producer.last_data,
-            _ => batch.is_control() && batch.epoch == producer.epoch,
+            _ if self.has(Mutant::ProducerBySequence) => !batch.is_control(),
+            NONE => batch.is_control() && batch.epoch == producer.epoch,
+            last_data => batch.last() == last_data,
         });
         if last_of_producer {
             let marker = batch.is_control();

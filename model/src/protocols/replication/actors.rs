@@ -118,7 +118,7 @@ impl Actor {
                 effect.sends.into_iter().for_each(|(dst, msg)| out.send(to(dst), msg));
             }
             (ActorState::Controller(controller), _) => {
-                let ruling = controller.receive(&self.setting, from, msg);
+                let ruling = controller.receive_with(&self.setting, added, from, msg);
                 ruling.sends.into_iter().for_each(|(dst, msg)| out.send(to(dst), msg));
             }
             (ActorState::Broker(_), Part::Controller) => {}

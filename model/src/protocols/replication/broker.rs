@@ -331,6 +331,11 @@ impl Handler<'_> {
         }
     }
 
+    /// See [`Added::has_bug`].
+    pub(super) fn has_bug(&self, bug: Mutant) -> bool {
+        self.added.has_bug(self.setting, bug)
+    }
+
     /// Records a coverage label for this step.
     pub(super) fn mark(&mut self, label: Label) {
         self.effect.trail.mark(label);
@@ -379,12 +384,12 @@ impl Handler<'_> {
         let place = usize::from(broker);
         // A fenced or stopping broker could not take over as leader, and would hold the high watermark back.
         // Mutant: `FencedMayJoin` skips this check.
-        let active = self.broker.inactive & bit(broker) == 0 || self.setting.has(Mutant::FencedMayJoin);
+        let active = self.broker.inactive & bit(broker) == 0 || self.has_bug(Mutant::FencedMayJoin);
         // A fetch from before the follower's last restart proves nothing, because the restart may have lost records.
         // Mutant: `BrokerEpochUnchecked` accepts a fetch with any broker epoch.
         let fetched = self.broker.remotes[place].broker_epoch;
-        let same = fetched == self.broker.broker_epochs[place]
-            || fetched != 0 && self.setting.has(Mutant::BrokerEpochUnchecked);
+        let same =
+            fetched == self.broker.broker_epochs[place] || fetched != 0 && self.has_bug(Mutant::BrokerEpochUnchecked);
         active && same
     }
 }

@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
+use super::added::Added;
 use super::bounds::{Metadata, Setting};
 use super::enabled::Budget;
 use super::labels::{Label, Trail};
@@ -312,8 +313,22 @@ impl Controller {
         broker_epochs: [u8; MAX_BROKERS],
         broker_epoch: u8,
     ) -> Ruling {
+        let added = Added::implied_by(setting);
+        let checked =
+            validate((setting, &added), &self.now, from, (epoch, partition_epoch), isr, broker_epochs, broker_epoch);
+        self.answer_alter(setting, from, isr, broker_epoch, checked)
+    }
+
+    /// Applies the new ISR if the request is valid, and responds.
+    fn answer_alter(
+        &mut self,
+        setting: &Setting,
+        from: u8,
+        isr: u8,
+        broker_epoch: u8,
+        checked: Result<(), (Refusal, Option<Label>)>,
+    ) -> Ruling {
         let mut ruling = Ruling::default();
-        let checked = validate(setting, &self.now, from, (epoch, partition_epoch), isr, broker_epochs, broker_epoch);
         let answer = if let Err((refusal, label)) = checked {
             if let Some(label) = label {
                 ruling.trail.mark(label);
@@ -340,7 +355,7 @@ pub(super) fn keeps_elr(setting: &Setting) -> bool {
 
 /// Validates an `AlterPartition` request, with the checks in Kafka's order (`docs/replication.md` 4.7).
 fn validate(
-    setting: &Setting,
+    (setting, added): (&Setting, &Added),
     now: &Image,
     from: u8,
     (epoch, partition_epoch): (Epoch, Epoch),
@@ -353,9 +368,10 @@ fn validate(
         let known = broker_epochs[place];
         // 0 means that the leader sent no broker epoch for this member.
         // Mutant: `BrokerEpochUnchecked` accepts any broker epoch.
-        let same = known == 0 || known == now.broker_epochs[place] || setting.has(Mutant::BrokerEpochUnchecked);
+        let same =
+            known == 0 || known == now.broker_epochs[place] || added.has_bug(setting, Mutant::BrokerEpochUnchecked);
         // Mutant: `FencedMayJoin` accepts a member that is fenced or shutting down.
-        (now.is_active(member) || setting.has(Mutant::FencedMayJoin)) && same
+        (now.is_active(member) || added.has_bug(setting, Mutant::FencedMayJoin)) && same
     };
     if broker_epoch != now.broker_epochs[usize::from(from)] {
         // The sender has restarted since it sent the request.
@@ -441,10 +457,23 @@ fn elect(
 impl Controller {
     /// Handles a registration or an `AlterPartition` request from the broker `from`.
     pub fn receive(&mut self, setting: &Setting, from: u8, msg: Msg) -> Ruling {
+        self.receive_with(setting, &Added::implied_by(setting), from, msg)
+    }
+
+    pub(super) fn receive_with(&mut self, setting: &Setting, added: &Added, from: u8, msg: Msg) -> Ruling {
         match msg {
             Msg::Register { broker_epoch, lost } => self.register(setting, from, broker_epoch, lost),
             Msg::AlterPartition { epoch, partition_epoch, isr, broker_epochs, broker_epoch } => {
-                self.alter(setting, from, epoch, partition_epoch, isr, broker_epochs, broker_epoch)
+                let checked = validate(
+                    (setting, added),
+                    &self.now,
+                    from,
+                    (epoch, partition_epoch),
+                    isr,
+                    broker_epochs,
+                    broker_epoch,
+                );
+                self.answer_alter(setting, from, isr, broker_epoch, checked)
             }
             _ => Ruling::default(),
         }

@@ -25,7 +25,7 @@ impl Handler<'_> {
         let rounds = rounds(&self.broker.epochs);
         let entry =
             Entry { phase: Phase::Fetching, offset: self.broker.log.end, last: latest, epoch, delayed: false, rounds };
-        if self.setting.has(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
+        if self.has_bug(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
             // Mutant: the fetcher keeps its position, although another broker may have led in between (KAFKA-7164).
             self.broker.entry.epoch = epoch;
             // A new leader epoch ends the back-off in every variant.
@@ -212,7 +212,7 @@ impl Handler<'_> {
             entry.last = last;
             self.mark(Label::ReplyRecords);
         } else {
-            if self.setting.has(Mutant::LastEpochLost) {
+            if self.added.has_bug(self.setting, Mutant::LastEpochLost) {
                 // Mutant: an empty response clears the last fetched epoch, which disables the divergence check
                 // (KAFKA-15510).
                 entry.last = UNDEFINED;
@@ -254,7 +254,7 @@ impl Handler<'_> {
     /// Handles a diverging fetch response by truncating once. The next fetch checks for divergence again.
     fn diverged(&mut self, at: EpochEnd, high: Offset) {
         self.mark(Label::ReplyDiverging);
-        if self.setting.has(Mutant::DivergingHighWatermark) {
+        if self.has_bug(Mutant::DivergingHighWatermark) {
             // Mutant: this high watermark can cover the follower's diverging records, which are not committed
             // (KAFKA-14704).
             self.broker.high = high.clamp(self.broker.log.start, self.broker.log.end);
@@ -273,7 +273,7 @@ impl Handler<'_> {
         let entry = self.broker.entry;
         if !self.follows(from) || entry.phase != Phase::Truncating {
             self.mark(Label::ReplyNotReady);
-        } else if entry.epoch != sent.epoch && !self.setting.has(Mutant::AnswerOfAnyEpoch) {
+        } else if entry.epoch != sent.epoch && !self.has_bug(Mutant::AnswerOfAnyEpoch) {
             // The response describes the leader's log in an earlier leader epoch, and that log may have changed.
             // Mutant: `AnswerOfAnyEpoch` truncates by it anyway (KAFKA-7786).
             self.mark(Label::ReplyEpochChanged);

@@ -163,7 +163,7 @@ impl Handler<'_> {
                     answer = Fetched::Error(refusal);
                 }
             }
-            Fetched::Diverging { .. } if self.setting.has(Mutant::DivergingCounted) => {
+            Fetched::Diverging { .. } if self.has_bug(Mutant::DivergingCounted) => {
                 // Mutant: the position counts towards the high watermark, although the follower's records differ from
                 // the leader's (KAFKA-13141).
                 let _ = self.update_follower(fetch);
@@ -235,7 +235,7 @@ impl Handler<'_> {
         let alive = self.broker.fenced & bit(from) == 0;
         let stale = alive && self.broker.broker_epochs[place] > broker_epoch;
         // Mutant: `BrokerEpochUnchecked` counts the stale fetch.
-        if stale && !self.setting.has(Mutant::BrokerEpochUnchecked) {
+        if stale && !self.has_bug(Mutant::BrokerEpochUnchecked) {
             self.mark(Label::FetchStaleBroker);
             return Err(Refusal::NotLeaderOrFollower);
         }
@@ -282,7 +282,7 @@ impl Handler<'_> {
         let min_isr = self.setting.bounds.effective_min_isr();
         // Below the minimum ISR, nothing may be committed. Eligible leader replicas rely on this to stay complete.
         // Mutant: `HighWatermarkBelowMinIsr` skips this check (KAFKA-15583).
-        if self.broker.isr.count_ones() < min_isr && !self.setting.has(Mutant::HighWatermarkBelowMinIsr) {
+        if self.broker.isr.count_ones() < min_isr && !self.has_bug(Mutant::HighWatermarkBelowMinIsr) {
             self.mark(Label::HighBelowMinIsr);
             return false;
         }
@@ -338,7 +338,7 @@ impl Handler<'_> {
             return;
         }
         // Mutant: `EpochStartIgnored` compares only with the high watermark (KAFKA-7128).
-        let below_start = end < self.broker.epoch_start && !self.setting.has(Mutant::EpochStartIgnored);
+        let below_start = end < self.broker.epoch_start && !self.has_bug(Mutant::EpochStartIgnored);
         if self.broker.pending != 0 || self.broker.in_flight {
             // Only one ISR change can be pending. The follower's next fetch tries again.
             self.mark(Label::ExpandPending);
@@ -369,7 +369,7 @@ impl Handler<'_> {
         }
         // A follower at the leader's log end has every record, so it is not lagging however long ago it fetched.
         // Mutant: `LagUnseenAtEqualEnd` removes it anyway (KAFKA-7152).
-        let strict = self.setting.has(Mutant::LagUnseenAtEqualEnd);
+        let strict = self.has_bug(Mutant::LagUnseenAtEqualEnd);
         let lags = |other: &u8| *other != self.me && (strict || self.broker.remotes[usize::from(*other)].end != end);
         let lagging = members(self.broker.isr).filter(lags).fold(0, |set, other| set | bit(other));
         if lagging == 0 || self.broker.pending != 0 || self.broker.in_flight {

@@ -159,7 +159,7 @@ impl Replication {
                     Done::Broker(broker.receive_with(setting, &self.added, envelope.dst, envelope.src, envelope.msg))
                 }
                 ActorState::Controller(mut controller) => {
-                    Done::Controller(controller.receive(setting, envelope.src, envelope.msg))
+                    Done::Controller(controller.receive_with(setting, &self.added, envelope.src, envelope.msg))
                 }
             },
             Action::Timeout(id, timer) => match self.actor_state(&before.actors, *id) {

@@ -96,7 +96,7 @@ impl Handler<'_> {
             // No record is removed, but an empty epoch at the log end must be. Otherwise the follower would send the
             // same epoch and receive the same response forever.
             // Mutant: `CacheNotCleaned` keeps the empty epoch (KAFKA-10706).
-            if !self.setting.has(Mutant::CacheNotCleaned) {
+            if !self.added.has_bug(self.setting, Mutant::CacheNotCleaned) {
                 broker.epochs.truncate_from_end(broker.log.end);
             }
             self.effect.trail.mark(Label::CutNothing);

@@ -23,6 +23,7 @@ pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
     let mut report = Report::new(program);
     for runs in outcome.runs.chunk_by(|a, b| a.protocol == b.protocol) {
         let mut suite = TestSuite::new(runs[0].protocol);
+        suite.add_properties(outcome.assumptions.iter().map(|text| ("assumptions", text.as_str())));
         for run in runs {
             let mut status = TestCaseStatus::success();
             if let Some(first) = outcome.unexpected(run).next() {

@@ -55,6 +55,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let arguments = format!("{} --violates {name}", verdict.configuration);
     let mut out = match run.causes.get(verdict.property.as_str()) {
         Some(Cause::Finding(finding)) => format!("Finding {}: {}\n", finding.name, finding.title),
+        Some(Cause::FixedInKafka(bug, _)) => format!("Kafka bug {}: {}\n", bug.label(), bug.title),
         Some(Cause::Limit(limit)) => format!("Known limit:  {}\n", limit.cause),
         Some(Cause::Permitted(when)) => format!("Permitted:    the property is not claimed {when}.\n"),
         _ => String::new(),

@@ -15,6 +15,12 @@ pub(crate) fn paragraph(text: &str) -> String {
     format!("  {}\n", super::canvas::wrap(text, COLUMNS - 2).join("\n  "))
 }
 
+/// What the models of the named releases assume. Empty if no release needs that.
+pub(crate) fn assumptions(all: &[String]) -> String {
+    let paragraphs: String = all.iter().map(|one| paragraph(one)).collect();
+    if all.is_empty() { paragraphs } else { format!("Assumptions:\n{paragraphs}") }
+}
+
 /// Lists `items` after `start`, and continues on lines that are indented by `indent`.
 pub(crate) fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {
     let (mut text, mut width) = (start.to_owned(), start.len());

@@ -3,14 +3,17 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use fencepost_fixtures::variants::KafkaRelease;
+
 use super::explanation::{headline, warnings};
 use super::table::{notices, totals};
 use super::{COLUMNS, single, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
-use crate::findings::{FINDINGS, LATEST_RELEASE};
+use crate::findings::FINDINGS;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
+use crate::registry::variant_of_release;
 
 const LINES: usize = 50;
 
@@ -25,7 +28,8 @@ pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let room = LINES - problems.lines().count() - end.lines().count();
     let details = detailed.iter().map(|run| single::text(outcome, run, program, room));
     let details: Vec<_> = details.filter(|detail| !detail.is_empty()).collect();
-    format!("{problems}{}{}{warnings}{end}", details.join("\n"), fit(&protocols, room))
+    let assumptions = super::assumptions(&outcome.assumptions);
+    format!("{problems}{}{}{warnings}{assumptions}{end}", details.join("\n"), fit(&protocols, room))
 }
 
 /// Cuts text to the screen's width and to `lines` lines.
@@ -64,8 +68,7 @@ fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
 
 fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let shipped = Shipped::named(runs[0].protocol);
-    let variants = shipped.map(|shipped| (shipped.variants)()).unwrap_or_default();
-    let kafka = variants.iter().find(|variant| variant.kafka.contains(&LATEST_RELEASE)).map(|variant| variant.name);
+    let kafka = variant_of_release(runs[0].protocol, "latest");
     // Look up the variant with all known fixes only for protocols that model a Kafka release. The TLA+ ports do not.
     let fixed = kafka.and(shipped).map(|shipped| shipped.fixed);
     let [mut released, mut repaired, mut designs, mut mutants] = <[Vec<&Run>; 4]>::default();
@@ -145,7 +148,7 @@ fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
         .map(|violation| format!("{} in {}", item(violation), Name::of(&violation.0.configuration).bounds))
         .collect();
     if !rest.is_empty() {
-        out.push_str(&wrapped(&format!("  Kafka {LATEST_RELEASE}:"), 6, rest));
+        out.push_str(&wrapped(&format!("  Kafka {}:", KafkaRelease::latest().minor()), 6, rest));
     }
     out
 }

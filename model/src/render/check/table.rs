@@ -49,6 +49,7 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
         details.push(if run.own { established(outcome, run) } else { warnings(run) });
     }
     details.push(unchecked(&outcome.runs.iter().filter(|run| !run.own).collect::<Vec<_>>()));
+    details.push(super::assumptions(&outcome.assumptions));
     details.retain(|detail| !detail.is_empty());
     let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
     details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));

@@ -23,6 +23,15 @@ impl Group {
         if generation == self.generation { Ok(()) } else { Err(ErrorCode::IllegalGeneration) }
     }
 
+    /// The checks of `GroupCoordinator#doCommitOffsets` and `#doTxnCommitOffsets` in Kafka 2.8.
+    fn check_given_ids(&self, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
+        let known_instance = call.instance_id.filter(|instance_id| self.holder_of(instance_id).is_some());
+        if !call.transactional || !call.member_id.is_empty() || known_instance.is_some() {
+            self.check_member(call.member_id, known_instance)?;
+        }
+        if call.transactional && call.epoch < Epoch::JOIN { Ok(()) } else { self.check_generation(call.epoch) }
+    }
+
     /// Kafka's `ClassicGroup#validateOffsetCommit`. The coordinator cannot read assignments, so it checks no partition.
     pub(crate) fn check_commit(&self, rules: &Rules, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
         let has_generation = call.epoch >= Epoch::JOIN;
@@ -33,7 +42,9 @@ impl Group {
         if call.transactional && rules.slips(Mutation::ClassicTransactionNotChecked) {
             return Ok(());
         }
-        if has_generation || !call.member_id.is_empty() || call.instance_id.is_some() {
+        if rules.slips(Mutation::ClassicPartialChecks) {
+            self.check_given_ids(call)?;
+        } else if has_generation || !call.member_id.is_empty() || call.instance_id.is_some() {
             match self.check_member(call.member_id, call.instance_id) {
                 Err(ErrorCode::UnknownMemberId) if rules.slips(Mutation::ClassicMemberNotChecked) => {}
                 Err(ErrorCode::FencedInstanceId) if rules.slips(Mutation::ClassicInstanceNotChecked) => {}

@@ -9,7 +9,7 @@ use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::checker::events::Event;
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::keys::{Key, require, within};
-use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
+use crate::protocols::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;
@@ -161,8 +161,16 @@ impl Tunable for Compaction {
 
     fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: AllBounds) -> Self {
         let (mutant, added_mutant) = mutant.split();
-        let added = Added { rules: rules.added, mutant: added_mutant, bounds: bounds.1 };
+        let added = Added { rules: rules.added, mutant: added_mutant, bounds: bounds.1, ..Added::default() };
         Self::with_added(Setting { rules: rules.released, mutant, bounds: bounds.0 }, added)
+    }
+
+    fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
+        let bugs = bugs.iter().map(|bug| bug.split().0);
+        // The choice of a round's range sees only the setting.
+        let mutant = bugs.clone().find(|bug| *bug == Mutant::HighWatermarkIgnored).unwrap_or(self.setting.mutant);
+        let bugs = Bugs::of(bugs.filter(|bug| *bug != mutant).map(|bug| bug as u8));
+        Self::with_added(Setting { mutant, ..self.setting }, Added { bugs, ..self.added })
     }
 }
 

@@ -232,7 +232,9 @@ impl Exporter for Compaction {
     const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Compaction(self.setting.rules) && self.added.rules == Added::of(variant.name).rules
+        variant.rules == Rules::Compaction(self.setting.rules)
+            && self.added.rules == Added::of(variant.name).rules
+            && self.added.bugs.is_empty()
     }
 
     fn mutant_name(&self) -> Option<&'static str> {

@@ -8,7 +8,7 @@ use super::bounds::Bounds;
 use super::mutant::Mutant;
 use crate::engine::protocol::Tier::Full;
 use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::AnyMutant;
+use crate::protocols::tunable::{AnyMutant, Bugs};
 
 /// The parameters of a run that are not in its [`Setting`](super::bounds::Setting). With the default, the model behaves
 /// as it did before they were added.
@@ -16,6 +16,8 @@ use crate::protocols::tunable::AnyMutant;
 pub(crate) struct Added {
     pub(crate) rules: added::CompactionRules,
     pub(crate) mutant: Option<AddedMutant>,
+    /// The bugs of a release, besides the setting's mutant.
+    pub(crate) bugs: Bugs,
     pub(crate) bounds: AddedBounds,
 }
 

@@ -125,7 +125,7 @@ impl Local {
                 Done::Controller(controller.time_out(&model.setting, timer))
             }
             (ActorState::Controller(controller), Action::Deliver(sent) | Action::Drop(sent)) => {
-                Done::Controller(controller.receive(&model.setting, sent.src, sent.msg))
+                Done::Controller(controller.receive_with(&model.setting, &model.added, sent.src, sent.msg))
             }
         }
     }

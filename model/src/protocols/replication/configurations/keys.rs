@@ -10,7 +10,7 @@ use crate::protocols::replication::added::{Added, AddedMutant};
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::tunable::{AnyMutant, Tunable, any_mutants};
+use crate::protocols::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
@@ -180,5 +180,13 @@ impl Tunable for Replication {
         let (mutant, added_mutant) = mutant.split();
         let setting = Setting { mutant, bounds, ..self.setting.with_rules(rules.released.into()) };
         Self::with_added(setting, Added { split_fetches, ..Added::new(&setting, rules.added, added_mutant) })
+    }
+
+    fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
+        let bugs = bugs.iter().map(|bug| bug.split().0);
+        // The controller's elections see only the setting.
+        let mutant = bugs.clone().find(|bug| *bug == Mutant::NoElr).unwrap_or(self.setting.mutant);
+        let bugs = Bugs::of(bugs.filter(|bug| *bug != mutant).map(|bug| bug as u8));
+        Self::with_added(Setting { mutant, ..self.setting }, Added { bugs, ..self.added })
     }
 }

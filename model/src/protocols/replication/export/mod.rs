@@ -123,6 +123,7 @@ impl Exporter for Replication {
         broker.is_some_and(|broker| {
             Some(self.setting.rules[broker]) == rules(variant.name)
                 && self.added.rules[broker] == ReplicationRules::of(variant.name)
+                && self.added.bugs.is_empty()
         })
     }
 

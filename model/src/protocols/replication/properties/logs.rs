@@ -98,7 +98,7 @@ pub(super) fn latest_is_monotone(world: &World<Replication>, state: &State) -> b
     let Some(leader) = state.actors.brokers().get(usize::from(now.leader)) else { return true };
     // A new leader's high watermark lags, so it withholds the latest offset until it reaches the epoch start (KIP-207).
     // Mutant: `LatestAtOnce` reports it immediately.
-    let at_once = world.protocol.setting.has(Mutant::LatestAtOnce);
+    let at_once = world.protocol.added.has_bug(&world.protocol.setting, Mutant::LatestAtOnce);
     let answers = leader.leads() && leader.leader_epoch == now.epoch && (at_once || leader.high >= leader.epoch_start);
     !answers || leader.high >= committed_end(state)
 }

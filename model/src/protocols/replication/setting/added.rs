@@ -11,7 +11,7 @@ use super::rules::{ORACLE, Rules};
 use crate::engine::protocol::Tier::Full;
 use crate::protocols::replication::log::MAX_BROKERS;
 use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::AnyMutant;
+use crate::protocols::tunable::{AnyMutant, Bugs};
 
 /// The parameters of a run that are not in its [`Setting`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +19,8 @@ pub(crate) struct Added {
     /// The added rules of each broker, indexed by broker id.
     pub(crate) rules: [ReplicationRules; MAX_BROKERS],
     pub(crate) mutant: Option<AddedMutant>,
+    /// The bugs of a release, besides the setting's mutant.
+    pub(crate) bugs: Bugs,
     /// A leader reads a fetch and records its position in two steps.
     pub(crate) split_fetches: bool,
 }
@@ -29,6 +31,7 @@ impl Added {
         Self {
             rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)),
             mutant,
+            bugs: Bugs::default(),
             split_fetches: false,
         }
     }
@@ -44,11 +47,16 @@ impl Added {
                 .find(has_them)
                 .map_or(before, |variant| ReplicationRules::of(variant.name))
         };
-        Self { rules: setting.rules.map(of_broker), mutant: None, split_fetches: false }
+        Self { rules: setting.rules.map(of_broker), mutant: None, bugs: Bugs::default(), split_fetches: false }
     }
 
     pub(crate) fn rules(&self, broker: u8) -> ReplicationRules {
         self.rules[usize::from(broker)]
+    }
+
+    /// True if the bug is the setting's mutant, or another bug of the release.
+    pub(crate) fn has_bug(&self, setting: &Setting, bug: Mutant) -> bool {
+        setting.mutant == bug || self.bugs.contains(bug as u8)
     }
 
     pub(crate) fn has(&self, mutant: AddedMutant) -> bool {

@@ -1,0 +1,178 @@
+//! The Kafka settings that findings depend on: their names, types and defaults.
+
+use fencepost_fixtures::variants::KafkaRelease;
+
+/// Where a setting is made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    /// On a topic. Brokers have the default under this name.
+    Topic(&'static str),
+    Broker,
+    Consumer,
+    Producer,
+    /// A feature of the cluster, which `kafka-features.sh` shows.
+    Feature,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Flag,
+    Number,
+    /// One of these words. One that ends with `:` takes an argument.
+    Word(&'static [&'static str]),
+    /// A list of these words.
+    Words(&'static [&'static str]),
+    /// A list of directories.
+    Paths,
+    Text,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Setting {
+    pub(crate) name: &'static str,
+    pub(crate) scope: Scope,
+    pub(super) kind: Kind,
+    /// Each default with its first release. The setting does not exist before the first. An empty default is "unset".
+    defaults: &'static [(&'static str, &'static str)],
+    /// True if the controller reads it, and not the broker.
+    pub(super) on_controller: bool,
+    /// True if topics usually have their own value, so that Kafka's default says nothing about a cluster.
+    pub(super) per_topic: bool,
+}
+
+const fn setting(
+    name: &'static str,
+    scope: Scope,
+    kind: Kind,
+    defaults: &'static [(&'static str, &'static str)],
+) -> Setting {
+    Setting { name, scope, kind, defaults, on_controller: false, per_topic: false }
+}
+
+/// `Long.MAX_VALUE`, which means no limit.
+const UNLIMITED: &str = "9223372036854775807";
+
+pub(super) static SETTINGS: &[Setting] = {
+    use Kind::{Flag, Number, Paths, Text, Word, Words};
+    use Scope::{Broker, Consumer, Feature, Producer, Topic};
+    const UNCLEAN: &str = "unclean.leader.election.enable";
+    &[
+        Setting {
+            on_controller: true,
+            per_topic: true,
+            ..setting("replication.factor", Topic("default.replication.factor"), Number, &[("0.8", "1")])
+        },
+        setting("min.insync.replicas", Topic("min.insync.replicas"), Number, &[("0.8", "1")]),
+        Setting {
+            on_controller: true,
+            ..setting(UNCLEAN, Topic(UNCLEAN), Flag, &[("0.8", "true"), ("0.11", "false")])
+        },
+        Setting {
+            per_topic: true,
+            ..setting(
+                "cleanup.policy",
+                Topic("log.cleanup.policy"),
+                Words(&["compact", "delete"]),
+                &[("0.8", "delete")],
+            )
+        },
+        setting("delete.retention.ms", Topic("log.cleaner.delete.retention.ms"), Number, &[("0.8", "86400000")]),
+        Setting {
+            per_topic: true,
+            ..setting("max.compaction.lag.ms", Topic("log.cleaner.max.compaction.lag.ms"), Number, &[("2.3", "")])
+        },
+        Setting { on_controller: true, ..setting("auto.leader.rebalance.enable", Broker, Flag, &[("0.8", "true")]) },
+        setting("log.dirs", Broker, Paths, &[("0.8", "/tmp/kafka-logs")]),
+        setting("log.cleaner.enable", Broker, Flag, &[("0.8", "false"), ("0.9.0.1", "true")]),
+        setting("log.cleaner.threads", Broker, Number, &[("0.8", "1")]),
+        setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8", "524288000"), ("0.9.0.1", "134217728")]),
+        setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")]),
+        setting("replica.selector.class", Broker, Text, &[("2.4", "")]),
+        setting(
+            "group.coordinator.rebalance.protocols",
+            Broker,
+            Words(&["classic", "consumer", "share", "streams"]),
+            &[("3.7", "classic"), ("4.0", "classic,consumer")],
+        ),
+        setting("group.consumer.assignment.interval.ms", Broker, Number, &[("4.3", "1000")]),
+        // An upgraded cluster keeps its level, so files of settings never imply this default.
+        setting("transaction.version", Feature, Number, &[("4.0", "2")]),
+        setting("group.protocol", Consumer, Word(&["classic", "consumer", "streams"]), &[("3.7", "classic")]),
+        setting("enable.auto.commit", Consumer, Flag, &[("0.9", "true")]),
+        setting(
+            "auto.offset.reset",
+            Consumer,
+            Word(&["earliest", "latest", "none", "by_duration:", "smallest", "largest", "error"]),
+            &[("0.9", "latest")],
+        ),
+        setting("client.rack", Consumer, Text, &[("2.3", "")]),
+        setting("max.poll.interval.ms", Consumer, Number, &[("0.10.1", "300000")]),
+        setting("session.timeout.ms", Consumer, Number, &[("0.11", "10000"), ("3.0", "45000")]),
+        setting("group.instance.id", Consumer, Text, &[("2.3", "")]),
+        setting("acks", Producer, Word(&["all", "-1", "0", "1"]), &[("0.8", "1"), ("3.0", "all")]),
+    ]
+};
+
+impl Setting {
+    /// Finds a setting by the topic's name or the broker's.
+    pub(crate) fn named(name: &str) -> Option<&'static Self> {
+        SETTINGS.iter().find(|setting| setting.name == name || setting.broker_name() == name)
+    }
+
+    /// All names that [`Self::named`] knows.
+    pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+        SETTINGS.iter().flat_map(|setting| [setting.name, setting.broker_name()])
+    }
+
+    pub(super) fn broker_name(&self) -> &'static str {
+        if let Scope::Topic(name) = self.scope { name } else { self.name }
+    }
+
+    /// Returns `None` if the release does not have the setting.
+    pub(crate) fn default(&self, release: KafkaRelease) -> Option<&'static str> {
+        let applies = |since: &str| KafkaRelease::named(since).expect("a known release") <= release;
+        self.defaults.iter().rfind(|(since, _)| applies(since)).map(|(_, value)| *value)
+    }
+
+    /// Returns the value in its one spelling, or the values that are allowed.
+    pub(crate) fn parse(&self, value: &str) -> Result<String, String> {
+        let (value, lower) = (value.trim(), value.trim().to_ascii_lowercase());
+        let items = |list: &str| {
+            let items = list.trim_start_matches('[').trim_end_matches(']').split(',').map(str::trim);
+            items.filter(|item| !item.is_empty()).map(str::to_owned).collect::<Vec<_>>()
+        };
+        // Only the presence of a text matters, so a variable will do there.
+        if self.kind != Kind::Text && (value.contains("${") || value.contains("{{")) {
+            return Err("the value itself instead of a variable".to_owned());
+        }
+        match self.kind {
+            Kind::Flag if matches!(lower.as_str(), "true" | "false") => Ok(lower),
+            Kind::Flag => Err("true, false".to_owned()),
+            Kind::Number => match value.parse::<u64>().map(|number| number.to_string()) {
+                Ok(number) if number == UNLIMITED && self.defaults[0].1.is_empty() => Ok(String::new()),
+                number => number.map_err(|_| "a whole number".to_owned()),
+            },
+            Kind::Word(words) => {
+                let fits = |word: &&str| *word == lower || word.ends_with(':') && lower.starts_with(word);
+                if words.iter().any(fits) { Ok(lower) } else { Err(words.join(", ")) }
+            }
+            Kind::Words(words) if items(&lower).iter().all(|item| words.contains(&item.as_str())) => {
+                Ok(items(&lower).join(","))
+            }
+            Kind::Words(words) => Err(format!("a list of {}", words.join(", "))),
+            Kind::Paths => Ok(items(value).join(",")),
+            Kind::Text => Ok(value.to_owned()),
+        }
+    }
+
+    /// A value with its name, for a report. Free text is left out: a stray backslash can join a password's line to it.
+    pub(super) fn describe(&self, name: &str, value: &str) -> String {
+        match (self.kind, value.split(',').count()) {
+            _ if value.is_empty() => format!("no {name}"),
+            (Kind::Paths, 1) => format!("one entry in {name}"),
+            (Kind::Paths, count) => format!("{count} entries in {name}"),
+            (Kind::Text, _) => format!("a {name}"),
+            _ => format!("{name}={value}"),
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! The name of a Kafka release selects what that release does.
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::history;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+#[test]
+fn a_release_has_its_bugs_and_a_variant_keeps_its_rules() {
+    let folder = Folder::new();
+    let check = "check replication/3.2/wiped-replica --report r.json --junit j --markdown m";
+    expect(&folder, check, 1, &["replication/3.2.0/wiped-replica", "KIP-903", "fixed in 3.5.0", "ZooKeeper"]);
+    for report in ["r.json", "j", "m"] {
+        assert!(read(&folder, report).contains("ZooKeeper"), "{report}");
+    }
+    for name in ["3.5/wiped-replica", "kafka-4.0/wiped-replica", "3.2/wiped-replica --rule KIP-903=fixed"] {
+        expect(&folder, &format!("check replication/{name}"), 0, &[]);
+    }
+}
+
+#[test]
+fn a_name_says_what_the_release_lacks() {
+    let folder = Folder::new();
+    for (name, listed) in [
+        ("replication/latest/skipped-epoch", "replication/kafka-4.4/skipped-epoch "),
+        ("compaction/3.9.2/general", "compaction/kafka-4.1/general:protocol=1 "),
+        ("compaction/3.9.1/general --set protocol=2", "compaction/kafka-3.9/general "),
+        ("classic/2.2/cooperative", "classic/before-kip-447/cooperative:cooperative=false "),
+        ("fencing/4.4/general --set fail_overs=1 --set other=kafka-4.1.2", ":other=4.0"),
+        ("'replication/3.2/*'", "replication/3.2.0/wiped-replica "),
+        ("replication/3.2.0/general:rule.kip_903=fixed", "replication/3.2.0/general:rule.kip_903=fixed "),
+    ] {
+        expect(&folder, &format!("check --list {name}"), 0, &[listed]);
+    }
+    expect(&folder, "check fencing/3.9/general", 2, &["starts with Kafka 4.0"]);
+}
+
+#[test]
+fn a_hunt_names_a_bug_that_kafka_fixed_later() {
+    let folder = Folder::new();
+    let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --report r.json";
+    expect(&folder, hunt, 1, &["Kafka bug KAFKA-13194, fixed in 3.1.0", "protocol=1."]);
+    let report = folder.report();
+    let entries = report["verdicts"].as_array().expect("a list");
+    assert!(entries.iter().any(|entry| entry["cause"] == "KAFKA-13194" && entry["new"] == false), "{report}");
+}
+
+/// Also shows that the table names only existing rules, mutants and bounds.
+#[test]
+fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
+    let folder = Folder::new();
+    for bug in &history().bugs {
+        let Some([bounds, property]) = &bug.shown_by else { continue };
+        let candidates = [
+            "0.10.2.2", "0.11.0.0", "0.11.0.3", "2.0.0", "2.1.0", "2.3.1", "2.4.0", "2.6.0", "2.8.0", "3.0.0", "3.4.0",
+            "3.6.2", "3.9.0", "4.1.2", "4.3.0",
+        ];
+        let releases = candidates.map(|name| KafkaRelease::named(name).expect("a release"));
+        let release = releases.into_iter().rfind(|release| bug.affects(*release)).expect("an affected release");
+        let mutant = bug.mutant.as_ref().filter(|_| bug.alone).map(|mutant| format!("+{mutant}")).unwrap_or_default();
+        let show =
+            format!("show {}/{release}{mutant}/{bounds} --violates {property} --state-limit 2000000", bug.protocol);
+        expect(&folder, &show, 0, &["fails in"]);
+    }
+}
+
+#[test]
+fn a_backported_fix_counts_only_on_its_branch() {
+    let bug = history().bugs.iter().find(|bug| bug.id == "KAFKA-13727").expect("a bug");
+    for (name, is_affected) in [
+        ("0.10.2", false),
+        ("2.8.1", true),
+        ("2.8.2", false),
+        ("3.0.1", true),
+        ("3.1", true),
+        ("3.1.1", false),
+        ("3.2", false),
+    ] {
+        assert_eq!(bug.affects(KafkaRelease::named(name).expect("a release")), is_affected, "{name}");
+    }
+}
