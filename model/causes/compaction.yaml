@@ -19,7 +19,7 @@
 
 - cause: The fix keeps a tombstone or a marker until the follower has it.
   properties: [tombstone-removed, marker-removed]
-  trigger: [Unreplicated + Swapped]
+  trigger: [Unreplicated + Swapped|CrashSwap|CrashDeleted|CrashRenamed]
   with: removal=replicated
 
 - cause: A truncation removes an ABORT marker from the active segment. The running round then treats its data as committed.
@@ -27,7 +27,12 @@
     [latest-value-kept, aborted-records-removed, idle-round-changes-nothing, consumer-sees-deletion, deletion-visible-full-time]
   trigger: [AbortTruncated + ChangeDuringRound + !RoundInterrupted]
 
+- cause: A truncation skips the replay after all producers have expired, so the log forgets an open transaction.
+  properties: [latest-value-kept, aborted-records-indexed, read-committed-isolated, aborted-records-removed]
+  trigger: [Truncation + ReplaySkipped + !SnapshotReload]
+  fix: snapshot_replay=always
+
 - cause: A follower misses a tombstone or a marker, because it is offline for longer than delete.retention.ms.
   properties: [deleted-key-stays-deleted, marker-outlives-data]
-  trigger: [Unreplicated + B7|A6Gone|A6Header]
+  trigger: [Unreplicated + B7|A6Gone|A6Header|CrashSwap|CrashDeleted|CrashRenamed]
   fix: removal=replicated

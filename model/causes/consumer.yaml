@@ -8,6 +8,11 @@
   properties: [truncation-reported, no-record-skipped, no-false-out-of-range]
   trigger: [FromDeletedTopic + ResetDone]
 
+- cause: The consumer accepts a late fetch response from the deleted topic.
+  properties: [truncation-reported, no-record-skipped, no-zombie-read]
+  trigger: [Recreation < FromDeletedTopic + HandedOut]
+  fix: late_fetch=by-leader-epoch
+
 - cause: A committed or stored position has no topic id.
   properties: [truncation-reported, no-record-skipped]
   trigger: [Recreation < StoredPosition, Restart + StoredPosition < Recreation]
@@ -15,6 +20,10 @@
 - cause: An offset that the application seeks to has no topic id.
   properties: [truncation-reported, no-record-skipped]
   trigger: [Recreation < GivenPosition]
+
+- cause: A pending seek to the log's start or end hides that the topic was recreated.
+  properties: [truncation-reported]
+  trigger: ["SeeksEdge < ResetDone, Recreation < ResetDone"]
 
 - cause: Topic ids have no order, so the client accepts the metadata of the deleted topic again.
   properties: [no-zombie-read]

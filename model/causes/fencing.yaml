@@ -25,6 +25,11 @@
   trigger: [RepeatedJoin + StaticUnreleased]
   fix: static_rejoin=accepted
 
+- cause: A commit with the current member epoch is accepted for a partition that the member does not own, as after a rejoin.
+  properties: [no-zombie-commit, new-owner-sees-commits]
+  trigger: [UnownedCommit]
+  fix: commit_check=assignment-epoch-owned
+
 # After a fail-over to a Kafka release, the coordinator has the bugs of that release.
 
 - cause: The older release after a fail-over accepts a commit with the current epoch from any member (H1, H2).

@@ -4,7 +4,7 @@
   properties: [logs-match-by-epoch, follower-log-is-prefix, truncation-is-minimal]
   trigger: [DiskOutage < Cut < FutureBack < FutureReplaces]
 
-- cause: The high watermark waits for a replica outside the ISR, and is not recomputed when that replica becomes ineligible.
+- cause: The high watermark waits for a replica outside the ISR, and is not recomputed once that replica is fenced or stops fetching.
   properties: [watermark-reaches-end]
   trigger: ["HighWaitsCaughtUp, Fence|Shutdown|Registered|ShrinkNobody|Shrink"]
   fix: watermark_check=at-once

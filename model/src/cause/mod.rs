@@ -84,22 +84,20 @@ impl Cause {
         Self::without_repair(case).limit().filter(|_| matches!(self, Self::Design(_)))
     }
 
-    /// The cause of a violation that `repair` removes. If the path has the triggers of several findings with that fix,
-    /// one that is known to violate the property wins, and then the most harmful.
+    /// The cause of a violation that `repair` removes. Of the causes with that fix whose triggers are on the path, the most
+    /// harmful finding that is known to violate the property wins, then a known limit, and then any other finding.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
-        if let Some(limit) = Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)) {
-            return Self::Limit(limit);
-        }
         let path = case.events();
-        let triggered = repair.findings(case.custom.protocol).filter(|finding| trigger_of(finding).is_on(&path));
-        let best = triggered.min_by_key(|finding| !finding.properties.contains(&case.property_id()));
+        let triggered = || repair.findings(case.custom.protocol).filter(|finding| trigger_of(finding).is_on(&path));
+        let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
+        let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
         let is_about =
             |bug: &&Bug| !bug.shares_rule || bug.shown_by.as_ref().is_some_and(|[_, id]| id == case.property_id());
-        match (best, repair.kafka_bug(&case.custom).filter(is_about)) {
-            (Some(finding), _) => Self::Finding(finding),
-            (None, Some(bug)) => Self::FixedInKafka(bug, repair.clone()),
-            (None, None) => Self::Design(repair.clone()),
-        }
+        let known = usual.or_else(limit).or_else(|| triggered().next().map(Self::Finding));
+        known.unwrap_or_else(|| match repair.kafka_bug(&case.custom).filter(is_about) {
+            Some(bug) => Self::FixedInKafka(bug, repair.clone()),
+            None => Self::Design(repair.clone()),
+        })
     }
 
     /// The cause of a violation that no repair removes.

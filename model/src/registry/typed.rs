@@ -15,7 +15,7 @@ use crate::engine::condition::ConditionScope;
 use crate::engine::distributed;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
-use crate::engine::distributed::settle::Explored;
+use crate::engine::distributed::settle::{Explored, united};
 use crate::engine::goals::{self, AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
@@ -214,7 +214,12 @@ impl<P: Exported> Subject for Typed<P> {
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
         let world = self.observing_world();
         let control = Arc::clone(&world.control);
-        distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())
+        let explored = distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())?;
+        // Each process has recorded only the steps of its own workers.
+        if let Some(events) = self.0.protocol.events() {
+            events.add_bits(united(worker, events.bits(), live)?);
+        }
+        Ok(explored)
     }
 
     fn identity(&self) -> u64 {

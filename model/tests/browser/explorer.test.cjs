@@ -94,7 +94,7 @@ for (const [protocol, finding, id, harm] of CASES) {
 
       const violation = new URL(page.url()).hash;
       await page.keyboard.press("ArrowUp");
-      await verdict.getByText("Holds in this state").waitFor();
+      await verdict.getByText(/(Holds|Not exercised) in this state/).waitFor();
       // Some last steps have no alternative, so the new path branches off one step earlier.
       const steps = violation.split("/").length - 3;
       await page.keyboard.press("ArrowUp");
@@ -119,6 +119,31 @@ test("a configuration is served at the root, and a complete search decides the o
     await page.getByText("Run to completion").click();
     await page.locator("nav li", { hasText: /Safety holds.*P7d/s }).waitFor();
   });
+});
+
+test("a property that was switched off or not exercised is never said to hold", async (t) => {
+  const unclean = "replication/fixed/general:start.isr=A:writes=1,0:fences=1:fenced=A:unclean=1";
+  await withPage((await explore(t, unclean)).url, async (page) => {
+    await page.locator("nav li", { hasText: /States:\s+not counted yet/ }).first().waitFor();
+    await page.getByText("Run to completion").click();
+    await page.locator("nav li", { hasText: /not checked after an unclean election.*no-acked-record-lost/s }).waitFor();
+    await page.locator("nav li", { hasText: /Not exercised.*replicas-catch-up/s }).waitFor();
+    await page.locator("nav li", { hasText: /Safety holds.*one-leader-per-epoch/s }).waitFor();
+    await screenshot(page, "explorer-undecided");
+  });
+});
+
+test("the pages fit a phone", async (t) => {
+  const { url } = await explore(t);
+  for (const name of ["index.html", "lost-ack.html", "overdue-log-waits.html", "explore/lost-ack"]) {
+    await withPage(url, async (page) => {
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.goto(new URL(name, url).href);
+      await page.locator("svg, table").locator("visible=true").first().waitFor();
+      await screenshot(page, `phone-${name.replace(/\W/g, "-")}`);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
+    });
+  }
 });
 
 test("the late commit stays marked after it arrives", async (t) => {

@@ -133,6 +133,11 @@ pub(super) fn settle(
     })
 }
 
+/// Returns the union of all workers' sets, which have one bit per member. Every worker must call this.
+pub(crate) fn united(worker: &mut Worker, bits: u64, live: &Live) -> Result<u64, Stopped> {
+    Ok(gather(worker, &bits, live)?.into_iter().fold(0, |all, bits| all | bits))
+}
+
 /// Broadcasts one value from each worker, and returns the values in the order of the workers.
 fn gather<D: Serialize + DeserializeOwned>(worker: &mut Worker, value: &D, live: &Live) -> Result<Vec<D>, Stopped> {
     let broken = |error| live.broken(format!("the workers' results cannot be exchanged: {error}"));

@@ -39,6 +39,12 @@ pub(crate) enum Event {
     RoundInterrupted,
     /// The clock advances during a cleaning round.
     SlowRound,
+    /// A batch above the offset map gets its delete horizon. Unlike the label, this includes a swap that recovery completes.
+    StampedAboveMap,
+    /// A log has a marker of which only the header is left.
+    EmptiedMarker,
+    /// A log without producers is truncated, so Kafka does not replay it.
+    ReplaySkipped,
     /// A truncation removes an ABORT marker.
     AbortTruncated,
     /// The other replica has not fetched the whole log of the one that takes the step.
@@ -120,6 +126,13 @@ impl Eventful for Compaction {
         marks.add_if(has_ended && *timer != Timer::FinishRound, Event::RoundInterrupted);
         marks.add_if(old.round.is_some() && *timer == Timer::Tick, Event::SlowRound);
         marks.add_if(old.replicated != NONE && old.replicated < old.log.end, Event::Unreplicated);
+        let is_stamped =
+            |batch: &Batch| old.log.batches.iter().any(|was| was.base == batch.base && was.horizon < batch.horizon);
+        let mapped_end = old.round.as_ref().filter(|round| round.is_mapped()).map_or(NONE, |round| round.cleaned_to);
+        let mut unmapped = new.log.batches.iter().filter(|batch| batch.last() >= mapped_end);
+        marks.add_if(unmapped.any(is_stamped), Event::StampedAboveMap);
+        let truncates = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
+        marks.add_if(truncates && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
         let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
         marks.add_if(truncated.any(|batch| batch.kind() == Kind::Abort), Event::AbortTruncated);
     }
@@ -135,6 +148,7 @@ impl Compaction {
         marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);
         marks.add_if(!is_eligible && log_selection::Share::of(log, from, bound).dirty > 0, Event::NotDirtyEnough);
         marks.add_if(is_eligible && turn.other && !turn.this, Event::Outranked);
+        marks.add_if(log.batches.iter().any(|batch| batch.is_control() && batch.is_empty()), Event::EmptiedMarker);
         marks.add_if(log_selection::is_overdue(setting, log, from, clock), Event::Overdue);
     }
 }
