@@ -9,6 +9,8 @@
 //! | `limits` | the known violations without a finding |
 //! | `trigger` | patterns on the events of a path |
 
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
 mod case;
 mod limits;
 mod repair;

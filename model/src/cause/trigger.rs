@@ -4,11 +4,10 @@
 pub(crate) type Steps = [Vec<String>];
 
 /// A list of patterns, one of which must match.
-#[derive(Clone, Copy)]
 pub(crate) struct Trigger<'a, S>(pub(crate) &'a [S]);
 
 impl<'a, S: AsRef<str>> Trigger<'a, S> {
-    pub(crate) fn is_on(self, path: &Steps) -> bool {
+    pub(crate) fn is_on(&self, path: &Steps) -> bool {
         self.matches(|sequence| {
             let mut rest = path.iter();
             sequence.split('<').all(|wanted| {
@@ -18,18 +17,18 @@ impl<'a, S: AsRef<str>> Trigger<'a, S> {
     }
 
     /// False if every pattern needs one of these events.
-    pub(crate) fn is_possible_without(self, events: &[&str]) -> bool {
+    pub(crate) fn is_possible_without(&self, events: &[&str]) -> bool {
         let is_possible = |name: &str, is_wanted: bool| !is_wanted || !events.contains(&name);
         self.matches(|sequence| sequence.split('<').all(|wanted| fits(wanted, &is_possible)))
     }
 
     #[cfg(test)]
-    pub(super) fn names(self) -> impl Iterator<Item = &'a str> {
+    pub(super) fn names(&self) -> impl Iterator<Item = &'a str> + use<'a, S> {
         let names = self.0.iter().flat_map(|pattern| pattern.as_ref().split([',', '<', '+', '|'])).map(str::trim);
         names.map(|name| name.strip_prefix('!').unwrap_or(name))
     }
 
-    fn matches(self, has_sequence: impl Fn(&'a str) -> bool) -> bool {
+    fn matches(&self, has_sequence: impl Fn(&'a str) -> bool) -> bool {
         self.0.iter().any(|pattern| pattern.as_ref().split(',').all(&has_sequence))
     }
 }

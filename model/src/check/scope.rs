@@ -78,7 +78,7 @@ impl Unviolated {
     /// For a run of `subject` that has just ended. Returns `None` if it was cut short.
     pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
         let facts = Facts { failed: counted.failed, applied: counted.applied };
-        let observed = || subject.internal().and_then(|internal| internal.observed());
+        let observed = || subject.observed();
         counted.cut.is_none().then(|| Self::new(subject, facts, subject.walks().is_some()).with(subject, observed()))
     }
 

@@ -38,7 +38,7 @@ pub(super) struct Tally {
 }
 
 fn observed(custom: &Custom) -> Observed {
-    custom.subject.internal().and_then(|model| model.observed()).unwrap_or_default()
+    custom.subject.observed().unwrap_or_default()
 }
 
 impl Tally {

@@ -48,7 +48,7 @@ fn headline(outcome: &Outcome) -> String {
     match permitted {
         0 => {}
         1 => found.push_str(", besides 1 loss that the settings permit,"),
-        _ => found += &format!(", besides {permitted} losses that the settings permit,"),
+        _ => found = format!("{found}, besides {permitted} losses that the settings permit,"),
     }
     let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}.")).unwrap_or_default();
     format!("{}: {found} in {:.0} s, with seed {}.{cut}", outcome.design, outcome.seconds, outcome.seed)

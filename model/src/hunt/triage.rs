@@ -155,7 +155,7 @@ impl Found {
         let mut missing = repair.findings(custom.protocol).filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(custom.protocol).next().is_none();
         let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
-        let Observed { faults, .. } = custom.subject.internal().and_then(|model| model.observed()).unwrap_or_default();
+        let Observed { faults, .. } = custom.subject.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
         let mut limits = Limit::all(custom.protocol).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
         missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))

@@ -57,6 +57,11 @@ impl dyn Subject + '_ {
     pub(crate) fn internal(&self) -> Option<&dyn Internal> {
         self.handle().map(|handle| handle.0)
     }
+
+    /// See [`Internal::observed`].
+    pub(crate) fn observed(&self) -> Option<Observed> {
+        self.internal()?.observed()
+    }
 }
 
 impl<P: Exported> Typed<P> {

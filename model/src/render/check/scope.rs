@@ -1,7 +1,7 @@
 //! Lists what a run did not establish.
 
 use super::{paragraph, wrapped};
-use crate::check::scope::Unviolated;
+use crate::check::scope::{Unchecked, Unviolated};
 use crate::registry::Subject;
 
 const INDENT: usize = 17;
@@ -29,7 +29,7 @@ pub(crate) fn gaps(subject: &dyn Subject, rest: &Unviolated) -> String {
     for left in &rest.unchecked {
         out += &names(subject, &format!("Not checked {}", left.when), left.properties.iter().copied());
     }
-    if rest.unchecked.iter().any(|left| left.is_condition()) {
+    if rest.unchecked.iter().any(Unchecked::is_condition) {
         out +=
             &paragraph("The run reached states outside these properties' conditions. --unconditional checks them too.");
     }

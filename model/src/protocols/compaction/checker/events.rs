@@ -131,8 +131,8 @@ impl Eventful for Compaction {
         let mapped_end = old.round.as_ref().filter(|round| round.is_mapped()).map_or(NONE, |round| round.cleaned_to);
         let mut unmapped = new.log.batches.iter().filter(|batch| batch.last() >= mapped_end);
         marks.add_if(unmapped.any(is_stamped), Event::StampedAboveMap);
-        let truncates = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
-        marks.add_if(truncates && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
+        let is_reload = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
+        marks.add_if(is_reload && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
         let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
         marks.add_if(truncated.any(|batch| batch.kind() == Kind::Abort), Event::AbortTruncated);
     }
