@@ -21,10 +21,6 @@
   properties: [truncation-reported, no-record-skipped]
   trigger: [Recreation < GivenPosition]
 
-- cause: A pending seek to the log's start or end hides that the topic was recreated.
-  properties: [truncation-reported]
-  trigger: ["SeeksEdge < ResetDone, Recreation < ResetDone"]
-
 - cause: Topic ids have no order, so the client accepts the metadata of the deleted topic again.
   properties: [no-zombie-read]
   trigger: [StaleMetadata + MetadataOtherTopic]
@@ -41,6 +37,10 @@
 - cause: A reset gives a position without a leader epoch, so the records that the application read earlier are not validated.
   properties: [truncation-reported, no-record-skipped, no-false-out-of-range]
   trigger: ["UncleanElection, ResetDone + PositionWithoutEpoch"]
+
+- cause: A pending seek to the log's start or end hides that the topic was recreated.
+  properties: [truncation-reported]
+  trigger: ["SeeksEdge < ResetDone, Recreation < ResetDone"]
 
 - cause: Requests to old brokers carry no leader epoch.
   properties: [no-zombie-read]
