@@ -46,7 +46,7 @@ def findings(old: Path, model: Path) -> None:
     def columns_and_pages(table: str) -> tuple[list[str], set[str]]:
         return table.splitlines()[0].split("|")[:-1], set(re.findall(r"^\| \[.*?\]\((\S+\.md)\)", table, re.MULTILINE))
 
-    columns, pages = columns_and_pages((SAMPLES / "findings.md").read_text())
+    columns, pages = columns_and_pages((SAMPLES / "findings.txt").read_text())
     new_columns, new_pages = columns_and_pages(run(old, model, "findings", "--markdown"))
     if new_columns[: len(columns)] != columns or pages - new_pages:
         sys.exit(f"`findings --markdown` has the columns {new_columns}, and lacks the rows {sorted(pages - new_pages)}")
