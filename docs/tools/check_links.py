@@ -82,7 +82,8 @@ def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
         # An example trace has an id of its own.
         text = re.sub(r"^id: .*", "", read(page), flags=re.MULTILINE)
         for name in NAME.findall(text):
-            if name.rstrip("/.") not in known:
+            # A release can stand wherever a variant can.
+            if re.sub(r"^(\w+)/\d+\.[\d.]+(?=/|$)", r"\1/fixed", name.rstrip("/.")) not in known:
                 yield page, f"no such trace or configuration: {name}"
 
 

@@ -55,7 +55,7 @@ pub(super) fn report(assessments: &[Assessment], given: &Given, is_brief: bool) 
         out.push('\n');
     }
     // A file's name or a topic's may have control characters.
-    (out + &rest).lines().flat_map(|line| [printable(line).to_string(), "\n".to_owned()]).collect()
+    (out + &rest).lines().flat_map(|line| [printable(line), "\n".to_owned()]).collect()
 }
 
 fn list(assessment: &Assessment) -> (Vec<List<'_>>, String) {

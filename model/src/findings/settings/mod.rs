@@ -118,8 +118,9 @@ impl Settings {
                 self.with_role(Role::Client).filter(|(_, client)| role == Role::Consumer && !client.is_empty());
             own.chain(others.map(|(_, client)| client.get(setting.name).cloned())).map(Vec::from_iter).collect()
         };
-        let of_brokers =
-            |with_default: bool| self.of_brokers(setting, default(setting.broker_name()).filter(|_| with_default));
+        let of_brokers = |with_default: bool| {
+            self.of_brokers(setting, default(setting.broker_name()).as_ref().filter(|_| with_default))
+        };
         let mut all: Vec<Vec<Value>> = match setting.scope {
             Scope::Consumer => of_clients(Role::Consumer),
             Scope::Producer => of_clients(Role::Producer),
@@ -145,14 +146,14 @@ impl Settings {
     }
 
     /// The value of each broker, in Kafka's order of precedence. Empty if that of some broker is unknown.
-    fn of_brokers(&self, setting: &Setting, default: Option<Value>) -> Vec<Value> {
+    fn of_brokers(&self, setting: &Setting, default: Option<&Value>) -> Vec<Value> {
         let has_controller = self.with_role(Role::Controller).next().is_some();
         let role = if setting.on_controller && has_controller { Role::Controller } else { Role::Broker };
         let of_cluster = self.get(Role::Cluster, "", setting);
         let dynamic = |id: &str| self.get(Role::DynamicBroker, id, setting).or_else(|| of_cluster.clone());
         let with_file = self
             .with_role(role)
-            .map(|(id, file)| dynamic(id).or_else(|| file.get(setting.name).cloned()).or_else(|| default.clone()));
+            .map(|(id, file)| dynamic(id).or_else(|| file.get(setting.name).cloned()).or_else(|| default.cloned()));
         let mut values: Vec<_> = with_file.collect();
         let has_files = !values.is_empty();
         // A broker without a file is taken to have one like the others.

@@ -115,7 +115,7 @@ fn listed(list: &str, line: usize) -> Vec<Pair> {
     for item in list.split('\t').find(|column| !column.trim().is_empty()).unwrap_or_default().trim().split(',') {
         match (item.split_once('='), pairs.last_mut()) {
             (Some((key, value)), _) => pairs.push(Pair { key: key.trim().to_owned(), value: value.to_owned(), line }),
-            (None, Some(last)) => last.value = format!("{},{item}", last.value),
+            (None, Some(pair)) => pair.value = format!("{},{item}", pair.value),
             (None, None) => {}
         }
     }
