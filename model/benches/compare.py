@@ -7,9 +7,11 @@ number of states. `spin` needs Spin and a C compiler, and `plot` needs gnuplot.
 
 import argparse
 import json
+import math
 import os
 import re
 import shutil
+import signal
 import statistics
 import subprocess
 import sys
@@ -37,6 +39,20 @@ THREE_ACTORS = [
     HUGE[0],
     "replication/fixed/two-failures:min_isr=2:writes=1:fences=1:unfences=1:chosen=1",
     "replication/fixed/last-replica-standing:brokers=3",
+]
+THREE_BROKERS = "general:brokers=3:min_isr=2:start.isr=A,B,C"
+# Large questions with a shallow bug.
+SHALLOW = [
+    f"replication/kafka-4.4/{THREE_BROKERS}:writes=1,1,0:chosen=1:shutdowns=1:shrinks=1",
+    f"replication/kafka-4.4/{THREE_BROKERS}:writes=1:chosen=1:shrinks=1",
+    f"replication/kafka-4.4/{THREE_BROKERS}:writes=1:chosen=2:crashes=1,0,0:shrinks=1",
+    f"replication/fixed+committed-isr/{THREE_BROKERS}:writes=1:chosen=1:shrinks=2",
+    f"replication/kip-101/{THREE_BROKERS}:writes=1:chosen=2",
+    "fencing/kafka-4.4/two-members-two-targets:members=3:commits=2",
+    "fencing/kafka-4.4/two-members-two-targets:members=3:commits=2:give_ups=1",
+    "fencing/kafka-4.2/two-members-two-targets:members=3:commits=3",
+    "fencing/no-fencing/two-members-two-targets:members=3:commits=2:leaves=1",
+    "fencing/fixed/two-members-two-targets:members=3:commits=1:give_ups=1",
 ]
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
 # The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
@@ -72,6 +88,17 @@ def run(command: Command, folder: Path) -> Cost:
 
 def check(program: Path, *arguments: str, threads: int = 1) -> Command:
     return [str(program.resolve()), "check", f"--threads={threads}", "--report=report.json", *arguments]
+
+
+def first_violation(command: Command, folder: Path, most: float) -> float:
+    """Returns the CPU time until the check prints a violation, or infinity after `most` CPU-seconds."""
+    limited = ["sh", "-c", f'ulimit -t {math.ceil(most)}; exec "$@"', "sh", *command]
+    process = subprocess.Popen(limited, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+    found = any("found: " in line for line in process.stderr or [])
+    os.kill(process.pid, signal.SIGKILL)
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    return usage.ru_utime + usage.ru_stime if found else math.inf
 
 
 class Bench:
@@ -112,6 +139,21 @@ class Bench:
     def large(self) -> None:
         for name in THREE_ACTORS:
             self.compare(name, self.contenders(name, "--memory-limit=16000"))
+
+    def first(self) -> None:
+        """The time to the first violation. A single engine gets at most twice the time of the default search."""
+        for name in SHALLOW:
+            rounds = []
+            for _ in range(self.options.rounds):
+                times = [first_violation(check(self.options.program, name), self.folder, 60)]
+                for engine in ("fencepost", "symbolic"):
+                    command = check(self.options.program, name, f"--engine={engine}")
+                    times.append(first_violation(command, self.folder, min(60, 2 * times[0])))
+                rounds.append(times)
+            auto, explicit, symbolic = map(statistics.median, zip(*rounds, strict=True))
+            ratio = auto / min(explicit, symbolic)
+            seconds = f"auto {auto:.2f} s, explicit {explicit:.2f}, symbolic {symbolic:.2f}"
+            print(f"{name}: {seconds}, ratio {ratio:.2f}", flush=True)
 
     def threads(self) -> None:
         program = self.options.program
@@ -156,7 +198,8 @@ class Bench:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("benchmarks", nargs="+", choices=["default", "all", "mid", "large", "threads", "spin", "plot"])
+    benchmarks = ["default", "all", "mid", "large", "first", "threads", "spin", "plot"]
+    parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
     parser.add_argument("--rounds", type=int, default=3)

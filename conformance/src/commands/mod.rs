@@ -31,12 +31,6 @@ const SHUTDOWN_SECONDS: u64 = 10;
 /// A trace lists the inputs that an implementation receives and the responses that it must give.
 /// The project's traces are built into this program.
 ///
-/// Protocols:
-///   replication  leader epochs, the ISR and the high watermark
-///   consumer     how a consumer detects a truncated log
-///   compaction   the log cleaner, tombstones and transaction markers
-///   fencing      offset commits in consumer groups and classic groups
-///
 /// Examples:
 ///   fencepost-conformance replay                                # test the reference implementation
 ///   fencepost-conformance replay --target 'python3 driver.py'   # test yours through a driver
@@ -51,11 +45,11 @@ pub struct Cli {
 enum Command {
     Replay(Box<replay::ReplayArgs>),
     Serve(serve::ServeArgs),
-    VerifyLog(verify_log::VerifyLogArgs),
+    Fuzz(fuzz::FuzzArgs),
+    Smoke(smoke::SmokeArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
-    Smoke(smoke::SmokeArgs),
-    Fuzz(fuzz::FuzzArgs),
+    VerifyLog(verify_log::VerifyLogArgs),
     Completions(completions::CompletionsArgs),
 }
 
@@ -65,6 +59,9 @@ pub fn main() -> Exit {
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(error) => {
+            if error.use_stderr() {
+                reporting::reject_command_line(&error);
+            }
             // clap reports `--help` and `--version` as errors, so this also prints their output.
             if let Err(error) = ignore_closed_pipe(error.print()) {
                 return fail(error);

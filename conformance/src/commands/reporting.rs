@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use fencepost_fixtures::program::{Outputs, write_file};
+use fencepost_fixtures::program::{Outputs, earlier_reports, write_interim_report, write_report};
 
 use super::output::{cannot_write, color, fail, print, refuse_text};
 use crate::exit::Exit;
@@ -22,25 +22,25 @@ pub(super) const IDS_SHOWN: usize = 10;
 #[derive(Debug, Args)]
 pub(super) struct ReportArgs {
     /// The expectation list: the target's known failures, and the traces that it must compare
-    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    #[arg(long, value_name = "FILE")]
     expect: Option<PathBuf>,
     /// Update the expectation list after a complete run; you then add a reason to each new entry
-    #[arg(long, requires = "expect", help_heading = "Reports")]
+    #[arg(long, requires = "expect")]
     update_expect: bool,
     /// Format of the report on standard output
-    #[arg(long, value_name = "FORMAT", default_value = "terminal", help_heading = "Reports")]
+    #[arg(long, value_name = "FORMAT", default_value = "terminal")]
     format: Format,
     /// Also write the results as JUnit XML
-    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
     /// Also write the results as Markdown, for the summary of a CI run
-    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    #[arg(long, value_name = "FILE")]
     markdown: Option<PathBuf>,
     /// Also write the results as JSON
-    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
     /// Also list passed, inconclusive and expected results
-    #[arg(long, short, help_heading = "Reports")]
+    #[arg(long, short)]
     verbose: bool,
 }
 
@@ -80,13 +80,42 @@ pub(super) fn run_and_report(
     other_input: Option<&Path>,
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
 ) -> Exit {
-    let (files, errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
+    let (files, mut errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
+    if errors.is_empty() {
+        // A run that is killed must not leave the report of an earlier one.
+        let assessment = Assessment::new(Run::empty(name), false);
+        let summary = Summary { unfinished: true, ..Summary::new(&assessment) };
+        for (path, format) in &files {
+            let written = write_interim_report(path, &render(*format, &summary, false));
+            errors.extend(written.map_err(|error| cannot_write(path, &error)).err());
+        }
+    }
     let result = if errors.is_empty() { try_run(arguments, &files, traces, run) } else { Err(errors) };
     result.unwrap_or_else(|errors| {
         // Write the reports even though the run failed, so that CI does not publish those of an earlier run.
         let assessment = Assessment::new(Run::empty(name), false);
         report(arguments, &files, Summary { errors, ..Summary::new(&assessment) })
     })
+}
+
+/// Replaces the earlier reports that this process's command line names, because the parser has rejected it.
+pub(super) fn reject_command_line(error: &clap::Error) {
+    let arguments: Vec<_> = std::env::args_os().collect();
+    // The parser's message may quote an argument, which may be a password.
+    let message = format!("invalid command line: {}", error.kind());
+    let assessment = Assessment::new(Run::empty("no target"), false);
+    let summary = Summary { errors: vec![message.clone()], ..Summary::new(&assessment) };
+    for (flag, path) in earlier_reports(&arguments, &["--junit", "--markdown", "--json"]) {
+        let text = match [Format::Junit, Format::Markdown, Format::Json][flag] {
+            Format::Json if arguments.get(1).is_some_and(|command| command == "verify-log") => {
+                super::verify_log::without_result(Path::new(""), &message, Exit::Broken)
+            }
+            format => render(format, &summary, false),
+        };
+        if let Err(error) = write_interim_report(&path, &text) {
+            fail(cannot_write(&path, &error));
+        }
+    }
 }
 
 /// Returns the reports that may be written, and an error for each output that may not.
@@ -189,7 +218,15 @@ fn try_run(
     Ok(report(
         arguments,
         files,
-        Summary { assessment: &assessment, new_traces, annotations: &annotations, target_noun, errors, notes },
+        Summary {
+            assessment: &assessment,
+            new_traces,
+            annotations: &annotations,
+            target_noun,
+            errors,
+            notes,
+            unfinished: false,
+        },
     ))
 }
 
@@ -203,17 +240,21 @@ fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), Stri
     Ok(())
 }
 
-fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Exit {
-    let render = |format, summary: &Summary<'_>| match format {
-        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose: arguments.verbose }),
+fn render(format: Format, summary: &Summary<'_>, verbose: bool) -> String {
+    match format {
+        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose }),
         Format::Json => json::render_summary(summary),
         Format::Junit => junit::render_summary(summary),
         Format::Markdown => markdown::render_summary(summary),
-    };
+    }
+}
+
+fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Exit {
+    let render = |format, summary: &Summary<'_>| render(format, summary, arguments.verbose);
     let known_errors = summary.errors.len();
     let mut written = Vec::new();
     for &(path, format) in files {
-        match write_file(path, render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
+        match write_report(path, &render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
             Ok(()) => written.push((path, format)),
             Err(error) => summary.errors.push(error),
         }
@@ -227,7 +268,7 @@ fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summar
         // A failed write changes the exit code, which the finished reports must show. Streams cannot be rewritten.
         for (path, format) in written {
             if path.symlink_metadata().is_ok_and(|found| found.is_file())
-                && let Err(error) = write_file(path, render(format, &summary))
+                && let Err(error) = write_report(path, &render(format, &summary))
             {
                 summary.errors.push(cannot_write(path, &error));
             }

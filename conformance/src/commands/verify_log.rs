@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::Args;
-use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_file};
+use fencepost_fixtures::program::{
+    Outputs, UNFINISHED, interruption_flag, printable, write_interim_report, write_report,
+};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
@@ -57,7 +59,8 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
         std::iter::once(&arguments.directory)
             .chain(&arguments.compare)
             .for_each(|directory| outputs.protect(directory));
-        if let Err(error) = outputs.claim_report(path) {
+        let unfinished = without_result(&arguments.directory, UNFINISHED, Exit::CutShort);
+        if let Err(error) = outputs.claim_report(path).and_then(|()| write_interim_report(path, &unfinished)) {
             return fail(cannot_write(path, &error));
         }
     }
@@ -83,10 +86,15 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
     report["exit"] = run.exit.number().into();
     let report = format!("{report:#}\n");
     match json_file {
-        Some(path) => write_file(path, report).map_or_else(|error| fail(cannot_write(path, &error)), |()| run.exit),
+        Some(path) => write_report(path, &report).map_or_else(|error| fail(cannot_write(path, &error)), |()| run.exit),
         None if run.prints_json => finish(&report, run.exit),
         None => run.exit,
     }
+}
+
+/// The JSON report of a run that has checked nothing.
+pub(super) fn without_result(directory: &Path, error: &str, exit: Exit) -> String {
+    format!("{:#}\n", json!({ "directory": directory.to_string_lossy(), "errors": [error], "exit": exit.number() }))
 }
 
 struct Run<'a> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_fixtures::program::UNFINISHED;
 use fencepost_fixtures::{Protocol, TraceId};
 
 use super::Assessment;
@@ -23,6 +24,8 @@ pub(crate) struct Summary<'a> {
     pub(crate) errors: Vec<String>,
     /// Information that does not affect the exit code.
     pub(crate) notes: Vec<String>,
+    /// True for the report that a command writes before it runs.
+    pub(crate) unfinished: bool,
 }
 
 impl<'a> Summary<'a> {
@@ -35,6 +38,7 @@ impl<'a> Summary<'a> {
             new_traces: BTreeSet::new(),
             errors: Vec::new(),
             notes: Vec::new(),
+            unfinished: false,
         }
     }
 
@@ -81,6 +85,9 @@ impl<'a> Summary<'a> {
 
     /// The reasons for a non-zero exit code, other than the verdicts of single traces.
     pub(super) fn problems(&self) -> Vec<(Exit, String)> {
+        if self.unfinished {
+            return vec![(Exit::CutShort, UNFINISHED.to_owned())];
+        }
         let assessment = self.assessment;
         let mut problems: Vec<_> = self.errors.iter().map(|error| (Exit::Broken, error.clone())).collect();
         if let Some(fault) = &assessment.run.gave_up {

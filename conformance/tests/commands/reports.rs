@@ -56,7 +56,7 @@ fn every_command_replaces_its_own_reports_and_nothing_else() {
     for (command, exit) in [
         ("replay my-trace.yaml --junit new/r.xml --markdown new/r.md --json", 0),
         ("replay missing.yaml --junit new/r.xml --markdown new/r.md --json", 2),
-        ("serve missing.yaml --json", 2),
+        ("serve missing.yaml --junit new/r.xml --markdown new/r.md --json", 2),
         ("verify-log kafka-logs --json", 0),
         ("verify-log kafka-logs/t-0 --json", 0),
         ("verify-log missing --json", 2),
@@ -70,6 +70,24 @@ fn every_command_replaces_its_own_reports_and_nothing_else() {
         }
     }
     assert_eq!(sandbox.read("my-trace.yaml"), TRACE);
+}
+
+#[test]
+fn a_killed_run_or_a_rejected_command_line_leaves_no_earlier_result() {
+    let sandbox = Sandbox::new();
+    let killed = format!("fencepost-conformance replay --target 'python3 faulty.py kill' {PASSING} {REPORTS} || true");
+    let rejected = format!("fencepost-conformance replay --no-such-flag {REPORTS} || true");
+    for (command, cause) in [(killed, "did not finish"), (rejected, "invalid command line")] {
+        sandbox.replay("fence", &format!("{PASSING} {REPORTS}"), 0);
+        sandbox.run(&command, 0);
+        for (file, failure) in [("r.xml", "<error "), ("r.md", "**Failed**"), ("r.json", "\"passed\": 0")] {
+            assert_contains(&sandbox.read(file), cause);
+            assert_contains(&sandbox.read(file), failure);
+        }
+    }
+    sandbox.run("fencepost-conformance verify-log kafka-logs --json r.json", 0);
+    sandbox.run("fencepost-conformance verify-log --no-such-flag --json r.json", 2);
+    assert_contains(&sandbox.read("r.json"), "\"exit\": 2");
 }
 
 #[test]

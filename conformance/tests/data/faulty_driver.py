@@ -20,6 +20,9 @@ def respond(mode: str) -> dict[str, object]:
     if mode == "interrupt":
         os.kill(os.getppid(), signal.SIGINT)
         signal.pause()
+    if mode == "kill":
+        os.kill(os.getppid(), signal.SIGKILL)
+        sys.exit()
     if mode == "hangup":
         os.kill(os.getppid(), signal.SIGHUP)
     if mode == "skip":

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::engine::limits::{Cut, Observer, Progress};
+use crate::engine::path::Indices;
 use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::search::Labels;
@@ -117,11 +118,18 @@ struct Told<'a> {
     watcher: &'a dyn Watcher,
     item: &'a Item,
     job: usize,
+    /// The first counterexample of each property. Random walks need it if a limit ends the search for a shorter one.
+    paths: Mutex<BTreeMap<usize, Indices>>,
 }
 
 impl Observer for Told<'_> {
     fn progress(&self, progress: Progress) {
         self.watcher.progress(self.job, self.item, progress);
+    }
+
+    fn violation(&self, property: usize, path: &Indices) {
+        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(property, path.clone());
+        self.watcher.violation(self.item, property, path);
     }
 }
 
@@ -150,7 +158,8 @@ pub(super) fn execute_with(
         for _ in 0..busy {
             scope.spawn(|| {
                 while let Some((job, (item, results))) = next() {
-                    *results = run(engine, options, whole, &spare, &Told { watcher, item, job });
+                    *results =
+                        run(engine, options, whole, &spare, &Told { watcher, item, job, paths: Mutex::default() });
                     watcher.finished(item);
                 }
                 spare.fetch_add(1, Ordering::Relaxed);
@@ -182,7 +191,12 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
         let counted = subject.count(Order::DepthFirst, 1 + spare.swap(0, Ordering::Relaxed), limits, told);
-        collect(told.item, options, counted, &|property| subject.shortest_by_stateright(property, limits, told))
+        collect(told.item, options, counted, &|property| {
+            let mut shortest = subject.shortest_by_stateright(property, limits, told);
+            let first = told.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);
+            shortest.path = shortest.path.into_iter().chain(first).min_by_key(Indices::steps);
+            shortest
+        })
     };
     let labels = |bound| match &survey {
         Some(survey) => Labels { met: survey.labels(subject.label_names().len(), bound), cut: survey.cut },

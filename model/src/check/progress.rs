@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::engine::limits::{Observer, Progress};
+use crate::engine::path::Indices;
 
 use super::plan::Item;
 
@@ -17,6 +18,10 @@ pub trait Watcher: Sync {
     fn begin(&self, items: &[Item]);
     /// Reports the progress of the configuration with index `run`.
     fn progress(&self, run: usize, item: &Item, progress: Progress);
+    /// Called as soon as a search has a counterexample for the property with this index.
+    fn violation(&self, item: &Item, property: usize, path: &Indices) {
+        let _ = (item, property, path);
+    }
     /// Called when all searches of a configuration have ended.
     fn finished(&self, item: &Item);
     /// Called once when all configurations have ended.
@@ -50,6 +55,13 @@ struct Bar {
 impl Default for Bars {
     fn default() -> Self {
         Self { all: MultiProgress::with_draw_target(ProgressDrawTarget::stderr_with_hz(10)), state: Mutex::default() }
+    }
+}
+
+impl Bars {
+    /// Prints a line above the bars.
+    pub(crate) fn say(&self, line: &str) {
+        let _ = self.all.suspend(|| writeln!(std::io::stderr(), "{line}"));
     }
 }
 
@@ -169,6 +181,12 @@ impl Tally {
 impl Periodic {
     pub(crate) fn since(start: Instant) -> Self {
         Self(Mutex::new(Tally { due: start + PERIOD, done: 0, all: 0, unique: BTreeMap::new() }))
+    }
+
+    /// Prints a line at once, in the form of the others.
+    pub(crate) fn say(&self, line: &str) {
+        let tally = self.tally();
+        let _ = writeln!(std::io::stderr(), "[{} of {}] {line}", tally.done, tally.all);
     }
 
     fn tally(&self) -> std::sync::MutexGuard<'_, Tally> {

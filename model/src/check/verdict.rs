@@ -90,6 +90,11 @@ impl Verdict {
         matches!(self.property.as_str(), "all" | "others")
     }
 
+    /// True if the search has found a violation of this property, even without its counterexample.
+    pub(crate) fn is_violation(&self) -> bool {
+        matches!(self.found, Answer::FailsIn(_)) || !self.is_summary() && !self.differences.is_empty()
+    }
+
     /// Makes the actual result the expected one, for `--bless`.
     pub(super) fn accept(&mut self) {
         self.expected = self.found;
@@ -258,6 +263,11 @@ fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
             (None, Some(cut)) => Answer::Cut(cut),
             (None, None) => Answer::Holds,
         };
+        let is_proven = results.counted.as_ref().is_some_and(|counted| counted.failed >> index & 1 == 1);
+        let differences = (is_proven && shortest.path.is_none()).then(|| {
+            let title = item.subject.property_title(property.id);
+            format!("{title} is violated, but the search was cut short before it had the counterexample")
+        });
         Verdict {
             configuration: item.subject.name().to_owned(),
             property: property.id.to_owned(),
@@ -265,7 +275,7 @@ fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
             expected,
             found,
             as_expected: expected == found,
-            differences: Vec::new(),
+            differences: differences.into_iter().collect(),
             ignored: None,
             path: shortest.path.as_ref().map(ToString::to_string),
             steps: results.narrated.get(index).cloned().unwrap_or_default(),

@@ -40,7 +40,10 @@ impl Arguments {
             }
         }
         let noun = if subjects.len() == 1 { "configuration" } else { "configurations" };
-        print(format!("Cached and uncached results agree in {states} states of {} {noun}.\n", subjects.len()))?;
+        print(format!(
+            "Cached, symbolic and uncached results agree in {states} states of {} {noun}.\n",
+            subjects.len()
+        ))?;
         print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
         Ok(0)
     }

@@ -2,12 +2,13 @@
 
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use clap::Args;
 use fencepost_fixtures::program::Outputs;
 use indexmap::IndexSet;
 
+use super::announcer::Announcer;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::Overrides;
 use super::reports::Reports;
@@ -15,7 +16,6 @@ use super::{CliError, checkout, config_file, print, warn};
 use crate::check::outcome::Outcome;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Engine;
-use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
 use crate::engine::distributed::fingerprint::Width;
@@ -279,18 +279,14 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let watcher: Box<dyn Watcher> = if std::io::stderr().is_terminal() {
-        Box::new(Bars::default())
-    } else {
-        Box::new(Periodic::since(Instant::now()))
-    };
+    let watcher = Announcer::new(reports.clone(), args.bless);
     let reports = reports.clone();
     let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
     let matrix = |protocol: &str| match directory {
         Some(directory) => Matrix::read(directory, protocol),
         None => Ok(Matrix::embedded(protocol)),
     };
-    let mut outcome = check::against(registry, &options, flags.engine, &own, watcher.as_ref(), &matrix)?;
+    let mut outcome = check::against(registry, &options, flags.engine, &own, &watcher, &matrix)?;
     // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
     drop(watchdog);
     outcome.attribute(registry);

@@ -118,6 +118,7 @@ impl Arguments {
 
         let (reports, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
         let limits = Limits { deadline, memory_bytes: None, ..limits };
+        let so_far = reports.clone();
         let _watchdog = Watchdog::start(&limits, move |message| reports.fail(message, CUT_SHORT));
         let flags = [("set", &self.set), ("rule", &self.rule)]
             .into_iter()
@@ -127,6 +128,8 @@ impl Arguments {
         let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
         let outcome = hunt.run(design, &mut |line, news| {
             for entry in news {
+                let (sentence, verdict) = report::found(entry);
+                so_far.add_violation(sentence, verdict);
                 let _ = bar.suspend(|| write!(std::io::stderr(), "{}", report::entry_text(entry, program())));
             }
             bar.set_message(line.to_owned());

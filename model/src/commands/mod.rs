@@ -1,5 +1,6 @@
 //! The subcommands of `fencepost-model`. Each file has one command's arguments and its `run`.
 
+mod announcer;
 mod audit;
 pub(crate) mod check;
 mod config_file;

@@ -1,57 +1,101 @@
-//! The report files of `check`.
+//! The report files of `check` and `hunt`.
+//!
+//! From the start of a run, each file says that the run did not finish, and lists the violations found so far. So a killed
+//! run leaves neither an earlier green report nor less than it knew.
 
+use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use fencepost_fixtures::program::{Outputs, write_file};
+use fencepost_fixtures::program::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
+use serde_json::Value;
 
+use super::limits::CUT_SHORT;
 use super::{CliError, warn};
 use crate::check::outcome::Outcome;
 use crate::engine::program;
 use crate::render::check::ci;
 
+/// The flags of the three reports, and an alias of the first.
+const FLAGS: [&str; 4] = ["--report", "--junit", "--markdown", "--json"];
+
 /// The paths of the JSON, `JUnit` and Markdown reports.
 #[derive(Clone, Default)]
-pub(super) struct Reports([Option<PathBuf>; 3]);
+pub(super) struct Reports {
+    paths: [Option<PathBuf>; 3],
+    /// The violations so far, each as a sentence and as an entry of `verdicts`. The lock also orders the writes.
+    found: Arc<Mutex<Vec<(String, Value)>>>,
+}
 
 impl Reports {
     /// Checks before the run that the three report paths can be written. If one cannot, the error is written to the
     /// other reports.
     pub(super) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
         let (mut reports, mut refusal) = (Self::default(), None);
-        for (claimed, path) in reports.0.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {
+        for (claimed, path) in reports.paths.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {
             match outputs.claim_report(path) {
                 Ok(()) => *claimed = Some(path.to_owned()),
                 Err(source) => refusal = refusal.or(Some(CliError::File { path: path.to_owned(), source })),
             }
         }
-        let Some(error) = refusal else { return Ok(reports) };
-        reports.0 = reports.0.map(|path| path.filter(|path| path.is_file()));
+        let Some(error) = refusal.or_else(|| reports.write_unfinished(&[]).err()) else { return Ok(reports) };
+        reports.paths = reports.paths.map(|path| path.filter(|path| path.is_file()));
         reports.fail(&error.to_string(), error.exit_code());
         Err(error)
     }
 
+    /// Replaces the earlier reports that this process's command line names, because the parser has rejected it.
+    pub(super) fn reject_command_line(error: &clap::Error) {
+        let mut reports = Self::default();
+        for (flag, path) in earlier_reports(&std::env::args_os().collect::<Vec<_>>(), &FLAGS) {
+            reports.paths[flag % 3] = Some(path);
+        }
+        let message = error.to_string();
+        reports.fail(message.lines().next().unwrap_or_default(), CliError::Usage("").exit_code());
+    }
+
+    /// Adds a violation to the reports of a run that is still searching.
+    pub(super) fn add_violation(&self, sentence: String, verdict: Value) {
+        let mut found = self.found();
+        found.push((sentence, verdict));
+        // The final write reports a lasting error.
+        let _ = self.write_unfinished(&found);
+    }
+
     pub(super) fn write(&self, outcome: &Outcome) -> Result<(), CliError> {
         let renderers: [fn(&Outcome, &str) -> String; 3] = [|outcome, _| outcome.json(), ci::junit, ci::markdown];
-        self.write_each(|index| renderers[index](outcome, program()))
+        self.write_each(&|index, path| write_report(path, &renderers[index](outcome, program())))
     }
 
     pub(super) fn write_texts(&self, texts: &[String; 3]) -> Result<(), CliError> {
-        self.write_each(|index| texts[index].clone())
+        self.write_each(&|index, path| write_report(path, &texts[index]))
     }
 
-    /// Replaces the reports of an earlier run with this error.
+    /// Ends the reports with this error. They keep the violations found so far.
     pub(super) fn fail(&self, message: &str, exit_code: u8) {
-        if let Err(error) = self.write_texts(&ci::failure(program(), message, exit_code)) {
+        let found = self.found();
+        if let Err(error) = self.write_texts(&ci::failure(program(), message, exit_code, &found)) {
             warn(&error.to_string());
         }
     }
 
+    fn found(&self) -> MutexGuard<'_, Vec<(String, Value)>> {
+        self.found.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn write_unfinished(&self, found: &[(String, Value)]) -> Result<(), CliError> {
+        if self.paths.iter().all(Option::is_none) {
+            return Ok(());
+        }
+        let texts = ci::failure(program(), UNFINISHED, CUT_SHORT, found);
+        self.write_each(&|index, path| write_interim_report(path, &texts[index]))
+    }
+
     /// Attempts all files, so that one failure does not lose the result of the run.
-    fn write_each(&self, text: impl Fn(usize) -> String) -> Result<(), CliError> {
+    fn write_each(&self, write: &dyn Fn(usize, &Path) -> io::Result<()>) -> Result<(), CliError> {
         let mut saved = Ok(());
-        for (index, path) in self.0.iter().enumerate().filter_map(|(index, path)| Some((index, path.as_ref()?))) {
-            let written = write_file(path, text(index));
-            saved = saved.and(written.map_err(|source| CliError::File { path: path.clone(), source }));
+        for (index, path) in self.paths.iter().enumerate().filter_map(|(index, path)| Some((index, path.as_ref()?))) {
+            saved = saved.and(write(index, path).map_err(|source| CliError::File { path: path.clone(), source }));
         }
         saved
     }

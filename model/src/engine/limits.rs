@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 use stateright::Checker;
 
+use crate::engine::path::Indices;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Control, World};
 
@@ -125,6 +126,12 @@ pub struct Progress {
 pub trait Observer: Sync {
     /// Called periodically, and once when the search ends.
     fn progress(&self, progress: Progress);
+
+    /// Called as soon as the search has a counterexample for the property with this index. A search that starts again with
+    /// another engine does not repeat the call. Stateright's checkers do not make it.
+    fn violation(&self, property: usize, path: &Indices) {
+        let _ = (property, path);
+    }
 }
 
 /// An [`Observer`] that ignores all progress.

@@ -335,7 +335,7 @@ pub trait Exported: Catalogue {
         let _ = (header, world, walk);
         None
     }
-    /// Returns the name of the variant that has all known bug fixes, and this configuration with that variant's rules.
+    /// Returns the name of the fixed variant, and this configuration with that variant's rules.
     fn fixed(&self) -> Option<(&'static str, Self)> {
         None
     }

@@ -18,6 +18,7 @@ use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol, Walks};
 use crate::engine::runs::{Cost, Counted, Shortest};
 use crate::engine::simulate::Random;
+use crate::engine::survey::ones;
 use crate::engine::world::{World, WorldState};
 
 /// Steps between two checks of the clock and the memory.
@@ -70,8 +71,11 @@ fn take<P: Protocol>(
 pub fn count<P: Protocol>(protocol: &P, walks: Walks, limits: &Limits, observer: &dyn Observer) -> Counted {
     let start = Instant::now();
     let world = World::new(protocol.clone());
-    let (progress, cut) = take(&world, walks, limits, observer, |state, _| {
+    let (progress, cut) = take(&world, walks, limits, observer, |state, path| {
+        let failed = || world.control.failed.load(Ordering::Relaxed);
+        let before = failed();
         world.observe(state);
+        ones(failed() & !before).for_each(|property| observer.violation(property, path));
         true
     });
     Counted {

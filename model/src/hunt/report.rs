@@ -37,6 +37,11 @@ pub(super) fn names(entries: &[Entry]) -> String {
     if names.is_empty() { "no violation".to_owned() } else { names.join(", ") }
 }
 
+/// An entry for the reports of a hunt that has not ended: its title, and its part of `verdicts`.
+pub(crate) fn found(entry: &Entry) -> (String, Value) {
+    (format!("found: {}, in {}", title(entry), entry.case.custom.subject.name()), verdict(entry, true))
+}
+
 fn headline(outcome: &Outcome) -> String {
     let new = outcome.entries.iter().filter(|entry| entry.is_new()).count();
     let permitted = outcome.entries.iter().filter(|entry| entry.cause.permitted().is_some()).count();

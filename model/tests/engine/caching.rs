@@ -1,7 +1,7 @@
 //! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
 //! implementation.
 
-use fencepost_model::engine::survey::{Reads, Scope, StateSpace};
+use fencepost_model::engine::survey::{Hints, Reads, Scope, StateSpace};
 use fencepost_model::engine::world::{Action, ActionOf, Envelope};
 use serde_json::Value;
 
@@ -17,6 +17,8 @@ pub(crate) enum Hidden {
     StepsReadTheDesk,
     StepsCanViolate,
     QuiescenceReadsTheNetwork,
+    /// The views hide everything, which is sound without a view of the network. The hints then call every timer busy.
+    BusyStatesReadTheActors,
 }
 
 impl Reads for Toy {
@@ -40,11 +42,20 @@ impl Reads for Toy {
     }
 
     fn actor_view(&self, _: &State) -> Option<()> {
-        None
+        (self.peeks == Some(Hidden::BusyStatesReadTheActors)).then_some(())
+    }
+
+    fn hints(&self) -> Hints<Self> {
+        let mut hints = Hints::default();
+        if self.peeks == Some(Hidden::BusyStatesReadTheActors) {
+            hints.is_busy = |_| true;
+        }
+        hints
     }
 
     fn network_view(&self, network: &[Envelope<Msg>]) -> Option<()> {
-        (self.peeks == Some(Hidden::QuiescenceReadsTheNetwork) || !network.is_empty()).then_some(())
+        let has_view = self.peeks != Some(Hidden::BusyStatesReadTheActors) && !network.is_empty();
+        (self.peeks == Some(Hidden::QuiescenceReadsTheNetwork) || has_view).then_some(())
     }
 }
 
@@ -63,6 +74,7 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
         (Hidden::StepsReadTheDesk, "`Granted of desk arrives`"),
         (Hidden::StepsCanViolate, "wrong result of"),
         (Hidden::QuiescenceReadsTheNetwork, "wrong property results"),
+        (Hidden::BusyStatesReadTheActors, "`Hints::is_busy`"),
     ] {
         let found = audit(StateSpace::cached, hidden);
         assert!(found.as_ref().is_err_and(|difference| difference.contains(expected)), "{hidden:?}: {found:?}");

@@ -8,6 +8,7 @@ mod check;
 mod classic;
 mod cli;
 mod counterexamples;
+mod early;
 mod export;
 mod faults;
 mod findings;

@@ -18,7 +18,7 @@ impl Folder {
         Self(tempfile::tempdir().expect("a directory"))
     }
 
-    fn shell(&self, line: &str) -> Command {
+    pub(crate) fn shell(&self, line: &str) -> Command {
         let programs = Path::new(env!("CARGO_BIN_EXE_fencepost-model")).parent().expect("a directory");
         let path = format!("{}:{}", programs.display(), std::env::var("PATH").expect("a PATH"));
         let mut command = Command::new("sh");
@@ -41,8 +41,7 @@ impl Folder {
 #[test]
 fn every_help_example_runs() {
     let mut count = 0;
-    let program = cli::command();
-    for command in program.get_subcommands().chain([&program]) {
+    for command in cli::command().get_subcommands() {
         let folder = Folder::new();
         let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {

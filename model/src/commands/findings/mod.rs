@@ -9,7 +9,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use fencepost_fixtures::program::{Outputs, write_file};
+use fencepost_fixtures::program::{Outputs, write_report};
 use fencepost_fixtures::variants::KafkaRelease;
 
 use self::assessment::{Assessment, Bound, Given};
@@ -75,7 +75,7 @@ impl Arguments {
         if let Some(path) = &self.json {
             Outputs::reading(&self.config).claim_report(path).map_err(in_json)?;
         }
-        let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_file(path, text));
+        let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let (releases, given) =
             self.releases().and_then(|releases| Ok((releases, self.given(registry)?))).inspect_err(|error| {
                 // The error itself is reported, so a second one adds nothing.

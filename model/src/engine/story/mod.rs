@@ -55,7 +55,7 @@ pub(crate) struct Violation {
     pub(crate) harm: Option<Harm>,
 }
 
-/// A counterexample's actions, repeated in the variant that has all known bug fixes.
+/// A counterexample's actions, repeated in the fixed variant.
 #[derive(Debug)]
 pub struct FixedStory {
     pub(crate) variant: &'static str,

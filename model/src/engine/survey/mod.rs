@@ -26,6 +26,7 @@ mod tree;
 mod uncached;
 mod visited;
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::AtomicUsize;
@@ -39,7 +40,7 @@ pub(crate) use tree::ones;
 pub use super::symbolic::Hints;
 pub(crate) use super::symbolic::Lean;
 
-use super::limits::{Cut, Limits, Observer, Progress};
+use super::limits::{Cut, Limits, Observer, Progress, Silent};
 use super::path::Indices;
 use super::protocol::Protocol;
 use super::runs::{Cost, Counted, Shortest};
@@ -98,15 +99,43 @@ impl StateSpace {
         }
     }
 
-    /// Compares the successors, labels and property results of the first `states` states with the uncached ones.
-    /// Returns the number of states compared, or the first difference.
+    /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and
+    /// tests the protocol's [`Hints`] on those states. Returns the number of states compared, or the first difference.
     pub fn audit(self, states: usize) -> Result<usize, String> {
-        self.explicit.audit(states, false)
+        self.audit_both(states, false)
     }
 
     /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
     pub(crate) fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
-        self.explicit.audit(states, true)
+        self.audit_both(states, true)
+    }
+
+    fn audit_both(&self, states: usize, rest: bool) -> Result<usize, String> {
+        let compared = self.explicit.audit(states, rest)?;
+        let Ok(symbolic) = &self.symbolic else { return Ok(compared) };
+        let (limits, within) = (Limits::default(), RefCell::new(Vec::new()));
+        let enough = |survey: &Survey| {
+            let (Progress { unique, depth, .. }, mut within) = (survey.progress, within.borrow_mut());
+            if depth == within.len() as u64 && unique <= compared as u64 {
+                within.push(unique);
+            }
+            unique > compared as u64
+        };
+        let mut explicit = Survey::default();
+        self.explicit.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut explicit);
+        symbolic.audit(&within.borrow())?;
+        if let Some(unchecked) = symbolic.lean.filter(|_| explicit.complete) {
+            let mut lean = Survey::default();
+            self.run(
+                &Request { strategy: Strategy::Symbolic, lean: true, ..Request::new(&limits, &Silent) },
+                &mut lean,
+            );
+            let [explicit, lean] = [explicit, lean].map(|survey| survey.counted());
+            if ((explicit.failed ^ lean.failed) | (explicit.applied ^ lean.applied)) & !unchecked != 0 {
+                return Err("the lean search has other property results; it drops data that a step reads".to_owned());
+            }
+        }
+        Ok(compared)
     }
 
     /// Why the symbolic search cannot explore this configuration.
@@ -172,6 +201,13 @@ pub(crate) struct Survey {
     tree: tree::Tree,
     /// The first state that violates each property.
     violations: BTreeMap<usize, u32>,
+    /// The counterexamples that are not in `tree`, because an earlier or a symbolic search found them. Each comes with the
+    /// number of states within its length.
+    kept: BTreeMap<usize, (Indices, u64)>,
+    /// The properties that the symbolic search has proven to fail, even if it has not found their counterexamples.
+    proven: u64,
+    /// The properties whose counterexample the observer has received.
+    announced: u64,
     applied: u64,
     /// The first step with each set of labels.
     steps: BTreeMap<Vec<u16>, StepAt>,
@@ -207,10 +243,9 @@ impl Survey {
     }
 
     pub(crate) fn counted(&self) -> Counted {
-        let symbolic = self.symbolic.as_ref().map_or(0, |findings| findings.facts.failed);
         Counted {
             progress: self.progress,
-            failed: self.violations.keys().fold(symbolic, |failed, property| failed | 1 << property),
+            failed: self.proven | self.with_paths(),
             applied: self.applied,
             ignored: self.ignored.clone(),
             cut: self.cut,
@@ -218,9 +253,29 @@ impl Survey {
         }
     }
 
+    /// The properties that have a counterexample.
+    fn with_paths(&self) -> u64 {
+        self.violations.keys().chain(self.kept.keys()).fold(0, |failed, property| failed | 1 << property)
+    }
+
+    /// Passes the new counterexamples to the observer.
+    fn announce(&mut self, observer: &dyn Observer) {
+        for property in ones(self.with_paths() & !self.announced) {
+            observer.violation(property, &self.violation(property).expect("it has a path"));
+            self.announced |= 1 << property;
+        }
+    }
+
+    /// Moves the counterexamples out of the search tree, so that they outlive it.
+    fn keep_violations(&mut self) {
+        for (property, state) in std::mem::take(&mut self.violations) {
+            self.kept.insert(property, (self.tree.path(state), u64::from(state) + 1));
+        }
+    }
+
     pub(crate) fn shortest(&self, property: usize) -> Shortest {
         let explicit = self.violations.get(&property).map(|state| (self.tree.path(*state), u64::from(*state) + 1));
-        let Some((path, unique)) = explicit.or_else(|| self.symbolic.as_ref()?.paths.get(&property).cloned()) else {
+        let Some((path, unique)) = explicit.or_else(|| self.kept.get(&property).cloned()) else {
             return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
         };
         // A violation that was found before a limit is still the shortest.

@@ -97,6 +97,7 @@ pub(super) fn run<'a, N: Clone + Send>(
         for worker in &mut workers {
             worker.report(survey);
         }
+        survey.announce(request.observer);
         survey.progress.unique = survey.tree.states() as u64;
         if level.is_empty() {
             std::mem::swap(&mut level, &mut deeper);
@@ -270,11 +271,12 @@ impl<N: Clone> Task<N> {
         steps.clear();
         keys.clear();
         if std::mem::needs_drop::<N>() {
-            let mut moved = nodes.drain(..).zip(won).filter_map(|(node, won)| won.then_some(node));
-            for chunk in winners.chunks(TASK_STATES) {
-                let mut block = Vec::with_capacity(chunk.len());
-                block.extend(moved.by_ref().take(chunk.len()));
-                self.blocks.push(block);
+            // Such states are large. An iterator would copy each several times, and this copies the new ones twice.
+            let mut won = won.into_iter();
+            nodes.retain(|_| won.next().expect("every successor has a flag"));
+            let first = self.blocks.len();
+            for start in (0..nodes.len()).step_by(TASK_STATES).rev() {
+                self.blocks.insert(first, nodes.split_off(start));
             }
         } else {
             // Plain data is cheaper to copy than to filter.

@@ -11,6 +11,7 @@ use smallvec::SmallVec;
 use stateright::Model;
 
 use super::diagram::UNKNOWN;
+use super::memory::numbered_growth;
 use super::{Hints, Numbered, narrow, number};
 use crate::engine::survey::{Facts, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
@@ -84,7 +85,10 @@ pub(super) trait Actors {
     fn parts_after(&mut self, path: &[usize]) -> Parts;
     /// The number of actions after a path, and the properties that fail there.
     fn after(&self, path: &[usize]) -> (usize, u64);
+    fn describe(&self, state: &Parts) -> String;
     fn ignored(&self) -> Option<String>;
+    /// The bytes that the tables will soon allocate at once.
+    fn growth(&self) -> usize;
 }
 
 /// The actor whose state or entries the actor `id` needs a copy of.
@@ -340,7 +344,15 @@ impl<P: Reads> Actors for Typed<P> {
         (actions.len(), Facts { failed: u64::MAX, applied: 0 }.of(&self.world, &state).failed)
     }
 
+    fn describe(&self, state: &Parts) -> String {
+        format!("{:?}", self.assemble(state))
+    }
+
     fn ignored(&self) -> Option<String> {
         self.world.control.ignored.get().cloned()
+    }
+
+    fn growth(&self) -> usize {
+        numbered_growth(&self.states) + numbered_growth(&self.actions) + numbered_growth(&self.views)
     }
 }

@@ -8,6 +8,7 @@ use std::ops::Range;
 use foldhash::HashMap;
 use hashbrown::HashTable;
 
+use super::memory::{list_growth, table_growth};
 use super::narrow;
 
 pub(super) type Node = u32;
@@ -22,6 +23,8 @@ pub(super) type Edge = (u32, Node);
 
 #[derive(Clone, Copy)]
 pub(super) struct Entry {
+    /// The block of `Edges` that has the node's edges, and their range in it.
+    block: u32,
     start: u32,
     end: u32,
     hash: u32,
@@ -33,8 +36,39 @@ pub(super) struct Entry {
     count: u64,
 }
 
+/// The edges of all nodes. They are most of a diagram, so they are in blocks that never move: one array would need twice
+/// its size whenever it grows.
+#[derive(Default)]
+struct Edges {
+    blocks: Vec<Vec<Edge>>,
+    len: usize,
+}
+
+impl Edges {
+    const BLOCK_SIZES: [usize; 2] = [1 << 12, 1 << 19];
+
+    #[inline]
+    fn of(&self, entry: &Entry) -> &[Edge] {
+        &self.blocks[entry.block as usize][entry.start as usize..entry.end as usize]
+    }
+
+    /// Stores the edges of a new node, and returns its entry.
+    fn add(&mut self, new: &[Edge], hash: u32) -> Entry {
+        if self.blocks.last().is_none_or(|block| block.capacity() - block.len() < new.len()) {
+            let [least, most] = Self::BLOCK_SIZES;
+            self.blocks.push(Vec::with_capacity(self.len.clamp(least, most).max(new.len())));
+        }
+        let block = self.blocks.len() - 1;
+        let start = self.blocks[block].len();
+        self.blocks[block].extend_from_slice(new);
+        self.len += new.len();
+        let [block, start, end] = [block, start, start + new.len()].map(narrow);
+        Entry { block, start, end, hash, saturated: UNKNOWN, upward: UNKNOWN, count: 0 }
+    }
+}
+
 pub(super) struct Diagram {
-    edges: Vec<Edge>,
+    edges: Edges,
     nodes: Vec<Entry>,
     unique: HashTable<Node>,
     /// The edges of the nodes that are being built, innermost last.
@@ -43,24 +77,38 @@ pub(super) struct Diagram {
     differences: Cache,
     /// Caches the result of applying a step's changes to a node.
     pub(super) applied: Cache,
+    /// The edges handled so far. It stands for the time spent, but is the same in every run.
+    pub(super) work: u64,
 }
 
 impl Diagram {
     pub(super) fn new() -> Self {
-        let terminal = |node| Entry { start: 0, end: 0, hash: 0, saturated: node, upward: 0, count: node.into() };
+        let mut edges = Edges::default();
+        let leaf = edges.add(&[], 0);
+        let terminal = |node| Entry { saturated: node, upward: 0, count: node.into(), ..leaf };
         Self {
-            edges: Vec::new(),
+            edges,
             nodes: vec![terminal(EMPTY), terminal(END)],
             unique: HashTable::new(),
             stack: Vec::new(),
             unions: Cache::new(),
             differences: Cache::new(),
             applied: Cache::new(),
+            work: 0,
         }
     }
 
     pub(super) fn size(&self) -> usize {
-        self.edges.len()
+        self.edges.len
+    }
+
+    /// The bytes that the tables will soon allocate at once.
+    pub(super) fn growth(&self) -> usize {
+        list_growth(&self.nodes) + table_growth::<Node>(self.unique.len(), self.unique.capacity())
+    }
+
+    pub(super) fn caches(&mut self) -> [&mut Cache; 3] {
+        [&mut self.unions, &mut self.differences, &mut self.applied]
     }
 
     pub(super) fn entry(&mut self, node: Node) -> &mut Entry {
@@ -68,17 +116,21 @@ impl Diagram {
     }
 
     /// The positions of a node's edges. They stay valid while nodes are added.
-    pub(super) fn span(&self, node: Node) -> Range<usize> {
-        let Entry { start, end, .. } = self.nodes[node as usize];
-        start as usize..end as usize
+    #[inline]
+    pub(super) fn span(&self, node: Node) -> Range<u64> {
+        let Entry { block, start, end, .. } = self.nodes[node as usize];
+        let base = u64::from(block) << 32;
+        base + u64::from(start)..base + u64::from(end)
     }
 
-    pub(super) fn edge(&self, position: usize) -> Edge {
-        self.edges[position]
+    #[inline]
+    #[expect(clippy::cast_possible_truncation, reason = "the cast selects bits")]
+    pub(super) fn edge(&self, position: u64) -> Edge {
+        self.edges.blocks[(position >> 32) as usize][position as u32 as usize]
     }
 
     pub(super) fn child(&self, node: Node, value: u32) -> Node {
-        let edges = &self.edges[self.span(node)];
+        let edges = self.edges.of(&self.nodes[node as usize]);
         edges.binary_search_by_key(&value, |edge| edge.0).map_or(EMPTY, |at| edges[at].1)
     }
 
@@ -101,21 +153,21 @@ impl Diagram {
 
     /// Makes a node of the edges above `base` on the stack, which must be in ascending order of their values.
     pub(super) fn finish(&mut self, base: usize) -> Node {
-        let Self { edges, nodes, unique, stack, .. } = self;
+        let Self { edges, nodes, unique, stack, work, .. } = self;
         let new = &stack[base..];
+        *work += new.len() as u64 + 1;
         if new.is_empty() {
             return EMPTY;
         }
         let hash = u32::try_from(foldhash::fast::FixedState::default().hash_one(new) >> 32).expect("it has 32 bits");
         let same = |node: &Node| {
             let entry = &nodes[*node as usize];
-            entry.hash == hash && edges[entry.start as usize..entry.end as usize] == *new
+            entry.hash == hash && edges.of(entry) == new
         };
         let known = unique.find(spread(hash), same).copied();
         let node = known.unwrap_or_else(|| {
-            let (node, start) = (narrow(nodes.len()), narrow(edges.len()));
-            edges.extend_from_slice(new);
-            nodes.push(Entry { start, end: narrow(edges.len()), hash, saturated: UNKNOWN, upward: UNKNOWN, count: 0 });
+            let node = narrow(nodes.len());
+            nodes.push(edges.add(new, hash));
             unique.insert_unique(spread(hash), node, |node| spread(nodes[*node as usize].hash));
             node
         });
@@ -150,9 +202,9 @@ impl Diagram {
         }
         let (base, mut rest) = (self.stack.len(), self.span(other));
         for position in self.span(one) {
-            let (value, mut child) = self.edges[position];
-            while !rest.is_empty() && self.edges[rest.start].0 <= value {
-                let edge = self.edges[rest.start];
+            let (value, mut child) = self.edge(position);
+            while !rest.is_empty() && self.edge(rest.start).0 <= value {
+                let edge = self.edge(rest.start);
                 rest.start += 1;
                 if edge.0 == value {
                     child = self.union(child, edge.1);
@@ -162,7 +214,9 @@ impl Diagram {
             }
             self.stack.push((value, child));
         }
-        self.stack.extend_from_slice(&self.edges[rest]);
+        for position in rest {
+            self.stack.push(self.edge(position));
+        }
         let result = self.finish(base);
         // If both sets are saturated (closed under steps), their union is too.
         if self.entry(one).saturated == one && self.entry(other).saturated == other {
@@ -183,7 +237,7 @@ impl Diagram {
         }
         let base = self.stack.len();
         for position in self.span(node) {
-            let (value, child) = self.edges[position];
+            let (value, child) = self.edge(position);
             let child = self.minus(child, self.child(removed, value));
             self.push(value, child);
         }
@@ -194,7 +248,7 @@ impl Diagram {
     /// The number of tuples.
     pub(super) fn count(&mut self, node: Node) -> u64 {
         if node != EMPTY && self.entry(node).count == 0 {
-            let counts = self.span(node).map(|position| self.count(self.edges[position].1));
+            let counts = self.span(node).map(|position| self.count(self.edge(position).1));
             self.entry(node).count = counts.fold(0, u64::saturating_add);
         }
         self.entry(node).count
@@ -216,7 +270,7 @@ impl Diagram {
         }
         let base = self.stack.len();
         for position in self.span(node) {
-            let (value, child) = self.edges[position];
+            let (value, child) = self.edge(position);
             if let Some(value) = image(value) {
                 let child = self.project_with(child, image, done);
                 self.push(value, child);
@@ -246,7 +300,7 @@ impl Diagram {
         }
         let base = self.stack.len();
         for position in self.span(node) {
-            let (value, child) = self.edges[position];
+            let (value, child) = self.edge(position);
             let allowed = image(value).map_or(EMPTY, |value| self.child(images, value));
             let child = self.restrict_with((child, allowed), image, done);
             self.push(value, child);
@@ -256,50 +310,35 @@ impl Diagram {
         result
     }
 
-    /// Visits every tuple, and returns those for which `keep` is true. `prefix` is empty in the outermost call.
-    pub(super) fn select<E>(
-        &mut self,
-        node: Node,
-        prefix: &mut Vec<u32>,
-        keep: &mut dyn FnMut(&[u32]) -> Result<bool, E>,
-    ) -> Result<Node, E> {
-        if node == END {
-            return Ok(if keep(prefix)? { END } else { EMPTY });
-        }
-        let base = self.stack.len();
-        for position in self.span(node) {
-            let (value, child) = self.edges[position];
-            prefix.push(value);
-            let child = self.select(child, prefix, keep)?;
-            prefix.pop();
-            self.push(value, child);
-        }
-        Ok(self.finish(base))
-    }
-
-    /// Frees every node that `roots` do not need, and renumbers the roots.
-    pub(super) fn collect<'a>(&mut self, roots: impl Iterator<Item = &'a mut Node>) {
+    /// Frees every node that `roots` do not need, and renumbers the roots. Each old block of edges is freed as soon as its
+    /// nodes have moved, so this needs almost no further memory.
+    pub(super) fn collect(&mut self, roots: &mut [&mut Node]) {
         assert!(self.stack.is_empty(), "no node is being built");
-        let Self { edges, nodes, .. } = std::mem::replace(self, Self::new());
-        let mut moved = vec![UNKNOWN; nodes.len()];
-        moved[..2].copy_from_slice(&[EMPTY, END]);
-        roots.for_each(|root| *root = self.copy(*root, (&edges, &nodes), &mut moved));
-    }
-
-    fn copy(&mut self, node: Node, old: (&[Edge], &[Entry]), moved: &mut [Node]) -> Node {
-        if moved[node as usize] == UNKNOWN {
-            let (entry, base) = (old.1[node as usize], self.stack.len());
-            for (value, child) in &old.0[entry.start as usize..entry.end as usize] {
-                let child = self.copy(*child, old, moved);
-                self.push(*value, child);
+        let Self { mut edges, nodes, .. } = std::mem::replace(self, Self { work: self.work, ..Self::new() });
+        // A node is numbered after its children.
+        let mut needed = vec![false; nodes.len()];
+        roots.iter().for_each(|root| needed[**root as usize] = true);
+        for (node, entry) in nodes.iter().enumerate().rev() {
+            if needed[node] {
+                edges.of(entry).iter().for_each(|(_, child)| needed[*child as usize] = true);
             }
-            let new = self.finish(base);
-            let Entry { start, end, hash, .. } = *self.entry(new);
-            let saturated = if entry.saturated == node { new } else { UNKNOWN };
-            *self.entry(new) = Entry { start, end, hash, saturated, ..entry };
-            moved[node as usize] = new;
         }
-        moved[node as usize]
+        let mut moved = vec![EMPTY, END];
+        for (node, entry) in nodes.iter().enumerate().skip(moved.len()) {
+            if entry.block != nodes[node - 1].block {
+                edges.blocks[entry.block as usize - 1] = Vec::new();
+            }
+            let mut new = UNKNOWN;
+            if needed[node] {
+                self.stack.extend(edges.of(entry).iter().map(|(value, child)| (*value, moved[*child as usize])));
+                new = self.finish(0);
+                let saturated = if entry.saturated as usize == node { new } else { UNKNOWN };
+                let copy = self.entry(new);
+                (copy.saturated, copy.upward, copy.count) = (saturated, entry.upward, entry.count);
+            }
+            moved.push(new);
+        }
+        roots.iter_mut().for_each(|root| **root = moved[**root as usize]);
     }
 }
 
@@ -320,7 +359,7 @@ impl Cache {
     const MOST_SLOTS: usize = 1 << 24;
 
     pub(super) fn new() -> Self {
-        Self { slots: vec![[UNKNOWN; 3]; 1 << 10], stored: 0 }
+        Self { slots: vec![[UNKNOWN; 3]; 1 << 12], stored: 0 }
     }
 
     #[inline]
@@ -340,22 +379,24 @@ impl Cache {
     #[inline]
     pub(super) fn put(&mut self, one: u32, other: u32, result: u32) -> u32 {
         self.stored += 1;
-        if self.stored > 2 * self.slots.len() && self.slots.len() < Self::MOST_SLOTS {
-            self.grow();
-        }
         let slot = self.slot(one, other);
         self.slots[slot] = [one, other, result];
         result
     }
 
-    #[cold]
-    fn grow(&mut self) {
+    /// Doubles the cache if it is busy, and if that takes at most `room` bytes. Returns the bytes that it took.
+    pub(super) fn grow(&mut self, room: usize) -> usize {
+        let bytes = 2 * size_of_val(self.slots.as_slice());
+        if self.stored <= 2 * self.slots.len() || self.slots.len() >= Self::MOST_SLOTS || bytes > room {
+            return 0;
+        }
         let larger = vec![[UNKNOWN; 3]; 2 * self.slots.len()];
         for entry in std::mem::replace(&mut self.slots, larger).into_iter().filter(|entry| entry[0] != UNKNOWN) {
             let slot = self.slot(entry[0], entry[1]);
             self.slots[slot] = entry;
         }
         self.stored = 0;
+        bytes
     }
 }
 
@@ -378,12 +419,25 @@ mod tests {
         prop::collection::btree_set(prop::array::uniform3(0..4_u32), 0..30)
     }
 
+    #[test]
+    fn a_collection_keeps_a_set_that_spans_several_blocks() {
+        let tuples = || (0..1000).map(|value| [value, value % 7, value % 11]);
+        let mut diagram = Diagram::new();
+        let mut root = build(&mut diagram, tuples());
+        let before = diagram.size();
+        assert!(diagram.edges.blocks.len() > 2);
+        diagram.collect(&mut [&mut root]);
+        assert!(diagram.size() < before / 10);
+        assert_eq!(diagram.count(root), 1000);
+        assert!(tuples().all(|tuple| diagram.contains(root, &tuple)));
+    }
+
     proptest! {
         #[test]
         fn operations_agree_with_those_on_plain_sets(one in sets(), other in sets()) {
             let mut diagram = Diagram::new();
             let mut roots = [&one, &other].map(|set| build(&mut diagram, set.iter().copied()));
-            diagram.collect(roots.iter_mut());
+            diagram.collect(&mut roots.each_mut());
             let [left, right] = roots;
             prop_assert_eq!(diagram.count(left), one.len() as u64);
             prop_assert_eq!(diagram.union(left, right), build(&mut diagram, &one | &other));

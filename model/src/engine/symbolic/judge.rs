@@ -10,20 +10,35 @@ use foldhash::HashMap;
 use smallvec::SmallVec;
 
 use super::actors::Event;
-use super::diagram::{EMPTY, Node, UNKNOWN};
+use super::diagram::{EMPTY, END, Node, UNKNOWN};
 use super::values::Values;
-use super::{Search, tick};
-use crate::engine::limits::Cut;
+use super::{Search, Stop, narrow};
 use crate::engine::survey::{Facts, ones};
+
+/// The time that the properties take for one state, in the unit of `Diagram::work`.
+const STATE_WORK: u64 = 16;
+const NO_IMAGE: u32 = UNKNOWN - 1;
 
 /// Remembers which combinations of actor states the properties have already been evaluated on.
 #[derive(Default)]
 pub(super) struct Judged {
+    /// The violations and preconditions found so far. They remain if a limit stops the evaluation.
+    pub(super) found: Facts,
     views: Views,
     /// `seen` has the evaluated tuples of representative values. `exact` has those for which the properties may read
     /// the whole state, so that their states are visited one by one.
     seen: Node,
     exact: Node,
+}
+
+impl Judged {
+    /// The representative of every value.
+    pub(super) fn representatives(&mut self, values: &mut Values) -> &[u32] {
+        for value in self.views.representatives.len()..values.len() {
+            self.views.representative(values, narrow(value));
+        }
+        &self.views.representatives
+    }
 }
 
 /// The level, the views of the actor and of its messages (`Err` holds the whole thing), and true if a timer is busy.
@@ -73,21 +88,20 @@ fn group(event: Event) -> Group {
 }
 
 impl Search<'_> {
-    /// Returns the violations and preconditions in `open` that are true in at least one of `states`. It skips the
-    /// combinations that `judged` has already seen.
-    pub(super) fn facts(&mut self, states: Node, mut open: Facts, judged: &mut Judged) -> Result<Facts, Cut> {
-        let mut found = Facts::default();
+    /// Adds to `judged` the violations and preconditions in `open` that are true in at least one of `states`. It skips
+    /// the combinations that `judged` has already seen.
+    pub(super) fn facts(&mut self, states: Node, mut open: Facts, judged: &mut Judged) -> Result<(), Stop> {
+        let found = &mut judged.found;
         let mut note = |values: &Values, tuple: &[u32]| {
             let facts = values.actors.facts(&values.decode(tuple), open);
-            found = Facts { failed: found.failed | facts.failed, applied: found.applied | facts.applied };
+            *found = Facts { failed: found.failed | facts.failed, applied: found.applied | facts.applied };
             open = Facts { failed: open.failed & !facts.failed, applied: open.applied & !facts.applied };
         };
         let views = self.project(states, &mut judged.views);
         let new = self.diagram.minus(views, judged.seen);
         judged.seen = self.diagram.union(judged.seen, new);
         let exact = self.select(new, &mut |values, tuple| {
-            let busy = tuple.iter().any(|value| values.is_busy(*value));
-            let exact = !busy && values.actors.reads_everything(&values.decode(tuple).messages);
+            let exact = values.reads_everything(tuple);
             if !exact {
                 note(values, tuple);
             }
@@ -99,11 +113,11 @@ impl Search<'_> {
             note(values, tuple);
             false
         })?;
-        Ok(found)
+        Ok(())
     }
 
     /// The states that violate a property. [`Self::facts`] must have seen them.
-    pub(super) fn violating(&mut self, states: Node, property: usize, judged: &mut Judged) -> Result<Node, Cut> {
+    pub(super) fn violating(&mut self, states: Node, property: usize, judged: &mut Judged) -> Result<Node, Stop> {
         let open = Facts { failed: 1 << property, applied: 0 };
         let mut fails = |values: &Values, tuple: &[u32]| values.actors.facts(&values.decode(tuple), open).failed != 0;
         let views = self.project(states, &mut judged.views);
@@ -117,7 +131,7 @@ impl Search<'_> {
 
     /// Finds violations by steps that read a second actor. Maps each violated one of `properties` to the states in
     /// which such a step starts.
-    pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Cut> {
+    pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Stop> {
         let groups = self.values.actors.events().iter().filter(|event| event.reads != 0).map(|event| group(*event));
         let groups: BTreeSet<_> = groups.collect();
         let mut violations = BTreeMap::new();
@@ -148,19 +162,23 @@ impl Search<'_> {
         group @ (actor, home, reads): Group,
         with_views: bool,
         wanted: &mut dyn FnMut(u32, u64) -> bool,
-    ) -> Result<Node, Cut> {
+    ) -> Result<Node, Stop> {
         let (mut views, mut by_key) = (Views::default(), HashMap::default());
-        let mut images = vec![None; self.values.len()];
+        // `UNKNOWN` if the image is not computed yet, and `NO_IMAGE` if the value does not enable such a step.
+        let mut images = vec![UNKNOWN; self.values.len()];
         let mut image = |values: &mut Values, value: u32| {
-            *images[value as usize].get_or_insert_with(|| {
+            if images[value as usize] == UNKNOWN {
                 let level = values.level(value);
                 let events = if level == home { events(values, value, group) } else { SmallVec::new() };
-                (level != home || !events.is_empty()).then(|| {
+                images[value as usize] = if level == home && events.is_empty() {
+                    NO_IMAGE
+                } else {
                     let state = (level == actor || reads >> level & 1 == 1).then(|| values.local(value).state);
                     let view = with_views.then(|| views.representative(values, value));
                     *by_key.entry((level, state, view, events)).or_insert(value)
-                })
-            })
+                };
+            }
+            Some(images[value as usize]).filter(|image| *image != NO_IMAGE)
         };
         let projected = self.diagram.project(states, &mut |value| image(&mut self.values, value));
         let chosen = self.select(projected, &mut |values, tuple| {
@@ -181,10 +199,30 @@ impl Search<'_> {
         self.diagram.restrict(states, tuples, &mut |value| Some(views.representative(&mut self.values, value)))
     }
 
-    fn select(&mut self, node: Node, keep: &mut dyn FnMut(&Values, &[u32]) -> bool) -> Result<Node, Cut> {
-        self.diagram.select(node, &mut Vec::new(), &mut |tuple| {
-            tick(&mut self.ticks, self.limits, self.observer, self.progress)?;
-            Ok(keep(&self.values, tuple))
-        })
+    /// Visits every tuple, and returns those for which `keep` is true.
+    pub(super) fn select(&mut self, node: Node, keep: &mut dyn FnMut(&Values, &[u32]) -> bool) -> Result<Node, Stop> {
+        self.select_after(&mut Vec::new(), node, keep)
+    }
+
+    fn select_after(
+        &mut self,
+        prefix: &mut Vec<u32>,
+        node: Node,
+        keep: &mut dyn FnMut(&Values, &[u32]) -> bool,
+    ) -> Result<Node, Stop> {
+        if node == END {
+            self.diagram.work += STATE_WORK;
+            self.tick()?;
+            return Ok(if keep(&self.values, prefix) { END } else { EMPTY });
+        }
+        let base = self.diagram.stack.len();
+        for position in self.diagram.span(node) {
+            let (value, child) = self.diagram.edge(position);
+            prefix.push(value);
+            let child = self.select_after(prefix, child, keep)?;
+            prefix.pop();
+            self.diagram.push(value, child);
+        }
+        Ok(self.diagram.finish(base))
     }
 }

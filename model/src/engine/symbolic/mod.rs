@@ -5,6 +5,9 @@
 //! out, so the counts equal those of the explicit search. There is one exception: a violation by a step that reads a
 //! second actor is found afterwards, so the states that follow it do not record it in `WorldState::violated`.
 //!
+//! Saturation says nothing about the properties until it ends. So the breadth-first search starts first, and keeps a small
+//! share of the time afterwards. It reports a shallow violation long before the state space is complete.
+//!
 //! | module | subject |
 //! |---|---|
 //! | `diagram` | sets of states, and their union and difference |
@@ -13,16 +16,20 @@
 //! | `saturation` | all reachable states |
 //! | `judge` | evaluates the properties once per combination of views |
 //! | `shortest` | a breadth-first search on sets, for the counterexamples |
+//! | `watch` | enforces the limits, and gives the breadth-first search its turns |
+//! | `memory` | predicts the growth of tables |
+//! | `audit` | checks a protocol's [`Hints`] |
 
 mod actors;
+mod audit;
 mod diagram;
 mod hints;
 mod judge;
+mod memory;
 mod saturation;
 mod shortest;
 mod values;
-
-use std::collections::BTreeMap;
+mod watch;
 
 pub use hints::Hints;
 pub(crate) use hints::Lean;
@@ -33,10 +40,9 @@ use super::survey::{Facts, Reads};
 use super::world::World;
 use actors::{Actors, Typed};
 use diagram::{Diagram, Node};
+use judge::Judged;
+use shortest::Breadth;
 use values::Values;
-
-/// Units of work between two checks of the limits.
-const WATCH_TICKS: u32 = 2048;
 
 /// A configuration that the symbolic search can explore.
 pub(crate) struct Symbolic {
@@ -54,13 +60,24 @@ pub(crate) struct Symbolic {
 pub(crate) struct Findings {
     pub(crate) progress: Progress,
     pub(crate) facts: Facts,
-    /// The shortest counterexample of each property, and the number of states within its length.
-    pub(crate) paths: BTreeMap<usize, (Indices, u64)>,
+    /// True if `progress` and `facts` cover all reachable states.
+    pub(crate) complete: bool,
     /// True if a step that reads a second actor violates a property. The explicit search then counts more states.
     pub(crate) unmarked: bool,
     /// If the search was lean, the properties that it did not check, one bit each.
     pub(crate) lean: Option<u64>,
     pub(crate) ignored: Option<String>,
+}
+
+/// Receives a property, its shortest counterexample and the number of states within that length. Returns true to end the
+/// search.
+pub(crate) type Found<'a> = &'a mut dyn FnMut(usize, Indices, u64) -> bool;
+
+/// Why the search ended early.
+enum Stop {
+    Cut(Cut),
+    /// The caller needs no further results.
+    Enough,
 }
 
 impl Symbolic {
@@ -78,59 +95,99 @@ impl Symbolic {
         Ok(Self { start: Box::new(start), lean, pays })
     }
 
-    /// Checks `properties`, and finds a counterexample for each violated one that is not among `known`. If a limit
-    /// stops the search, `findings` has only a lower bound of the state count, and the counterexamples that were
-    /// complete. The search is lean if `findings.lean` is set.
+    /// Checks `properties`, and passes a counterexample for each violated one that is not among `known` to `found`. If a
+    /// limit stops the search, `findings` has a lower bound of the state count, and the violations proven so far. The
+    /// search is lean if `findings.lean` is set.
     pub(crate) fn run(
         &self,
         (properties, known): (u64, u64),
         limits: &Limits,
         observer: &dyn Observer,
         findings: &mut Findings,
-    ) -> Result<(), Cut> {
-        let values = Values::new((self.start)(findings.lean.is_some()));
-        let mut search =
-            Search { diagram: Diagram::new(), values, limits, observer, progress: Progress::default(), ticks: 0 };
-        let result = search.decide(properties & !findings.lean.unwrap_or(0), findings).and_then(|by_wide_steps| {
+        found: Found<'_>,
+    ) -> Option<Cut> {
+        let (lean, properties) = (findings.lean.is_some(), properties & !findings.lean.unwrap_or(0));
+        let breadth = || Box::new(Breadth::new(lean.then(|| Values::new((self.start)(false)))));
+        let mut search = Search::new(Values::new((self.start)(lean)), limits, observer, found);
+        (search.early, search.open) = (Some(breadth()), properties & !known);
+        let result = search.decide(properties, findings).and_then(|wide| {
             search.diagram = Diagram::new();
-            // A counterexample must be a path of the whole model.
-            if findings.lean.is_some() && findings.facts.failed & !known != 0 {
-                search.values = Values::new((self.start)(false));
+            search.open &= findings.facts.failed;
+            let mut breadth = search.early.take().unwrap_or_else(breadth);
+            while search.open != 0 {
+                assert!(!breadth.has_visited_all(), "the breadth-first search reaches every violation");
+                search.deepen(&mut breadth, wide)?;
             }
-            search.shortest(findings.facts.failed & !known, by_wide_steps, &mut findings.paths)
+            Ok(())
         });
         findings.progress = search.progress;
+        if !findings.complete {
+            findings.progress.unique = search.progress.unique.max(search.least_states);
+        }
+        findings.facts.failed |= search.proven;
         findings.ignored = search.values.actors.ignored();
-        result
+        if let Err(Stop::Cut(cut)) = result { Some(cut) } else { None }
     }
 }
 
 struct Search<'a> {
     diagram: Diagram,
     values: Values,
+    /// The breadth-first search, while it waits for its next turn.
+    early: Option<Box<Breadth>>,
+    /// The properties whose counterexample is still wanted.
+    open: u64,
+    /// The properties that the breadth-first search has seen fail.
+    proven: u64,
+    found: Found<'a>,
     limits: &'a Limits,
     observer: &'a dyn Observer,
     progress: Progress,
-    ticks: u32,
+    /// The number of states that the breadth-first search has visited.
+    least_states: u64,
+    /// The value of `diagram.work` at which the limits are checked next.
+    watch_at: u64,
 }
 
-impl Search<'_> {
-    /// Fills in `findings`, except for the paths. Returns the properties violated by a step that reads a second actor.
-    fn decide(&mut self, properties: u64, findings: &mut Findings) -> Result<u64, Cut> {
-        self.limits.reached(0).map_or(Ok(()), Err)?;
+impl<'a> Search<'a> {
+    fn new(values: Values, limits: &'a Limits, observer: &'a dyn Observer, found: Found<'a>) -> Self {
+        let (diagram, progress) = (Diagram::new(), Progress::default());
+        let early = None;
+        Self {
+            diagram,
+            values,
+            early,
+            open: 0,
+            proven: 0,
+            found,
+            limits,
+            observer,
+            progress,
+            least_states: 0,
+            watch_at: 0,
+        }
+    }
+
+    /// Fills in `findings`. Returns the properties violated by a step that reads a second actor.
+    fn decide(&mut self, properties: u64, findings: &mut Findings) -> Result<u64, Stop> {
+        self.tick()?;
         let initial = self.initial();
         let reachable = self.saturate(0, initial)?;
         self.progress.unique = self.diagram.count(reachable);
         self.progress.generated = self.steps_from(reachable).saturating_add(1);
-        self.limits.exceeded(self.progress.unique).map_or(Ok(()), Err)?;
+        self.limits.exceeded(self.progress.unique).map_or(Ok(()), |cut| Err(Stop::Cut(cut)))?;
 
-        findings.facts =
-            self.facts(reachable, Facts { failed: properties, applied: u64::MAX }, &mut judge::Judged::default())?;
+        let mut judged = Judged::default();
+        let result = self.facts(reachable, Facts { failed: self.open, applied: u64::MAX }, &mut judged);
+        findings.facts = judged.found;
+        result?;
+        drop(judged);
         let wide = self.wide_violations(reachable, properties)?;
         findings.unmarked = !wide.is_empty();
         let by_wide_steps = wide.keys().map(|property| 1 << property).sum::<u64>();
         findings.facts.failed |= by_wide_steps;
         findings.facts.applied |= by_wide_steps;
+        findings.complete = true;
         Ok(by_wide_steps)
     }
 
@@ -139,19 +196,6 @@ impl Search<'_> {
         let values = self.values.encode(&state);
         self.diagram.single(&values)
     }
-
-    fn tick(&mut self) -> Result<(), Cut> {
-        tick(&mut self.ticks, self.limits, self.observer, self.progress)
-    }
-}
-
-fn tick(ticks: &mut u32, limits: &Limits, observer: &dyn Observer, progress: Progress) -> Result<(), Cut> {
-    *ticks = (*ticks + 1) % WATCH_TICKS;
-    if *ticks != 0 {
-        return Ok(());
-    }
-    observer.progress(progress);
-    limits.reached(progress.unique).map_or(Ok(()), Err)
 }
 
 /// Gives each distinct value a number, starting at 0.

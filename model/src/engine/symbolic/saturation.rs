@@ -10,13 +10,13 @@ use std::collections::BinaryHeap;
 use foldhash::HashMap;
 use smallvec::SmallVec;
 
-use super::Search;
-use super::diagram::{EMPTY, Node, UNKNOWN};
+use super::diagram::{EMPTY, Edge, Node, UNKNOWN};
 use super::values::{Move, NOTHING};
-use crate::engine::limits::Cut;
+use super::{Search, Stop};
 
-/// Unused nodes are first freed when the diagram has this many edges, and later whenever it has doubled.
-const FIRST_COLLECTION_EDGES: usize = 1 << 25;
+/// Unused nodes are first freed when the diagram takes this much memory, or an eighth of the limit, and later
+/// whenever it has doubled.
+const FIRST_COLLECTION_BYTES: usize = 1 << 28;
 
 pub(super) type Moves = SmallVec<[Move; 16]>;
 
@@ -32,11 +32,12 @@ struct Growing {
 }
 
 impl Search<'_> {
-    pub(super) fn saturate(&mut self, level: usize, node: Node) -> Result<Node, Cut> {
+    pub(super) fn saturate(&mut self, level: usize, node: Node) -> Result<Node, Stop> {
         if self.diagram.entry(node).saturated != UNKNOWN {
             return Ok(self.diagram.entry(node).saturated);
         }
-        let (mut growing, mut collect_at) = (Growing::default(), FIRST_COLLECTION_EDGES);
+        let mut growing = Growing::default();
+        let mut collect_at = FIRST_COLLECTION_BYTES.min(self.memory_limit() / 8) / size_of::<Edge>();
         // The number of states under each value of the top level, for the progress display.
         let mut counted = HashMap::default();
         for position in self.diagram.span(node) {
@@ -48,7 +49,7 @@ impl Search<'_> {
             let (child, moves) = self.close(level, value, growing.edges[&value].0)?;
             growing.edges.insert(value, (child, false));
             for (next, operation) in moves.into_iter().filter(|(next, _)| *next != value) {
-                let reached = self.apply(operation, child);
+                let reached = self.apply(operation, child)?;
                 self.grow(&mut growing, next, reached);
             }
             if level == 0 {
@@ -56,7 +57,7 @@ impl Search<'_> {
                 self.progress.unique =
                     self.progress.unique.saturating_add(count - counted.insert(value, count).unwrap_or(0));
                 if self.diagram.size() > collect_at {
-                    self.diagram.collect(growing.edges.values_mut().map(|(child, _)| child));
+                    self.diagram.collect(&mut growing.edges.values_mut().map(|(child, _)| child).collect::<Vec<_>>());
                     collect_at = collect_at.max(2 * self.diagram.size());
                 }
             }
@@ -75,13 +76,13 @@ impl Search<'_> {
 
     /// Extends `child`, the lower-level states that occur with `value`, by all steps that leave `value` unchanged. Also
     /// returns the steps that this level's actor can take.
-    fn close(&mut self, level: usize, value: u32, mut child: Node) -> Result<(Node, Moves), Cut> {
+    fn close(&mut self, level: usize, value: u32, mut child: Node) -> Result<(Node, Moves), Stop> {
         loop {
             let saturated = self.saturate(level + 1, child)?;
             let moves = self.moves(level, value, saturated);
             child = saturated;
             for (_, operation) in moves.iter().filter(|(next, _)| *next == value) {
-                let reached = self.apply(*operation, child);
+                let reached = self.apply(*operation, child)?;
                 child = self.diagram.union(child, reached);
             }
             if child == saturated {
@@ -136,24 +137,25 @@ impl Search<'_> {
 
     /// Applies a step's changes to the lower levels (`operation`) to the tuples in `node`. Tuples that lack the
     /// delivered message are dropped.
-    pub(super) fn apply(&mut self, operation: u32, node: Node) -> Node {
+    pub(super) fn apply(&mut self, operation: u32, node: Node) -> Result<Node, Stop> {
         if operation == NOTHING {
-            return node;
+            return Ok(node);
         }
         if let Some(known) = self.diagram.applied.get(operation, node) {
-            return known;
+            return Ok(known);
         }
+        self.tick()?;
         let ((change, rest), base) = (self.values.split(operation), self.diagram.stack.len());
         let needed = self.values.needs(change);
         for position in self.diagram.span(node) {
             let (value, child) = self.diagram.edge(position);
-            let child = if self.values.has(value, needed) { self.apply(rest, child) } else { EMPTY };
+            let child = if self.values.has(value, needed) { self.apply(rest, child)? } else { EMPTY };
             if child != EMPTY {
                 self.diagram.stack.push((self.values.change(change, value), child));
             }
         }
         let result = if change == NOTHING { self.diagram.finish(base) } else { self.diagram.finish_unsorted(base) };
-        self.diagram.applied.put(operation, node, result)
+        Ok(self.diagram.applied.put(operation, node, result))
     }
 
     /// The number of steps that start in a set of states.

@@ -3,62 +3,114 @@
 //! From the first depth with a violation, it goes back and keeps only the states on a shortest path. It then goes forward,
 //! and always takes the first action that stays on such a path. The explicit search finds the same path.
 
-use std::collections::BTreeMap;
-
 use foldhash::HashMap;
 
-use super::Search;
-use super::diagram::{EMPTY, END, Node};
+use super::diagram::{Diagram, EMPTY, END, Node};
 use super::judge::Judged;
-use super::values::NOTHING;
-use crate::engine::limits::Cut;
+use super::values::{NOTHING, Values};
+use super::{Search, Stop};
 use crate::engine::path::Indices;
 use crate::engine::survey::{Facts, ones};
 
 /// Stands for "any step of this level or below" where an operation is expected.
 const ANY_STEP: u32 = u32::MAX;
 
+/// A breadth-first search that advances by one depth at a time, so that it can take turns with saturation.
+pub(super) struct Breadth {
+    pub(super) diagram: Diagram,
+    /// A counterexample must be a path of the whole model, so it cannot use the values of a lean search. Otherwise they are
+    /// shared, and neither search repeats the other's calls of the handlers.
+    own_values: Option<Values>,
+    /// The states at each depth.
+    layers: Vec<Node>,
+    visited: Node,
+    judged: Judged,
+    images: HashMap<Node, Node>,
+    /// The work that the last depth took.
+    last_work: u64,
+}
+
+impl Breadth {
+    pub(super) fn new(own_values: Option<Values>) -> Self {
+        let (diagram, judged, images) = (Diagram::new(), Judged::default(), HashMap::default());
+        Self { diagram, own_values, layers: Vec::new(), visited: EMPTY, judged, images, last_work: 0 }
+    }
+
+    pub(super) fn has_visited_all(&self) -> bool {
+        self.layers.last() == Some(&EMPTY)
+    }
+
+    /// Estimates the total work after the next depth.
+    pub(super) fn next_work(&self) -> u64 {
+        self.diagram.work + self.last_work + self.last_work / 2
+    }
+}
+
 impl Search<'_> {
-    /// Finds a shortest counterexample for each of `properties`, which must all be violated. `by_wide_steps` are those
-    /// violated by a step that reads a second actor, which the states do not record.
-    pub(super) fn shortest(
-        &mut self,
-        mut properties: u64,
-        by_wide_steps: u64,
-        paths: &mut BTreeMap<usize, (Indices, u64)>,
-    ) -> Result<(), Cut> {
-        let mut frontier = self.initial();
-        let (mut layers, mut visited, mut judged, mut images) =
-            (Vec::new(), frontier, Judged::default(), HashMap::default());
-        while properties != 0 {
-            assert!(frontier != EMPTY, "the breadth-first search reaches every violation");
-            self.progress.depth = layers.len() as u64;
-            layers.push(frontier);
-            let states = self.diagram.count(visited);
-            for property in ones(self.facts(frontier, Facts { failed: properties, applied: 0 }, &mut judged)?.failed) {
-                let ends = self.violating(frontier, property, &mut judged)?;
-                paths.insert(property, (indices(self.path_to(&layers, ends)?), states));
-                properties &= !(1 << property);
-            }
-            if properties & by_wide_steps != 0 {
-                for (property, sources) in self.wide_violations(frontier, properties & by_wide_steps)? {
-                    let mut path = self.path_to(&layers, sources)?;
-                    self.extend(&mut path, |search, path| search.values.actors.after(path).1 >> property & 1 == 1);
-                    paths.insert(property, (indices(path), states));
-                    properties &= !(1 << property);
-                }
-            }
-            if properties != 0 {
-                let next = self.successors(0, frontier, &mut images)?;
-                frontier = self.diagram.minus(next, visited);
-                visited = self.diagram.union(visited, frontier);
+    /// Checks the next depth, and reports a shortest counterexample for each open property that fails there. `wide` has the
+    /// properties that a step which reads a second actor may violate. The states do not record those violations.
+    pub(super) fn deepen(&mut self, breadth: &mut Breadth, wide: u64) -> Result<(), Stop> {
+        let start = breadth.diagram.work;
+        self.swap_tables(breadth);
+        let result = self.check_next_layer(breadth, wide);
+        self.swap_tables(breadth);
+        breadth.last_work = breadth.diagram.work - start;
+        result
+    }
+
+    fn swap_tables(&mut self, breadth: &mut Breadth) {
+        std::mem::swap(&mut self.diagram, &mut breadth.diagram);
+        if let Some(values) = &mut breadth.own_values {
+            std::mem::swap(&mut self.values, values);
+        }
+        self.watch_at = self.diagram.work;
+    }
+
+    /// Adds the next depth. Returns its states, and the number of states within it.
+    pub(super) fn next_layer(&mut self, breadth: &mut Breadth) -> Result<(Node, u64), Stop> {
+        let Breadth { layers, visited, images, .. } = breadth;
+        let next = match layers.last() {
+            Some(last) => self.successors(0, *last, images)?,
+            None => self.initial(),
+        };
+        let frontier = self.diagram.minus(next, *visited);
+        *visited = self.diagram.union(*visited, frontier);
+        self.progress.depth = layers.len() as u64;
+        layers.push(frontier);
+        Ok((frontier, self.diagram.count(*visited)))
+    }
+
+    fn check_next_layer(&mut self, breadth: &mut Breadth, wide: u64) -> Result<(), Stop> {
+        let (frontier, states) = self.next_layer(breadth)?;
+        let Breadth { layers, judged, .. } = breadth;
+        self.least_states = self.least_states.max(states);
+        self.facts(frontier, Facts { failed: self.open, applied: 0 }, judged)?;
+        for property in ones(judged.found.failed & self.open) {
+            self.proven |= 1 << property;
+            let ends = self.violating(frontier, property, judged)?;
+            let path = self.path_to(layers, ends)?;
+            self.report(property, path, states)?;
+        }
+        if self.open & wide != 0 {
+            for (property, sources) in self.wide_violations(frontier, self.open & wide)? {
+                self.proven |= 1 << property;
+                let mut path = self.path_to(layers, sources)?;
+                self.extend(&mut path, |search, path| search.values.actors.after(path).1 >> property & 1 == 1);
+                self.report(property, path, states)?;
             }
         }
         Ok(())
     }
 
+    fn report(&mut self, property: usize, actions: Vec<usize>, states: u64) -> Result<(), Stop> {
+        self.open &= !(1 << property);
+        // A path starts with the index of the initial state.
+        let path = Indices([0].into_iter().chain(actions).collect());
+        if (self.found)(property, path, states) { Err(Stop::Enough) } else { Ok(()) }
+    }
+
     /// The states that one step of this level's actor, or of one below, leads to.
-    fn successors(&mut self, level: usize, node: Node, done: &mut HashMap<Node, Node>) -> Result<Node, Cut> {
+    fn successors(&mut self, level: usize, node: Node, done: &mut HashMap<Node, Node>) -> Result<Node, Stop> {
         if let Some(known) = done.get(&node).copied().or((node == END).then_some(EMPTY)) {
             return Ok(known);
         }
@@ -69,7 +121,7 @@ impl Search<'_> {
             let below = self.successors(level + 1, child, done)?;
             self.diagram.push(value, below);
             for (next, operation) in self.moves(level, value, child) {
-                let reached = self.apply(operation, child);
+                let reached = self.apply(operation, child)?;
                 self.diagram.push(next, reached);
             }
         }
@@ -84,7 +136,7 @@ impl Search<'_> {
         level: usize,
         key @ [operation, node, target]: [u32; 3],
         done: &mut HashMap<[u32; 3], Node>,
-    ) -> Result<Node, Cut> {
+    ) -> Result<Node, Stop> {
         if target == EMPTY || node == END {
             return Ok(if operation == ANY_STEP { EMPTY } else { target });
         }
@@ -119,7 +171,7 @@ impl Search<'_> {
 
     /// Returns the action indices of the first shortest path to a state in `ends`. `layers` has the states at each
     /// depth, and `ends` is part of the last.
-    fn path_to(&mut self, layers: &[Node], ends: Node) -> Result<Vec<usize>, Cut> {
+    fn path_to(&mut self, layers: &[Node], ends: Node) -> Result<Vec<usize>, Stop> {
         let (mut on_path, mut done) = (vec![ends], HashMap::default());
         for layer in layers.iter().rev().skip(1) {
             on_path.push(self.sources(0, [ANY_STEP, *layer, on_path[on_path.len() - 1]], &mut done)?);
@@ -153,9 +205,4 @@ impl Search<'_> {
         }
         panic!("the model has the step that the diagram has; check the protocol's `Reads` and `Hints`");
     }
-}
-
-/// A path starts with the index of the initial state.
-fn indices(actions: Vec<usize>) -> Indices {
-    Indices([0].into_iter().chain(actions).collect())
 }

@@ -11,6 +11,7 @@ use smallvec::SmallVec;
 
 use super::actors::{Actors, Local, Parts};
 use super::diagram::{Cache, UNKNOWN};
+use super::memory::{list_growth, map_growth, numbered_growth};
 use super::{Numbered, narrow, number};
 
 /// The number 0, which stands for the empty message list, for a change with no effect, and for an operation with no
@@ -99,6 +100,18 @@ impl Values {
         self.all.len()
     }
 
+    /// The bytes that the tables will soon allocate at once.
+    pub(super) fn growth(&self) -> usize {
+        let lists = list_growth(&self.places) + list_growth(&self.all) + list_growth(&self.filters);
+        let maps = map_growth(&self.place_numbers) + map_growth(&self.value_numbers) + map_growth(&self.steps);
+        let rest = list_growth(&self.moves) + map_growth(&self.learned) + numbered_growth(&self.lists);
+        lists + maps + rest + numbered_growth(&self.changes) + numbered_growth(&self.operations) + self.actors.growth()
+    }
+
+    pub(super) fn caches(&mut self) -> [&mut Cache; 2] {
+        [&mut self.edited, &mut self.changed]
+    }
+
     fn place_of(&self, value: u32) -> &Place {
         &self.places[self.all[value as usize].place as usize]
     }
@@ -119,6 +132,11 @@ impl Values {
 
     pub(super) fn is_busy(&self, value: u32) -> bool {
         self.place_of(value).busy
+    }
+
+    /// True if the properties may read more than the views in this state.
+    pub(super) fn reads_everything(&self, tuple: &[u32]) -> bool {
+        !tuple.iter().any(|value| self.is_busy(*value)) && self.actors.reads_everything(&self.decode(tuple).messages)
     }
 
     pub(super) fn progress(&self, value: u32) -> u32 {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::explanation::{established, headline, unexpected};
 use super::summary;
@@ -84,16 +84,19 @@ pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
     out
 }
 
-/// The reports of a check that ended with an error. They replace those of an earlier run, which may be green.
-pub(crate) fn failure(program: &str, message: &str, exit_code: u8) -> [String; 3] {
-    let json = json!({"verdicts": [], "error": message, "exit_code": exit_code});
+/// The reports of a run that has not ended, or has ended with an error. They replace those of an earlier run, which may be
+/// green. `found` has the violations so far, each as a sentence and as an entry of `verdicts`.
+pub(crate) fn failure(program: &str, message: &str, exit_code: u8, found: &[(String, Value)]) -> [String; 3] {
+    let verdicts: Vec<_> = found.iter().map(|(_, verdict)| verdict).collect();
+    let json = json!({"verdicts": verdicts, "error": message, "exit_code": exit_code});
+    let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-    status.set_message(printable(message));
+    status.set_message(printable(message)).set_description(sentences.as_str());
     let (mut report, mut suite) = (Report::new(program), TestSuite::new("check"));
     suite.add_test_case(TestCase::new("the run as a whole", status));
     report.add_test_suite(suite);
-    let mut markdown = "## Model check: FAILED, no result\n\n".to_owned();
-    code_block(&mut markdown, message);
+    let mut markdown = "## Model check: FAILED, did not finish\n\n".to_owned();
+    code_block(&mut markdown, &format!("{message}\n{sentences}"));
     [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
 }
 

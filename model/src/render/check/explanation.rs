@@ -72,7 +72,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
 
 /// An unexpected verdict in one line.
 pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
-    if !verdict.is_summary() {
+    if !verdict.is_summary() && verdict.differences.is_empty() {
         return format!(
             "{} {}; expected: {}",
             run.subject.property_title(&verdict.property),
@@ -81,7 +81,7 @@ pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
         );
     }
     match (verdict.found, verdict.differences.first()) {
-        (Answer::Cut(cut), _) => {
+        (Answer::Cut(cut), _) if verdict.is_summary() => {
             let depth = run.complete_depth.map(|depth| format!("; complete up to depth {depth}")).unwrap_or_default();
             format!("cut short ({cut}) after {} states{depth}", grouped(verdict.unique))
         }
@@ -119,7 +119,7 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
-    let violations = outcome.verdicts(run).iter().filter(|verdict| matches!(verdict.found, Answer::FailsIn(_)));
+    let violations = outcome.verdicts(run).iter().filter(|verdict| verdict.is_violation());
     paragraph(&match violations.count() {
         0 if summary.simulated.is_some() => format!("No violation in {searched}. They prove nothing."),
         0 if partly => format!("No violation in {searched}, but some properties were not checked in all of them."),

@@ -1,0 +1,88 @@
+//! Prints each violation of a `check` as soon as it is found, and adds it to the report files.
+
+use std::io::IsTerminal;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Instant;
+
+use serde_json::json;
+
+use super::reports::Reports;
+use crate::check::plan::Item;
+use crate::check::progress::{Bars, Periodic, Watcher};
+use crate::check::verdict::Answer;
+use crate::engine::limits::Progress;
+use crate::engine::path::Indices;
+
+enum Display {
+    Terminal(Bars),
+    Log(Periodic),
+}
+
+/// Shows the progress and the violations on standard error.
+pub(super) struct Announcer {
+    display: Display,
+    reports: Reports,
+    blessing: bool,
+    /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
+    single: AtomicBool,
+}
+
+impl Announcer {
+    pub(super) fn new(reports: Reports, blessing: bool) -> Self {
+        let terminal = std::io::stderr().is_terminal();
+        let display =
+            if terminal { Display::Terminal(Bars::default()) } else { Display::Log(Periodic::since(Instant::now())) };
+        Self { display, reports, blessing, single: AtomicBool::new(false) }
+    }
+
+    fn watcher(&self) -> &dyn Watcher {
+        match &self.display {
+            Display::Terminal(bars) => bars,
+            Display::Log(lines) => lines,
+        }
+    }
+}
+
+impl Watcher for Announcer {
+    fn begin(&self, items: &[Item]) {
+        self.single.store(items.len() == 1, Ordering::Relaxed);
+        self.watcher().begin(items);
+    }
+
+    fn progress(&self, run: usize, item: &Item, progress: Progress) {
+        self.watcher().progress(run, item, progress);
+    }
+
+    fn violation(&self, item: &Item, property: usize, path: &Indices) {
+        let (subject, steps) = (&item.subject, path.steps() as u64);
+        let property = subject.properties()[property];
+        let is_expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
+        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
+            return;
+        }
+        let (title, configuration) = (subject.property_title(property.id), subject.name());
+        let sentence = format!("found: {title} fails in {steps} steps in {configuration}, path {path}");
+        let verdict = json!({
+            "configuration": configuration,
+            "property": property.id,
+            "name": subject.property_name(property.id),
+            "statement": property.statement,
+            "found": Answer::FailsIn(steps),
+            "path": path.to_string(),
+            "steps": subject.narrate(path).expect("the search found this path"),
+        });
+        self.reports.add_violation(sentence.clone(), verdict);
+        match &self.display {
+            Display::Terminal(bars) => bars.say(&sentence),
+            Display::Log(lines) => lines.say(&sentence),
+        }
+    }
+
+    fn finished(&self, item: &Item) {
+        self.watcher().finished(item);
+    }
+
+    fn end(&self) {
+        self.watcher().end();
+    }
+}

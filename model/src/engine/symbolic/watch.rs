@@ -1,0 +1,64 @@
+//! What the search does between units of work: it enforces the limits, and gives the breadth-first search its turns.
+
+use super::{Search, Stop};
+use crate::engine::limits::{Cut, resident_bytes};
+
+/// The work between two checks of the limits. It takes about two milliseconds.
+const WATCH_WORK: u64 = 1 << 15;
+/// The work that the breadth-first search may do before saturation starts. It takes about half a second, and
+/// reaches 12 to 15 steps with three brokers or members.
+const HEAD_START: u64 = 4_500_000;
+/// Afterwards, it gets one unit of work for this many of saturation.
+const SHARE: u64 = 10;
+/// Covers what the process takes between two checks. The allocator maps memory in pieces of several megabytes.
+const RESERVE_BYTES: usize = 8 << 20;
+/// The judge allocates this much for each value at once.
+const JUDGE_BYTES: usize = 8;
+
+impl Search<'_> {
+    #[inline]
+    pub(super) fn tick(&mut self) -> Result<(), Stop> {
+        if self.diagram.work < self.watch_at { Ok(()) } else { self.watch() }
+    }
+
+    pub(super) fn memory_limit(&self) -> usize {
+        self.limits.memory_bytes.and_then(|limit| limit.try_into().ok()).unwrap_or(usize::MAX)
+    }
+
+    #[cold]
+    fn watch(&mut self) -> Result<(), Stop> {
+        self.observer.progress(self.progress);
+        let cut = self.limits.stopped().or(self.limits.exceeded(self.progress.unique));
+        cut.map_or(Ok(()), |cut| Err(Stop::Cut(cut)))?;
+        self.make_room()?;
+        // During its turn, `early` is `None`.
+        if let Some(mut breadth) = self.early.take() {
+            let budget = HEAD_START + self.diagram.work / SHARE;
+            while self.open != 0 && !breadth.has_visited_all() && breadth.next_work() <= budget {
+                self.deepen(&mut breadth, u64::MAX)?;
+            }
+            self.early = Some(breadth);
+        }
+        self.watch_at = self.diagram.work + WATCH_WORK;
+        Ok(())
+    }
+
+    /// Stops the search if its tables cannot grow within the memory limit. The caches and the waiting breadth-first search
+    /// only save time, so they get no more memory in the last quarter.
+    fn make_room(&mut self) -> Result<(), Stop> {
+        let resident = self.limits.memory_bytes.and_then(|_| resident_bytes()?.try_into().ok()).unwrap_or(0_usize);
+        let needed = resident + self.diagram.growth() + self.values.growth() + self.values.len() * JUDGE_BYTES;
+        let limit = self.memory_limit();
+        if needed > limit - RESERVE_BYTES.min(limit / 8) {
+            return Err(Stop::Cut(Cut::Memory));
+        }
+        let mut room = (limit - limit / 4).saturating_sub(needed);
+        if room == 0 {
+            self.early = None;
+        }
+        for cache in self.diagram.caches().into_iter().chain(self.values.caches()) {
+            room -= cache.grow(room);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,104 @@
+//! A violation is reported when it is found, and nothing that ends the run loses it.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
+
+use serde_json::{Value, json};
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const SMALL: &str = "fencing/kafka-4.4/rebalance-timer";
+/// Without fencing, a zombie commit takes 11 steps (`docs/fencing.md` 8). These bounds have billions of states.
+const HUGE: &str = "fencing/no-fencing/two-members-two-targets:members=3:commits=3";
+const REPORTS: &str = "--report r.json --junit j --markdown m";
+
+fn zombie_commit(folder: &Folder) -> Value {
+    let report = folder.report();
+    let found = report["verdicts"].as_array().expect("verdicts").iter().find(|verdict| verdict["property"] == "S3");
+    found.unwrap_or_else(|| panic!("{report:#}"))["found"].clone()
+}
+
+#[test]
+fn a_killed_run_leaves_its_violations_and_no_earlier_result() {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {SMALL} {REPORTS}"), 0, &[]);
+    let mut command = folder.shell(&format!("fencepost-model check {HUGE} --engine symbolic {REPORTS}"));
+    let mut child = command.stderr(Stdio::piped()).spawn().expect("it starts");
+    let mut lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
+    let announced = lines.any(|line| line.expect("a line").contains("no-zombie-commit (S3) fails in 11 steps"));
+    child.kill().and_then(|()| child.wait()).expect("it stops");
+    assert!(announced);
+    assert_eq!(zombie_commit(&folder), json!({"fails-in": 11}));
+    for name in ["r.json", "j", "m"] {
+        let text = read(&folder, name);
+        assert!(text.contains("did not finish") && text.contains("no-zombie-commit"), "{text}");
+    }
+    expect(&folder, &format!("check {SMALL} {REPORTS}"), 0, &[]);
+}
+
+#[test]
+fn a_limit_keeps_the_violations_of_every_search() {
+    let small = "fencing/no-fencing/two-members-two-targets:commits=1";
+    for search in ["--engine symbolic", "--engine fencepost", "--walks 1000000"] {
+        let folder = Folder::new();
+        expect(&folder, &format!("check {small} {search} --state-limit 20000 --report r.json"), 4, &["found: "]);
+        assert!(zombie_commit(&folder)["fails-in"].as_u64() >= Some(11), "{search}");
+    }
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
+    // Before KIP-1251, an owner's commit is rejected in 6 steps (`docs/fencing.md` 8).
+    let huge = HUGE.replace("no-fencing", "kafka-4.2");
+    for engine in ["symbolic", "auto"] {
+        let folder = Folder::new();
+        let check = format!("check {huge} --engine {engine} --memory-limit 50 --report r.json");
+        let text = expect(&folder, &check, 4, &["memory limit"]);
+        assert_eq!(text.matches("found: owner-commit-accepted").count(), 1, "{text}");
+        let report = folder.report();
+        assert!(report["verdicts"].as_array().expect("verdicts").iter().any(|one| one["found"]["fails-in"] == 6));
+        let peak = report["peak_memory_bytes"].as_u64().expect("a number");
+        assert!(engine == "auto" || peak <= 55_000_000, "{peak}");
+    }
+}
+
+#[test]
+fn show_stops_at_the_violation_that_it_was_asked_for() {
+    expect(&Folder::new(), &format!("show {HUGE} --violates no-zombie-commit"), 0, &["11 steps"]);
+}
+
+#[test]
+fn every_command_replaces_its_own_reports_and_those_of_the_others() {
+    let folder = Folder::new();
+    for (command, code) in [
+        (format!("check {SMALL}"), 0),
+        ("check consumer/kip-320/lost-suffix:metadata=3".to_owned(), 1),
+        (format!("check {SMALL} --time-limit 0"), 4),
+        (format!("check {SMALL}:unknown=1"), 2),
+        ("hunt classic/fixed+generation-not-checked --until generation-not-checked".to_owned(), 1),
+        ("hunt classic/unknown".to_owned(), 2),
+    ] {
+        for _ in 0..2 {
+            let text = expect(&folder, &format!("{command} {REPORTS}"), code, &[]);
+            assert!(!text.contains("not a fencepost report"), "{command}\n{text}");
+            assert_eq!(folder.report()["exit_code"], code);
+            assert_eq!(folder.report()["generator"], "fencepost");
+        }
+    }
+}
+
+#[test]
+fn a_rejected_command_line_replaces_reports_and_nothing_else() {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {SMALL} {REPORTS}"), 0, &[]);
+    fs::write(folder.0.path().join("notes"), "## Model checking\n").expect("written");
+    expect(&folder, "check --help --markdown m", 0, &[]);
+    assert!(read(&folder, "m").contains("passed"));
+    expect(&folder, "check --time-limit 5m --markdown=m --report r.json --junit notes", 2, &[]);
+    assert!(read(&folder, "m").starts_with("## Model check: FAILED") && read(&folder, "m").contains("5m"));
+    assert_eq!(folder.report()["exit_code"], 2);
+    assert_eq!(read(&folder, "notes"), "## Model checking\n");
+}
