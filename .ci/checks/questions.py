@@ -1,9 +1,10 @@
 """Asks the checker random questions, and checks its answers.
 
-A question is a registered configuration with another variant, changed rules, and a few or many changed bounds. The keys
-come from `check --print-schema`, so a new key is covered without a change here. The gate fails on a panic, a hang, an
-invalid trace, a trace that fails on the reference, engines that differ, or a violation of a fixed variant that is
-neither a finding nor explained in model/causes.
+A question is a registered configuration with another variant or a mutant, changed rules, and a few or many changed
+bounds. The keys come from `check --print-schema`, so a new key is covered without a change here. The first questions
+are each finding's configuration with its fix alone. The gate fails on a panic, a hang, an invalid trace, a trace that
+fails or is inconclusive on the reference, engines that differ, or a violation of a fixed variant that is neither a
+finding nor explained in model/causes.
 """
 
 import argparse
@@ -26,6 +27,9 @@ COMPARED_STATES = 20_000
 # The questions on which the engines agreed.
 COMPARED: list[str] = []
 HANG_SECONDS = 120
+# Every fifth question about a protocol has a mutant.
+MUTANT_PERIOD = 5
+FINDINGS = Path(__file__).resolve().parents[2] / "model/findings"
 Json = dict[str, Any]
 
 
@@ -68,13 +72,11 @@ class Protocol:
     fixed: str
     keys: dict[str, Json]
     rules: dict[str, Json]
-    mutants: bool
 
     @staticmethod
-    def read(model: str, name: str, *, mutants: bool) -> "Protocol":
+    def read(model: str, name: str) -> "Protocol":
         listing = run(model, "check", "--list", name, codes=(0,)).stdout.splitlines()
         configurations = [line.split()[1].split("/") for line in listing if "/tla-parity/" not in line]
-        configurations = [parts for parts in configurations if "+" in parts[1] or not mutants]
         variants = [line.split()[0] for line in run(model, "variants", name, codes=(0,)).stdout.splitlines()[1:]]
         fixed = run(model, "check", "--list", f"{name}/fixed/{configurations[0][2]}", codes=(0,)).stdout.split("/")[1]
         schemas = json.loads(run(model, "check", "--print-schema", codes=(0,)).stdout)["anyOf"]
@@ -84,13 +86,13 @@ class Protocol:
             {key: schema for key, schema in sections[section]["properties"].items() if len(schema) > 1}
             for section in ("set", "rules")
         )
-        return Protocol(name, configurations, variants, fixed, keys, rules, mutants)
+        return Protocol(name, configurations, variants, fixed, keys, rules)
 
-    def draw(self, model: str, rng: random.Random) -> str:
+    def draw(self, model: str, rng: random.Random, *, mutant: bool) -> str:
         """Returns a question that the checker accepts. After a refusal it takes back one change, and tries again."""
-        _, own, bounds = rng.choice(self.configurations)
+        _, own, bounds = rng.choice([parts for parts in self.configurations if "+" in parts[1] or not mutant])
         variant = rng.choice([self.fixed, self.fixed, own.split("+")[0], rng.choice(self.variants)])
-        if self.mutants:
+        if mutant:
             variant, bounds = own, rng.choice([bounds, rng.choice(self.configurations)[2]])
         many = rng.choice([False, True])
         keys = rng.sample(list(self.keys), len(self.keys) // 2 if many else rng.randint(1, 4))
@@ -103,7 +105,7 @@ class Protocol:
             if not refusal:
                 return question
             if not changes:
-                return self.draw(model, rng)
+                return self.draw(model, rng, mutant=mutant)
             named = [key for key in changes if key.removeprefix("rule.") in re.findall(r"[\w.]*\w", refusal)]
             del changes[rng.choice(named or list(changes))]
 
@@ -158,8 +160,8 @@ def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple
             replayed = run(args.conformance, "replay", "-", text=traces.stdout)
             evidence = f"{' '.join(export)} | replay -\n{replayed.stdout[:1500]}{replayed.stderr[:600]}"
             if replayed.returncode == 2 and "Nothing was compared" in replayed.stdout and not replayed.stderr:
-                result = ("inconclusive", evidence)
-            elif replayed.returncode:
+                raise WrongAnswerError("INCONCLUSIVE", evidence)
+            if replayed.returncode:
                 raise WrongAnswerError("DISAGREES" if replayed.returncode == 1 else "INVALID TRACE", evidence)
 
     _, variant, rest = summary["configuration"].split("/", 2)
@@ -167,17 +169,33 @@ def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple
         unexplained = [found["name"] for found in violations if not {"finding", "known_limit"} & found.keys()]
         if unexplained:
             raise WrongAnswerError("NO CAUSE", "\n".join(f"show {walks} --violates {name}" for name in unexplained))
-    if protocol.name != "compaction" and compare_engines(args.model, question):
+    if compare_engines(args.model, question):
         COMPARED.append(question)
     return result
 
 
+def fixes(protocols: list[Protocol]) -> list[tuple[Protocol, str]]:
+    """Each finding's configuration, with the one rule that fixes it."""
+    findings = [json.loads(file.read_text()) for file in sorted(FINDINGS.glob("*.json"))]
+    return [
+        (protocol, f"{finding['configuration']}:rule.{'='.join(finding['rule'])}")
+        for protocol in protocols
+        for finding in findings
+        if finding.get("rule") and finding.get("configuration", "").startswith(f"{protocol.name}/")
+    ]
+
+
 def ask(number: int, protocols: list[Protocol], args: argparse.Namespace) -> str:
+    """A negative number selects a finding's fix."""
     # A question depends only on the seed and its number, so that threads cannot change it.
     rng = random.Random(f"{args.seed}/{number}")
     protocol, question = protocols[number % len(protocols)], "while drawing a question"
     try:
-        question = protocol.draw(args.model, rng)
+        if number < 0:
+            protocol, question = fixes(protocols)[number]
+        else:
+            mutant = args.mutants or number // len(protocols) % MUTANT_PERIOD == 0
+            question = protocol.draw(args.model, rng, mutant=mutant)
         kind, detail = answer(question, protocol, args)
     except WrongAnswerError as error:
         kind, detail = error.args
@@ -195,15 +213,15 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=200, help="questions")
     parser.add_argument("--walks", type=int, default=200, help="random walks per question, to find violations")
     parser.add_argument("--traces", type=int, default=8, help="random traces per question, to replay")
-    parser.add_argument("--mutants", action="store_true", help="ask about the mutants instead of the variants")
+    parser.add_argument("--mutants", action="store_true", help="ask only about mutants")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
     parser.add_argument("--pinned", type=Path, help="a JSON file with the counts that this seed must give")
     args = parser.parse_args()
     print(f"seed {args.seed}, {args.count} questions", flush=True)
-    protocols = [Protocol.read(args.model, name, mutants=args.mutants) for name in args.protocols]
+    protocols = [Protocol.read(args.model, name) for name in args.protocols]
     with ThreadPoolExecutor(args.jobs) as pool:
-        totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(args.count)))
+        totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(-len(fixes(protocols)), args.count)))
     print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
     print(f"the engines agree on {len(COMPARED)} questions of at most {COMPARED_STATES} states")
     counts = {**totals, "engines compared": len(COMPARED)}

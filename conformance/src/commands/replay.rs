@@ -16,6 +16,7 @@ use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::exit::Exit;
+use crate::protocols::adapter::base_name;
 use crate::replay::annotation::Annotations;
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
@@ -52,27 +53,27 @@ pub struct ReplayArgs {
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
     /// Replay only the traces of this protocol (repeatable)
-    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = protocol(), help_heading = "Traces")]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = protocol())]
     protocol: Vec<Protocol>,
     #[command(flatten)]
     target: TargetArgs,
     #[command(flatten)]
     broker: BootstrapArgs,
     /// The variant or Kafka release to run, if the target supports several [default: each trace's own variant]
-    #[arg(long, value_name = "VARIANT", help_heading = "Traces")]
+    #[arg(long, value_name = "VARIANT")]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
-    #[arg(long, value_name = "BROKER", help_heading = "Traces")]
+    #[arg(long, value_name = "BROKER")]
     at: Option<BrokerName>,
     /// Number of traces to replay in parallel [default: 1, or 8 with --bootstrap]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), help_heading = "Target")]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: Option<u16>,
     /// Which traces the target must pass
-    #[arg(long, value_name = "WHICH", help_heading = "Traces")]
+    #[arg(long, value_name = "WHICH")]
     hold_against: Option<HoldAgainst>,
     /// Compare with a Kafka release, such as kafka-4.4; where it has a known bug, the fixed behaviour also passes
     /// [default with --bootstrap: kafka-4.4]
-    #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against", help_heading = "Traces")]
+    #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against")]
     compatible_with: Option<Release>,
     #[command(flatten)]
     report: ReportArgs,
@@ -156,7 +157,7 @@ fn is_variant(name: &str) -> bool {
 
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
     if let Some(variant) = &arguments.variant
-        && !is_variant(variant)
+        && !is_variant(base_name(variant))
         && variants::release(variant).is_none()
     {
         let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();

@@ -6,6 +6,9 @@ use std::fmt::Display;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Terms;
 use fencepost_fixtures::{Protocol, variants};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
 use strum::VariantArray as _;
 
 use crate::targets::{Decision, Fault, Feature, Hello, Input, Kind, Prepared, Question, Reply, Settings};
@@ -60,6 +63,36 @@ impl Unavailable {
             Self::Fault(fault) => Err(fault),
         }
     }
+}
+
+/// Separates a variant's name from each changed rule, as in `kafka-4.4:rule.known_record=keeps-proposal`. The model's
+/// configurations have the same form.
+pub(crate) const RULE_PREFIX: &str = ":rule.";
+
+/// The variant's name without its changed rules.
+pub(crate) fn base_name(variant: &str) -> &str {
+    variant.split(RULE_PREFIX).next().unwrap_or(variant)
+}
+
+/// Returns the rules of a variant with its changed rules. `rules_of` returns those of an unchanged variant.
+pub(super) fn changed_rules<R: Serialize + DeserializeOwned>(
+    protocol: Protocol,
+    variant: &str,
+    rules_of: impl FnOnce(&'static variants::Variant) -> Option<R>,
+) -> Result<R, Unavailable> {
+    let base = base_name(variant);
+    let rules =
+        variants::find(protocol, base).and_then(rules_of).ok_or_else(|| Unavailable::variant(protocol, base))?;
+    if base == variant {
+        return Ok(rules);
+    }
+    let mut rules = json!(rules);
+    for change in variant.split(RULE_PREFIX).skip(1) {
+        let (key, value) = change.split_once('=').unwrap_or((change, ""));
+        let rule = rules.get_mut(key).ok_or_else(|| Unavailable::Variant(format!("{protocol} has no rule `{key}`")))?;
+        *rule = value.parse::<bool>().map_or_else(|_| json!(value), Value::Bool);
+    }
+    serde_json::from_value(rules).map_err(|error| Unavailable::Variant(format!("{variant}: {error}")))
 }
 
 /// Looks up a mutant by name. An unknown name is an error, because the trace would otherwise test the wrong rules.

@@ -5,7 +5,7 @@ use fencepost_fixtures::trace::Origin;
 
 use super::annotation::Annotated;
 use super::replayer::{Replay, replay_without};
-use crate::protocols::adapter::REFERENCE_NAME;
+use crate::protocols::adapter::{REFERENCE_NAME, RULE_PREFIX, base_name};
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings, v0};
@@ -40,13 +40,14 @@ pub(crate) fn replay_annotated(
     settings: Settings<'_>,
 ) -> Annotated {
     let header = document.header();
-    if hello.name == REFERENCE_NAME && settings.variant.is_none() && overrides_rules(&header.origin) {
-        return Replay::inconclusive("its rules match no variant that the reference has").into();
-    }
+    // Only the reference can change single rules. Other targets get the variant that the rules were changed from.
+    let is_reference = hello.name == REFERENCE_NAME;
+    let own_variant =
+        header.variant.clone() + &if is_reference { changed_rules(&header.origin) } else { String::new() };
     let settable = !hello.variants.is_empty();
-    let variant = settable.then_some(settings.variant.unwrap_or(&header.variant));
+    let variant = settable.then_some(settings.variant.unwrap_or(&own_variant));
     if let Some(variant) = variant
-        && !hello.variants.iter().any(|known| known == variant)
+        && !hello.variants.iter().any(|known| known == if is_reference { base_name(variant) } else { variant })
     {
         return Replay::inconclusive(format!("the target can't be set to {variant}")).into();
     }
@@ -59,13 +60,15 @@ pub(crate) fn replay_annotated(
     })
 }
 
-/// True if the model made the trace with a user's own rules, as in `NAME:rule.commit_check=strict`.
-fn overrides_rules(origin: &Origin) -> bool {
-    match origin {
+/// The user's own rules with which the model made the trace, such as `:rule.commit_check=strict`.
+fn changed_rules(origin: &Origin) -> String {
+    let configuration = match origin {
         Origin::Counterexample { configuration, .. }
-        | Origin::Twin { configuration, .. }
         | Origin::Coverage { configuration, .. }
-        | Origin::Simulation { configuration, .. } => configuration.contains(":rule."),
-        Origin::Regression { .. } | Origin::Written { .. } => false,
-    }
+        | Origin::Simulation { configuration, .. } => configuration.as_str(),
+        // A twin has exactly the rules of the fixed variant.
+        Origin::Twin { .. } | Origin::Regression { .. } | Origin::Written { .. } => "",
+    };
+    let changes = configuration.split(RULE_PREFIX).skip(1).filter_map(|rest| rest.split(':').next());
+    changes.flat_map(|change| [RULE_PREFIX, change]).collect()
 }

@@ -42,7 +42,7 @@ pub struct RuledOut {
     pub met: bool,
 }
 
-/// Returns the name of a protocol's fixed variant, which has all known fixes.
+/// Returns the name of a protocol's fixed variant.
 #[must_use]
 pub fn oracle(protocol: Protocol) -> Option<&'static str> {
     match protocol {

@@ -67,10 +67,21 @@ fn a_mutant_that_only_the_model_has_still_replays() {
 }
 
 #[test]
-fn a_trace_with_overridden_rules_needs_a_variant_on_the_reference() {
+fn the_reference_applies_the_rules_that_a_trace_was_made_with() {
     let sandbox = Sandbox::new();
-    sandbox.run("sed 's/configuration: .*/&:rule.commit_check=strict/' my-trace.yaml > own.yaml", 0);
-    assert_contains(&sandbox.run("fencepost-conformance replay own.yaml", 2), "its rules match no variant");
+    // The trace shows a late commit that Kafka accepts. Each of these rules rejects it, or is unknown.
+    for (rule, exit, part) in [
+        ("client=listener", 0, "1 passed"),
+        ("commit_check=assignment-epoch-owned", 1, "STALE_MEMBER_EPOCH"),
+        ("current_epoch=checked-while-behind", 1, "STALE_MEMBER_EPOCH"),
+        ("commit_check=lenient", 2, "unknown variant `lenient`"),
+        ("colour=red", 2, "fencing has no rule `colour`"),
+    ] {
+        sandbox.run(&format!("sed 's/configuration: .*/&:rule.{rule}/' my-trace.yaml > own.yaml"), 0);
+        for arguments in ["own.yaml".to_owned(), format!("my-trace.yaml --variant kafka-4.3:rule.{rule}")] {
+            assert_contains(&sandbox.run(&format!("fencepost-conformance replay {arguments}"), exit), part);
+        }
+    }
     sandbox.run("fencepost-conformance replay own.yaml --variant kafka-4.3", 0);
     assert_contains(&sandbox.replay("fence", "own.yaml", 2), "the target has functions only");
 }

@@ -185,7 +185,7 @@ impl Coordinator {
         next.topics.clone_from(&self.topics);
         next.scripts.clone_from(&self.scripts);
         next.world_version = self.world_version;
-        next.ownership_while_behind = self.ownership_while_behind;
+        next.added = self.added;
         next.now_ms = self.now_ms;
         next.assignor_ahead_ms = self.assignor_ahead_ms;
         next.next_ticket = self.next_ticket;

@@ -41,7 +41,8 @@ pub(crate) fn heartbeat(
     let changed = before.is_none_or(|before| assignment_differs(context.rules.record_format, &before, &current));
     // After a join or a full heartbeat, the client may have missed a response, so the assignment is sent again.
     // Mutant: `AssignmentNotSent` sends it only after a join.
-    let sends = joins || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
+    let repeats = context.added.repeats_revocation && current.state == MemberState::Unrevoked;
+    let sends = joins || repeats || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
     Ok(HeartbeatResponse {
         member_id: member_id.clone(),
         member_epoch: current.member_epoch,

@@ -21,7 +21,7 @@ use crate::coordinator::request::{
     Answer, EndTxnRequest, HeartbeatRequest, OffsetCommitRequest, OffsetFetchRequest, Request, Response,
     TxnOffsetCommitRequest,
 };
-use crate::coordinator::rules::Rules;
+use crate::coordinator::rules::{AddedRules, Rules};
 use crate::coordinator::state::State;
 use crate::coordinator::timers::{TimerKey, Timers};
 use crate::coordinator::topics::Topics;
@@ -103,8 +103,7 @@ pub struct UnknownTopic(
 #[derive(Debug, Clone)]
 pub struct Coordinator {
     pub(crate) rules: Rules,
-    /// See [`Self::check_ownership_while_behind`].
-    pub(crate) ownership_while_behind: bool,
+    pub(crate) added: AddedRules,
     pub(crate) config: Config,
     pub(crate) log: Log,
     /// The result of replaying the whole log.
@@ -148,7 +147,7 @@ impl Coordinator {
         let now_ms = config.start_ms;
         Self {
             rules,
-            ownership_while_behind: false,
+            added: AddedRules::default(),
             config,
             log: Log::default(),
             state: State::default(),
@@ -174,7 +173,13 @@ impl Coordinator {
     /// (docs/findings/late-commit-after-second-revocation.md). The fix survives a failover.
     #[doc(hidden)]
     pub fn check_ownership_while_behind(&mut self) {
-        self.ownership_while_behind = true;
+        self.added.ownership_while_behind = true;
+    }
+
+    /// The rules that [`Rules`] cannot hold. They survive a failover.
+    #[doc(hidden)]
+    pub fn added_rules(&mut self) -> &mut AddedRules {
+        &mut self.added
     }
 
     /// Handles one request. A rejected request changes nothing.
@@ -356,7 +361,7 @@ impl Coordinator {
     ) -> Result<offset_commit::CommitDecision, ErrorCode> {
         let context = CommitContext {
             rules: &self.rules,
-            ownership_while_behind: self.ownership_while_behind,
+            added: self.added,
             config: &self.config,
             topics: &self.topics,
             state: &self.state,
@@ -410,6 +415,7 @@ impl Coordinator {
     pub(crate) fn context(&self, group_id: &GroupId) -> Context<'_> {
         Context {
             rules: &self.rules,
+            added: self.added,
             config: &self.config,
             topics: &self.topics,
             script: self.scripts.get(group_id).map(|(script, version)| (script, *version)),

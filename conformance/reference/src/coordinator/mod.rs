@@ -83,6 +83,8 @@ pub use mutation::Mutation;
 pub use names::{Epoch, GroupId, InstanceId, MemberId, ProducerEpoch, ProducerId, TopicName, TopicPartition};
 pub use replay_error::ReplayError;
 pub use request::{Answer, Request, Response};
+#[doc(hidden)]
+pub use rules::AddedRules;
 pub use rules::{
     CommitCheck, EmptyGroup, EpochZero, FullGroup, InstanceMapping, OwnPending, PreferredAssignor, ReplayChecks, Rules,
     StripPreviousEpoch, TxnErrors, UnrevokedExit, UnsubscribedTopics,

@@ -304,3 +304,19 @@ impl Default for Rules {
         Self::kafka_4_4()
     }
 }
+
+/// The proposed fixes that [`Rules`] cannot hold, because it was released without them. Kafka has none of them.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+pub struct AddedRules {
+    /// A member whose epoch is below that of the target assignment may commit only for its own partitions.
+    pub ownership_while_behind: bool,
+    /// A member with partitions pending revocation may commit only for its own partitions.
+    pub ownership_while_revoking: bool,
+    /// Every response carries the assignment until the member has revoked its partitions, because the client may have ignored
+    /// the first (docs/findings/late-heartbeat-takes-the-revocation-with-it.md).
+    pub repeats_revocation: bool,
+    /// Whether a static member may repeat its join with the same member id. With `None`, the commit check decides.
+    pub repeated_static_join: Option<bool>,
+}

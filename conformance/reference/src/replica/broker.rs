@@ -223,6 +223,7 @@ pub enum BrokerError {
 pub struct Broker {
     setup: BrokerSetup,
     moves: MoveRules,
+    rechecks_watermark: bool,
     fs: SharedFs,
     next_correlation: Correlation,
     process: Option<Process>,
@@ -232,7 +233,14 @@ impl Broker {
     /// Creates a broker on this file system. It is down until [`Broker::start`].
     #[must_use]
     pub const fn new(setup: BrokerSetup, fs: SharedFs) -> Self {
-        Self { moves: MoveRules::implied_by(&setup.rules), setup, fs, next_correlation: Correlation(0), process: None }
+        Self {
+            moves: MoveRules::implied_by(&setup.rules),
+            rechecks_watermark: false,
+            setup,
+            fs,
+            next_correlation: Correlation(0),
+            process: None,
+        }
     }
 
     /// Returns the broker's settings.
@@ -263,6 +271,13 @@ impl Broker {
     #[doc(hidden)]
     pub fn set_move_rules(&mut self, moves: MoveRules) {
         self.moves = moves;
+    }
+
+    /// From the next start on, a leader recomputes its high watermark whenever it may have stopped waiting for a replica
+    /// outside the ISR (docs/findings/proposal-taken-back.md).
+    #[doc(hidden)]
+    pub fn set_watermark_recheck(&mut self, rechecks: bool) {
+        self.rechecks_watermark = rechecks;
     }
 
     /// Replaces the file system for the next start, for example with what survived a power failure.
@@ -304,6 +319,7 @@ impl Broker {
             next_correlation: self.next_correlation,
             future,
             has_risen: false,
+            rechecks_watermark: self.rechecks_watermark,
             effects: Effects::default(),
             setup: self.setup.clone(),
         });

@@ -46,6 +46,14 @@ impl Process {
         }
     }
 
+    /// A replica outside the ISR may have lost its proposal, become ineligible or started to lag, so that it no longer holds
+    /// the high watermark back. Kafka notices that only at the next append, ISR change or fetch from a new offset.
+    pub(super) fn recheck_high_watermark(&mut self) {
+        if self.rechecks_watermark {
+            self.raise_high_watermark();
+        }
+    }
+
     /// Responds to the produce requests that the high watermark has passed.
     fn complete_produces(&mut self) {
         let Role::Leader(leading) = &self.role else { return };
@@ -205,7 +213,10 @@ impl Process {
                     self.raise_high_watermark();
                 }
             }
-            (AlterReaction::RollBack, _, Some(pending), _) => self.set_committed(pending.committed),
+            (AlterReaction::RollBack, _, Some(pending), _) => {
+                self.set_committed(pending.committed);
+                self.recheck_high_watermark();
+            }
             (AlterReaction::SendAgain, _, _, Some(sent)) => self.send_again(sent),
             _ => {}
         }

@@ -79,6 +79,8 @@ pub(super) struct Process {
     pub(super) future: Future,
     /// True if the high watermark has risen in this step.
     pub(super) has_risen: bool,
+    /// See [`Broker::set_watermark_recheck`](super::broker::Broker::set_watermark_recheck).
+    pub(super) rechecks_watermark: bool,
     pub(super) effects: Effects,
 }
 
@@ -87,7 +89,10 @@ impl Process {
     pub(super) fn handle(&mut self, input: Input) -> Result<Effects, LogError> {
         self.effects = Effects::default();
         match input {
-            Input::Metadata(records) => self.apply_metadata(&records)?,
+            Input::Metadata(records) => {
+                self.apply_metadata(&records)?;
+                self.recheck_high_watermark();
+            }
             Input::Produce { id, records, acks } => self.produce(id, &records, acks)?,
             Input::Consume { offset, current_leader_epoch, isolation, from_follower } => {
                 self.consume(offset, current_leader_epoch, isolation, from_follower)?;
@@ -106,6 +111,7 @@ impl Process {
             Input::ShrinkIsr => {
                 self.now.0 = self.now.0.saturating_add(1);
                 self.shrink_isr();
+                self.recheck_high_watermark();
             }
             Input::Checkpoint => self.setup.checkpoint_high_watermark(&self.log)?,
             Input::DeleteRecords(before) => self.delete_records(before)?,

@@ -149,8 +149,7 @@ pub fn done(
     {
         return Err(error.clone());
     }
-    let removal = log.rules().cleaner.removal;
-    if outcome.is_ok() && matches!(removal, Removal::CheckpointPair | Removal::CheckpointList) {
+    if let Some(removal) = log.added.checkpoint_design(log.rules()).filter(|_| outcome.is_ok()) {
         let mut times = CleanTimes::read(&**log.fs(), log.directory())?;
         times.add(end, now, removal);
         times.write(&**log.fs(), log.directory())?;
@@ -235,6 +234,10 @@ impl RoundStorage for LogStorage<'_> {
 
     fn replicated(&mut self) -> Offset {
         self.log.replicated
+    }
+
+    fn marker_removal(&self) -> Option<Removal> {
+        Some(self.log.added.markers)
     }
 
     fn producers(&mut self) -> ActiveProducers {

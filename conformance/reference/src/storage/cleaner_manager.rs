@@ -15,7 +15,7 @@ use super::log::Log;
 use super::log_error::LogError;
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
-use super::rules::{CheckpointClamp, Removal, Worth};
+use super::rules::{CheckpointClamp, Worth};
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
@@ -348,7 +348,7 @@ impl CleanerManager {
             return Ok(());
         }
         let fs = &**log.fs();
-        if matches!(log.rules().cleaner.removal, Removal::CheckpointPair | Removal::CheckpointList) {
+        if log.added.checkpoint_design(log.rules()).is_some() {
             let mut times = CleanTimes::read(fs, log.directory())?;
             times.truncate(offset);
             times.write(fs, log.directory())?;

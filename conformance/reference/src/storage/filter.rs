@@ -6,7 +6,10 @@ use super::error::BatchError;
 use super::names::Offset;
 use super::offset_map::OffsetMap;
 use super::rebuild;
-use super::retention::{BatchVerdict, Output, Pass, judge_batch, judge_output, judge_record, note_clean_tombstones};
+use super::retention::{
+    BatchVerdict, Output, Pass, judge_batch, judge_output, judge_record, note_clean, note_clean_tombstones,
+};
+use super::rules::Removal;
 
 /// The result of cleaning one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,9 +34,23 @@ pub fn filter_batch(
     limit: usize,
     out: &mut Vec<u8>,
 ) -> Result<Kept, BatchError> {
-    let verdict = judge_batch(batch, can_discard, pass);
+    filter_with(pass.rules.removal.of_markers(), batch, can_discard, map, pass, limit, out)
+}
+
+/// Like [`filter_batch`]. Markers expire by the rule `markers`.
+pub(super) fn filter_with(
+    markers: Removal,
+    batch: &LogBatch<'_>,
+    can_discard: bool,
+    map: &dyn OffsetMap,
+    pass: &Pass<'_>,
+    limit: usize,
+    out: &mut Vec<u8>,
+) -> Result<Kept, BatchError> {
     let unpacked = batch.unpacked(limit)?;
     let records = unpacked.records()?;
+    let pass = &if batch.is_control() { pass.for_marker(markers, records.first()) } else { *pass };
+    let verdict = judge_batch(batch, can_discard, pass);
     let count = records.len();
     let mut retained: Vec<_> = records
         .into_iter()
@@ -43,7 +60,13 @@ pub fn filter_batch(
             BatchVerdict::JudgeRecords => judge_record(batch, record, map, pass),
         })
         .collect();
-    let changed = note_clean_tombstones(batch, &mut retained, pass);
+    let changed = if batch.is_control() {
+        markers == Removal::RecordHeader
+            && can_discard
+            && retained.first_mut().is_some_and(|marker| note_clean(marker, pass))
+    } else {
+        note_clean_tombstones(batch, &mut retained, pass)
+    };
     let output = judge_output(batch, verdict, &retained, retained.len() == count && !changed, pass);
     let largest_offset = match output {
         Output::Nothing => None,

@@ -23,7 +23,7 @@ use super::fs::SharedFs;
 use super::leader_epoch_checkpoint::{EpochAssignment, LeaderEpochs};
 use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
-use super::log_rules::{LogConfig, LogRules};
+use super::log_rules::{AddedLogRules, LogConfig, LogRules};
 use super::names::{LeaderEpoch, Millis, Offset};
 use super::producer_state::ProducerState;
 use super::segment::Segment;
@@ -39,6 +39,7 @@ pub struct Log {
     pub(super) partition: TopicPartition,
     pub(super) config: LogConfig,
     pub(super) rules: LogRules,
+    pub(super) added: AddedLogRules,
     /// The segments by base offset. The last one is active.
     pub(super) segments: BTreeMap<Offset, Segment>,
     pub(super) log_start: Offset,

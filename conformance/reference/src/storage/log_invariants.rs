@@ -8,6 +8,7 @@ use super::batch_reader::LogBatch;
 use super::cleaner_manager::CleaningState;
 use super::log::Log;
 use super::log_error::LogError;
+use super::log_rules::AddedLogRules;
 use super::names::{Offset, ProducerId};
 use super::partition::Partition;
 use super::producer_entry::BATCHES_TO_RETAIN;
@@ -119,7 +120,7 @@ impl Log {
             open.extend(entry.transaction_start.map(|first| (first, *producer)));
         }
         assert!(open.iter().copied().eq(self.producers.open_transactions()), "the open transactions must be {open:?}");
-        if self.rules.is_fixed() {
+        if self.rules.is_fixed() && self.added == AddedLogRules::implied_by(&self.rules) {
             for (first, producer) in open {
                 let marker = markers.range((producer, first)..(producer, end)).next();
                 assert!(marker.is_none(), "the transaction at {first} is open although the log has its marker");

@@ -3,7 +3,7 @@
 use super::batch::TimestampType;
 use super::compression::Compression;
 use super::names::Millis;
-use super::rules::Rules;
+use super::rules::{Removal, Rules};
 
 /// The topic configuration that affects a log. The defaults are Kafka's, except that `cleanup.policy` is `compact`.
 #[derive(Debug, Clone, PartialEq)]
@@ -121,16 +121,47 @@ impl LogRules {
         Self { cleaner: Rules::kafka_4_4(), empty_marker: EmptyMarker::Ignored }
     }
 
-    /// The fixed variant: Kafka 4.4.0 with all known fixes.
+    /// The fixed variant: Kafka 4.4.0 with our fixes, except that for docs/findings/overdue-log-waits.md.
     #[must_use]
     pub const fn repaired() -> Self {
         Self { cleaner: Rules::repaired(), empty_marker: EmptyMarker::RestoresEpoch }
     }
 
     /// True for the fixed variant, with or without a mutant. It also fixes the Kafka bugs that have no switch of their own:
-    /// in the look-up by time, the high watermark, the last stable offset, the rebuild of the producer state and the
-    /// admission of a first batch.
+    /// in the look-up by time, the high watermark, the last stable offset, the loading of the producer state and the
+    /// verification of a batch.
     pub(super) fn is_fixed(&self) -> bool {
         Self { cleaner: Rules { mutation: None, ..self.cleaner }, ..*self } == Self::repaired()
+    }
+}
+
+/// The rules of a log that [`LogRules`] cannot hold, because it was released without them.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+pub struct AddedLogRules {
+    /// A log that never held a record accepts only sequence number 0 from an unknown producer (KAFKA-15591).
+    pub new_log_starts_at_zero: bool,
+    /// A truncation always replays the batches after the snapshot that it loads (docs/findings/reopened-transaction.md).
+    pub always_replays: bool,
+    /// The cleaner deletes the snapshots in which a transaction is open whose marker it removes.
+    pub deletes_outdated_snapshots: bool,
+    /// The rule by which markers expire. `Rules::removal` then applies only to tombstones.
+    pub markers: Removal,
+}
+
+impl AddedLogRules {
+    /// The values for callers that pass only [`LogRules`].
+    #[must_use]
+    pub fn implied_by(rules: &LogRules) -> Self {
+        let fixed = rules.is_fixed();
+        let markers = rules.cleaner.removal.of_markers();
+        Self { new_log_starts_at_zero: fixed, always_replays: fixed, deletes_outdated_snapshots: fixed, markers }
+    }
+
+    /// The rule by which the cleaner records the times of its rounds, if tombstones or markers need them.
+    pub(super) fn checkpoint_design(self, rules: &LogRules) -> Option<Removal> {
+        let has_times = |removal: &Removal| matches!(removal, Removal::CheckpointPair | Removal::CheckpointList);
+        [rules.cleaner.removal, self.markers].into_iter().find(has_times)
     }
 }

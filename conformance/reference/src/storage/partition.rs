@@ -24,7 +24,7 @@ use super::log::Log;
 use super::log_append::Appended;
 use super::log_error::{AppendError, LogError};
 use super::log_read::Isolation;
-use super::log_rules::{LogConfig, LogRules};
+use super::log_rules::{AddedLogRules, LogConfig, LogRules};
 use super::mutation::Mutation;
 use super::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::offset_map::ExactOffsetMap;
@@ -155,6 +155,19 @@ pub struct DumpedBatch {
 impl Partition {
     /// Opens the partition in `log_dir`, or creates it.
     pub fn open(fs: SharedFs, log_dir: &Path, setup: PartitionSetup, now: Millis) -> Result<Self, LogError> {
+        let added = AddedLogRules::implied_by(&setup.rules);
+        Self::open_with(fs, log_dir, setup, added, now)
+    }
+
+    /// Like [`Self::open`], with the rules that `setup` cannot hold.
+    #[doc(hidden)]
+    pub fn open_with(
+        fs: SharedFs,
+        log_dir: &Path,
+        setup: PartitionSetup,
+        added: AddedLogRules,
+        now: Millis,
+    ) -> Result<Self, LogError> {
         fs.create_dir(log_dir)?;
         let marker = log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
@@ -181,7 +194,7 @@ impl Partition {
             now,
         };
         let directory = log_dir.join(setup.partition.to_string());
-        let log = Log::open(fs, &directory, &open)?;
+        let log = Log::open_with(fs, &directory, &open, added)?;
         let mut manager = CleanerManager::new(log_dir, setup.rules.cleaner.checkpoint_clamp);
         let end = log.end_offset();
         let beyond = |first_dirty: &Offset| *first_dirty > end;

@@ -133,8 +133,9 @@ impl Log {
         }
         let is_unknown = entry.epoch == ProducerEpoch::NONE;
         // A log that never held a record cannot have lost the producer's earlier batches (KAFKA-15591).
-        let is_new_log =
-            self.rules.is_fixed() && self.next_offset == Offset(0) && !slips(Mutation::NewLogTakesAnySequence);
+        let is_new_log = self.added.new_log_starts_at_zero
+            && self.next_offset == Offset(0)
+            && !slips(Mutation::NewLogTakesAnySequence);
         // Under protocol 2, each transaction has a new epoch and so starts at 0 (KAFKA-18202).
         let is_new_epoch = pending.is_some_and(|pending| pending.protocol == TransactionProtocol::Two)
             && !slips(Mutation::NewTransactionTakesAnySequence);

@@ -32,7 +32,7 @@ impl Log {
     pub(super) fn rebuild_producers(&mut self, end: Offset, now: Millis) -> Result<(), LogError> {
         // Kafka assumes that a log without producers has none after a truncation either. It still loads the snapshot, so a
         // transaction that was open there stays open although its marker is in the log.
-        let skips_replay = self.producers.is_empty() && self.producers.map_end() >= end && !self.rules.is_fixed();
+        let skips_replay = self.producers.is_empty() && self.producers.map_end() >= end && !self.added.always_replays;
         self.producers.truncate_and_reload(&*self.fs, self.log_start, end, now)?;
         if !skips_replay {
             let from = self.producers.map_end().max(self.log_start);
@@ -76,7 +76,7 @@ impl Log {
     /// such a snapshot would never complete the transaction. Kafka keeps them.
     pub(super) fn remove_outdated_snapshots(&self, old: &[Offset], cleaned: &Segment) -> Result<(), LogError> {
         let old: Vec<&Segment> = old.iter().filter_map(|base| self.segments.get(base)).collect();
-        let Some(last) = old.last().filter(|_| self.rules.is_fixed()) else { return Ok(()) };
+        let Some(last) = old.last().filter(|_| self.added.deletes_outdated_snapshots) else { return Ok(()) };
         let open = self.producers.open_in_snapshots(&*self.fs, last.next_offset(&*self.fs)?)?;
         // Reading the segments again is needed only if a transaction spans a snapshot.
         if open.is_empty() {

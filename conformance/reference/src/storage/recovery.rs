@@ -24,7 +24,7 @@ use super::leader_epoch_checkpoint::LeaderEpochs;
 use super::log::Log;
 use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
-use super::log_rules::{LogConfig, LogRules};
+use super::log_rules::{AddedLogRules, LogConfig, LogRules};
 use super::names::{Millis, Offset};
 use super::producer_state::ProducerState;
 use super::segment::Segment;
@@ -54,6 +54,15 @@ impl Log {
     /// Opens the log in `directory`, which is created if necessary. The log does not store its high watermark, so that
     /// starts at the log start offset.
     pub fn open(fs: SharedFs, directory: &Path, open: &OpenLog) -> Result<Self, LogError> {
+        Self::open_with(fs, directory, open, AddedLogRules::implied_by(&open.rules))
+    }
+
+    pub(super) fn open_with(
+        fs: SharedFs,
+        directory: &Path,
+        open: &OpenLog,
+        added: AddedLogRules,
+    ) -> Result<Self, LogError> {
         fs.create_dir(directory)?;
         finish_swaps(&*fs, directory, &open.config)?;
         let producers =
@@ -65,6 +74,7 @@ impl Log {
             partition: open.partition.clone(),
             config: open.config.clone(),
             rules: open.rules,
+            added,
             segments: BTreeMap::new(),
             log_start: open.log_start,
             high_watermark: open.log_start,

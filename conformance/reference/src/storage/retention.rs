@@ -81,6 +81,14 @@ impl Pass<'_> {
     fn horizon(&self, batch: &LogBatch<'_>) -> Option<Millis> {
         if self.rules.removal.has_horizons() { batch.delete_horizon() } else { None }
     }
+
+    /// The inputs for a control batch with this record, if markers expire by the rule `markers`. Under a rule without delete
+    /// horizons, `young_file` then says whether the marker stays.
+    pub(super) fn for_marker(&self, markers: Removal, marker: Option<&RecordView<'_>>) -> Self {
+        let own = Self { rules: Rules { removal: markers, ..self.rules }, ..*self };
+        let stays = |marker: &RecordView<'_>| stays_by_rejected_rule(marker, &own) || marker.offset >= self.replicated;
+        Self { young_file: marker.map_or(self.young_file, stays), ..own }
+    }
 }
 
 /// True if the batch must stay as an empty header when it loses all its records (docs/compaction.md 2.6 and 3.4).
@@ -299,14 +307,20 @@ pub fn note_clean_tombstones(batch: &LogBatch<'_>, retained: &mut [RecordView<'_
         && batch.last_offset() <= pass.first_dirty
     {
         for record in retained.iter_mut().filter(|record| record.is_tombstone()) {
-            if clean_since(record).is_none() {
-                let value = Some(Cow::Owned(pass.now.0.to_be_bytes().to_vec()));
-                record.headers.push(HeaderView { key: Cow::Borrowed(CLEAN_SINCE_HEADER), value });
-                changed = true;
-            }
+            changed |= note_clean(record, pass);
         }
     }
     changed
+}
+
+/// Adds [`CLEAN_SINCE_HEADER`] to a record that lacks it. Returns true if it did.
+pub(super) fn note_clean(record: &mut RecordView<'_>, pass: &Pass<'_>) -> bool {
+    let is_new = clean_since(record).is_none();
+    if is_new {
+        let value = Some(Cow::Owned(pass.now.0.to_be_bytes().to_vec()));
+        record.headers.push(HeaderView { key: Cow::Borrowed(CLEAN_SINCE_HEADER), value });
+    }
+    is_new
 }
 
 /// The form in which the cleaner writes a batch.

@@ -21,14 +21,14 @@ use super::chunks::Chunks;
 use super::clean_times::CleanTimes;
 use super::compression;
 use super::error::BatchError;
-use super::filter::filter_batch;
+use super::filter::filter_with;
 use super::grouping::{GroupLimits, group_segments};
 use super::mapping;
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
 use super::offset_map::OffsetMap;
 use super::retention::{ActiveProducers, Output, Pass};
-use super::rules::{Rules, Worth};
+use super::rules::{Removal, Rules, Worth};
 use super::transaction_tracker::{AbortedTxn, TransactionTracker, collect_aborted};
 
 pub use super::grouping::SourceSegment;
@@ -104,6 +104,12 @@ pub trait RoundStorage {
     /// segment.
     fn replicated(&mut self) -> Offset {
         Offset(i64::MAX)
+    }
+
+    /// The rule by which markers expire, if it is not that of the round's rules.
+    #[doc(hidden)]
+    fn marker_removal(&self) -> Option<Removal> {
+        None
     }
 
     /// The producers that have not expired. Called once per group of segments.
@@ -414,6 +420,7 @@ impl<S: RoundStorage> Recopy<'_, S> {
     fn filter(&mut self, chunk: &[u8], pass: &Pass<'_>) -> Result<(Vec<u8>, Option<Offset>), BatchError> {
         let mut kept = Vec::with_capacity(chunk.len());
         let mut largest = None;
+        let markers = self.storage.marker_removal().unwrap_or(pass.rules.removal.of_markers());
         let mut reader = BatchReader::new(chunk);
         loop {
             let position = reader.position();
@@ -421,7 +428,7 @@ impl<S: RoundStorage> Recopy<'_, S> {
             let batch = batch?;
             let can_discard = self.tracker.read(&batch, pass.rules).map_err(|error| error.within(position))?;
             let limit = self.input.max_decompressed_bytes;
-            let written = filter_batch(&batch, can_discard, self.map, pass, limit, &mut kept)
+            let written = filter_with(markers, &batch, can_discard, self.map, pass, limit, &mut kept)
                 .map_err(|error| error.within(position))?;
             let counts = written.output != Output::Header || !pass.rules.slips(Mutation::EmptyHeadersNotCounted);
             if counts {

@@ -32,6 +32,11 @@ impl Removal {
     pub const fn has_horizons(self) -> bool {
         matches!(self, Self::DeleteHorizon | Self::DeleteHorizonOfTombstones)
     }
+
+    /// The rule that this one applies to markers.
+    pub(super) const fn of_markers(self) -> Self {
+        if matches!(self, Self::DeleteHorizon) { self } else { Self::SegmentMtime }
+    }
 }
 
 /// The conditions that make a log eligible for cleaning (docs/compaction.md 2.1).

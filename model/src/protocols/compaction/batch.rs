@@ -1,5 +1,6 @@
 //! A record batch, packed into a few bytes (`docs/compaction.md` 1).
 
+use fencepost_fixtures::variants::{CompactionRules, HorizonRule};
 use serde::{Deserialize, Serialize};
 
 /// The value that stands for "no offset".
@@ -67,6 +68,11 @@ pub struct Batch {
 }
 
 impl Batch {
+    /// The design by which this batch's tombstones or marker expire.
+    pub(super) fn horizon_rule(&self, rules: &CompactionRules) -> HorizonRule {
+        if self.is_control() { rules.markers } else { rules.tombstones }
+    }
+
     /// Creates a data batch. `producer` is 0 for a producer without an id.
     #[must_use]
     pub fn data(base: u8, kind: Kind, producer: u8, epoch: u8, records: &[Record]) -> Self {

@@ -488,7 +488,7 @@ impl Broker {
                 batch.due = 0;
             }
             if batch.late == 1 {
-                let starts = setting.rules.tombstones == HorizonRule::RecordHeader && !batch.is_control();
+                let starts = batch.horizon_rule(&setting.rules) == HorizonRule::RecordHeader;
                 let delay = if starts { self.world.retention } else { 0 };
                 batch.late = if matches!(batch.horizon, 0 | CLIENT_BIT) { 0 } else { batch.horizon + delay + 1 };
             }

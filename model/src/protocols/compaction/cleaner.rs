@@ -122,7 +122,9 @@ impl Broker {
         if (1..=setting.bounds.producers).any(open) {
             trail.mark(Label::OpenAcross);
         }
-        match setting.rules.tombstones {
+        // Tombstones and markers share one checkpoint file. If both need it, it has the format for tombstones.
+        let has_times = matches!(setting.rules.tombstones, HorizonRule::CheckpointPair | HorizonRule::CheckpointList);
+        match if has_times { setting.rules.tombstones } else { setting.rules.markers } {
             HorizonRule::CheckpointPair => {
                 self.edit_past_rounds(|rounds| *rounds = SmallVec::from_slice(&[(round.cleaned_to, round.now)]));
             }

@@ -397,7 +397,9 @@ impl Rewrite<'_> {
                 if dataless {
                     trail.mark(if commit { Label::CommitOfEmpty } else { Label::AbortOfEmpty });
                 }
-                left.horizon = round.now + self.pass.retention;
+                // A record header holds the round's time, and the retention is added when it is checked.
+                let delay = if setting.rules.markers == HorizonRule::RecordHeader { 0 } else { self.pass.retention };
+                left.horizon = round.now + delay;
             }
             Age::Before => trail.mark(Label::A5),
             Age::Over => {

@@ -495,7 +495,9 @@ impl Handler<'_> {
         if self.setting.is_old_format(self.me) {
             return;
         }
-        if self.setting.rules(self.me).truncation == Truncation::AsksOnce {
+        // KAFKA-7415 both caches an epoch at the election, and lets a later epoch replace an empty one.
+        let rules = self.setting.rules(self.me);
+        if rules.truncation == Truncation::AsksOnce && !rules.marks {
             epochs.assign_rising(epoch, offset);
         } else {
             epochs.assign(epoch, offset, &mut self.effect.trail);

@@ -17,7 +17,7 @@ use crate::targets::{Decision, Fault, Input, Prepared, Question, Reply, Settings
 impl Adapter<Compaction> for System {
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let rules = rules::of(settings.variant, settings.slip)?;
-        Ok((Self::new(configure, rules, rules::waits_for_replicas(settings.variant))?, Prepared::default()))
+        Ok((Self::new(configure, rules)?, Prepared::default()))
     }
 
     fn setup(&mut self, operation: &Operation) -> Result<Reply<Compaction>, Fault> {
@@ -33,7 +33,7 @@ impl Adapter<Compaction> for System {
     }
 
     fn decide(question: &Question<'_, Compaction>) -> Result<Decision<Compaction>, Unavailable> {
-        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        let rules = rules::of(question.settings.variant, question.settings.slip)?.log;
         Ok(functions::decide(rules.cleaner, question.given, question.call)?)
     }
 }

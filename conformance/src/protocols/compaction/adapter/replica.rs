@@ -18,13 +18,14 @@ use fencepost_reference::storage::compression::Compression as Codec;
 use fencepost_reference::storage::fs::{FileSystem, remove_if_exists};
 use fencepost_reference::storage::log_error::{AppendError, LogError};
 use fencepost_reference::storage::log_read;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
+use fencepost_reference::storage::log_rules::{AddedLogRules, LogConfig};
 use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
 use fencepost_reference::storage::partition::{OpenRound, Partition, PartitionSetup};
 use fencepost_reference::storage::producer_admission::Guard;
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::round::RoundOutcome;
 
+use super::rules::ReplicaRules;
 use super::stopping_fs::StoppingFs;
 use crate::targets::Fault;
 
@@ -82,6 +83,7 @@ pub(super) fn codec(compression: Compression) -> Codec {
 pub(super) struct Replica {
     files: Arc<StoppingFs>,
     setup: PartitionSetup,
+    added: AddedLogRules,
     /// `None` only during a restart or crash, or if the log could not be reopened.
     partition: Option<Partition>,
     round: Option<OpenRound>,
@@ -91,7 +93,7 @@ pub(super) struct Replica {
 
 impl Replica {
     /// Creates a replica with an empty log.
-    pub(super) fn new(configure: &Configure, rules: LogRules) -> Result<Self, Fault> {
+    pub(super) fn new(configure: &Configure, rules: ReplicaRules) -> Result<Self, Fault> {
         let config = LogConfig {
             segment_bytes: configure.segment_bytes.map_or(1 << 30, u64::from),
             index_interval_bytes: u64::from(configure.index_interval_bytes),
@@ -114,9 +116,10 @@ impl Replica {
         let config = with_policy(config, configure.cleanup_policy.as_deref());
         let map_entries = usize::try_from(configure.map_entries).unwrap_or(usize::MAX);
         let partition = TopicPartition::new("t", 0);
-        let setup = PartitionSetup { config, rules, map_entries, partition, chunk_bytes: CHUNK_BYTES };
+        let setup = PartitionSetup { config, rules: rules.log, map_entries, partition, chunk_bytes: CHUNK_BYTES };
         let files = StoppingFs::new();
-        let mut replica = Self { files, setup, partition: None, round: None, guards: BTreeMap::new() };
+        let mut replica =
+            Self { files, setup, added: rules.added, partition: None, round: None, guards: BTreeMap::new() };
         replica.open(Millis(configure.now_ms)).map_err(|error| Fault::broken(error.to_string()))?;
         Ok(replica)
     }
@@ -124,7 +127,7 @@ impl Replica {
     fn open(&mut self, now: Millis) -> Result<(), LogError> {
         let files: Arc<dyn FileSystem> = self.files.clone();
         self.guards.clear();
-        self.partition = Some(Partition::open(files, Path::new(DIRECTORY), self.setup.clone(), now)?);
+        self.partition = Some(Partition::open_with(files, Path::new(DIRECTORY), self.setup.clone(), self.added, now)?);
         Ok(())
     }
 

@@ -1,49 +1,74 @@
 //! Converts a variant's name to the rules of the reference's log.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::added::{
+    self, AllRules, FirstSequence, OutdatedSnapshot, ReferenceRules, SnapshotReplay,
+};
 use fencepost_fixtures::variants::{
     self, AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
     StampRule, Worth,
 };
-use fencepost_reference::storage::log_rules::{EmptyMarker, LogRules};
+use fencepost_reference::storage::log_rules::{AddedLogRules, EmptyMarker, LogRules};
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::rules as reference;
 
-use crate::protocols::adapter::{Unavailable, mutant};
+use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
 
+/// Everything that a variant decides about the reference's replicas.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ReplicaRules {
+    pub(super) log: LogRules,
+    pub(super) added: AddedLogRules,
+    /// True if tombstones and markers are removed only after every replica has them (docs/compaction.md 6.2).
+    pub(super) waits_for_replicas: bool,
+}
+
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<LogRules, Unavailable> {
-    let name = variant.unwrap_or(DEFAULT);
-    let known = variants::find(Protocol::Compaction, name).map(|variant| variant.rules);
-    let Some(variants::Rules::Compaction(rules)) = known else {
-        return Err(Unavailable::variant(Protocol::Compaction, name));
-    };
-    let cleaner = reference::Rules {
-        mutation: mutant(Mutation::ALL, slip)?,
-        ..cleaner(&rules, ReferenceRules::of(Protocol::Compaction, name))
-    };
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRules, Unavailable> {
+    let AllRules { released: rules, added } =
+        changed_rules(Protocol::Compaction, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
+            variants::Rules::Compaction(released) => {
+                Some(AllRules { released, added: added::CompactionRules::of(variant.name) })
+            }
+            _ => None,
+        })?;
+    let own = ReferenceRules::of(Protocol::Compaction, base_name(variant.unwrap_or(DEFAULT)));
+    let cleaner = reference::Rules { mutation: mutant(Mutation::ALL, slip)?, ..cleaner(&rules, own) };
     let empty_marker = match rules.emptied_marker {
         EmptiedMarker::ForgetsEpoch => EmptyMarker::Ignored,
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
     };
-    Ok(LogRules { cleaner, empty_marker })
+    // `first_log` chooses between two logs, and a trace has only one.
+    let added::CompactionRules { first_sequence, snapshot_replay, outdated_snapshot, first_log: _ } = added;
+    let added = AddedLogRules {
+        new_log_starts_at_zero: first_sequence == FirstSequence::ZeroInNewLog,
+        always_replays: snapshot_replay == SnapshotReplay::Always,
+        deletes_outdated_snapshots: outdated_snapshot == OutdatedSnapshot::Deleted,
+        markers: removal(rules.markers),
+    };
+    let waits_for_replicas = rules.removal == RemovalRule::Replicated;
+    Ok(ReplicaRules { log: LogRules { cleaner, empty_marker }, added, waits_for_replicas })
+}
+
+fn removal(rule: HorizonRule) -> reference::Removal {
+    match rule {
+        HorizonRule::BatchHeader => reference::Removal::DeleteHorizon,
+        HorizonRule::SegmentMtime => reference::Removal::SegmentMtime,
+        HorizonRule::CheckpointPair => reference::Removal::CheckpointPair,
+        HorizonRule::CheckpointList => reference::Removal::CheckpointList,
+        HorizonRule::RecordHeader => reference::Removal::RecordHeader,
+    }
 }
 
 fn cleaner(rules: &CompactionRules, own: ReferenceRules) -> reference::Rules {
-    let removal = match (rules.tombstones, rules.markers) {
-        (HorizonRule::BatchHeader, HorizonRule::BatchHeader) => reference::Removal::DeleteHorizon,
-        (HorizonRule::BatchHeader, HorizonRule::SegmentMtime) => reference::Removal::DeleteHorizonOfTombstones,
-        (HorizonRule::SegmentMtime, HorizonRule::SegmentMtime) => reference::Removal::SegmentMtime,
-        (HorizonRule::CheckpointPair, HorizonRule::SegmentMtime) => reference::Removal::CheckpointPair,
-        (HorizonRule::CheckpointList, HorizonRule::SegmentMtime) => reference::Removal::CheckpointList,
-        (HorizonRule::RecordHeader, HorizonRule::SegmentMtime) => reference::Removal::RecordHeader,
-        (tombstones, markers) => {
-            panic!("the reference does not have {tombstones:?} for tombstones with {markers:?} for markers")
+    let removal = match rules.tombstones {
+        HorizonRule::BatchHeader if rules.markers != HorizonRule::BatchHeader => {
+            reference::Removal::DeleteHorizonOfTombstones
         }
+        tombstones => removal(tombstones),
     };
     let last_of_round = match rules.last_of_round {
         LastOfRound::Off => reference::LastOfRound::Off,
@@ -83,29 +108,15 @@ fn cleaner(rules: &CompactionRules, own: ReferenceRules) -> reference::Rules {
     }
 }
 
-/// True if the variant removes tombstones and markers only after every replica has them (docs/compaction.md 6.2).
-pub(super) fn waits_for_replicas(variant: Option<&str>) -> bool {
-    let known = variants::find(Protocol::Compaction, variant.unwrap_or(DEFAULT)).map(|variant| variant.rules);
-    matches!(known, Some(variants::Rules::Compaction(rules)) if rules.removal == RemovalRule::Replicated)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// The reference has no switches for these rules, and applies them with the fixed variant's others.
     #[test]
-    fn exactly_the_fixed_variant_has_the_added_rules() {
-        use variants::added::{CompactionRules, FirstSequence, OutdatedSnapshot, SnapshotReplay};
+    fn a_library_user_gets_the_added_rules_of_each_variant() {
         for variant in variants::of(Protocol::Compaction) {
-            let added = CompactionRules::of(variant.name);
-            let fixes = [
-                added.first_sequence == FirstSequence::ZeroInNewLog,
-                added.snapshot_replay == SnapshotReplay::Always,
-                added.outdated_snapshot == OutdatedSnapshot::Deleted,
-            ];
-            let is_fixed = of(Some(variant.name), None).unwrap() == LogRules::repaired();
-            assert_eq!(fixes, [is_fixed; 3], "{}", variant.name);
+            let rules = of(Some(variant.name), None).unwrap();
+            assert_eq!(rules.added, AddedLogRules::implied_by(&rules.log), "{}", variant.name);
         }
     }
 
@@ -117,10 +128,10 @@ mod tests {
         for (name, rules) in
             [("segment-mtime", Rules::kafka_3_0()), ("kafka-3.9", Rules::kafka_3_1()), ("kafka-4.1", kafka_4_1)]
         {
-            assert_eq!(of(Some(name), None).unwrap().cleaner, rules, "{name}");
+            assert_eq!(of(Some(name), None).unwrap().log.cleaner, rules, "{name}");
         }
         for (name, rules) in [("kafka-4.4", LogRules::kafka_4_4()), (DEFAULT, LogRules::repaired())] {
-            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
+            assert_eq!(of(Some(name), None).unwrap().log, rules, "{name}");
         }
     }
 }

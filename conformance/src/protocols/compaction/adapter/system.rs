@@ -6,12 +6,12 @@ use fencepost_fixtures::open::compaction::{
     TransactionResult,
 };
 use fencepost_reference::storage::control::Marker;
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::{Offset, ProducerId};
 use fencepost_reference::storage::partition::DumpedBatch;
 
 use super::producers::Producers;
 use super::replica::{Done, Refused, Replica, record};
+use super::rules::ReplicaRules;
 use crate::protocols::hex;
 use crate::targets::{Answered, Fault, Reply};
 
@@ -26,7 +26,7 @@ pub(crate) struct System {
 }
 
 impl System {
-    pub(super) fn new(configure: &Configure, rules: LogRules, waits_for_replicas: bool) -> Result<Self, Fault> {
+    pub(super) fn new(configure: &Configure, rules: ReplicaRules) -> Result<Self, Fault> {
         let names: Vec<Option<BrokerName>> = match &configure.replicas {
             Some(replicas) if !replicas.is_empty() => replicas.iter().cloned().map(Some).collect(),
             _ => vec![None],
@@ -34,7 +34,7 @@ impl System {
         let replicas = names.into_iter().map(|name| Ok((name, Replica::new(configure, rules)?)));
         Ok(Self {
             replicas: replicas.collect::<Result<_, Fault>>()?,
-            waits_for_replicas,
+            waits_for_replicas: rules.waits_for_replicas,
             producers: Producers::new(configure.transaction_protocol),
         })
     }

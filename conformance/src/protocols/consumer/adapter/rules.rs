@@ -9,18 +9,17 @@ use fencepost_fixtures::variants::{
 use fencepost_reference::client::rules as reference;
 use fencepost_reference::client::slip::Slip;
 
-use crate::protocols::adapter::{Unavailable, mutant};
+use crate::protocols::adapter::{Unavailable, changed_rules, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let name = variant.unwrap_or(DEFAULT);
-    let known = variants::find(Protocol::Consumer, name).map(|variant| variant.rules);
-    let Some(variants::Rules::Consumer(rules)) = known else {
-        return Err(Unavailable::variant(Protocol::Consumer, name));
-    };
+    let rules = changed_rules(Protocol::Consumer, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
+        variants::Rules::Consumer(rules) => Some(rules),
+        _ => None,
+    })?;
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
 }
 

@@ -66,9 +66,10 @@ impl Adapter<Fencing> for System {
 
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let rules = rules::of(settings.variant, settings.slip)?;
+        let ignores_interval = rules::ignores_interval(settings.variant)?;
         let config = reference::Config {
             max_group_size: configure.max_size.map_or(usize::MAX, usize::from),
-            assignment_interval_ms: configure.assignment_interval_ms.map(i64::from),
+            assignment_interval_ms: configure.assignment_interval_ms.filter(|_| !ignores_interval).map(i64::from),
             replication: match configure.replication {
                 Some(Replication::Held) => reference::Replication::Held,
                 Some(Replication::Immediate) | None => reference::Replication::Immediate,
@@ -87,6 +88,7 @@ impl Adapter<Fencing> for System {
             classic: (!configure.group_type.is_consumer()).then(classic::Clients::default),
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
+        *system.coordinator.added_rules() = rules::added(settings.variant)?;
         system.set_topics(&configure.topics);
         // The trace dictates the assignor's result. Start with an empty assignment, until the trace's first `target`
         // operation.
@@ -171,6 +173,10 @@ impl System {
                     Ok(rules) => rules,
                     Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),
                 };
+                // A release decides about a static member's repeated join. The proposed fixes stay.
+                if let Some(Ok(added)) = to.variant.as_deref().map(|variant| rules::added(Some(variant))) {
+                    self.coordinator.added_rules().repeated_static_join = added.repeated_static_join;
+                }
                 let now = self.coordinator.rules();
                 // The replayer adjusts a trace to the first group epoch only once. So keep that epoch after a
                 // fail-over, even if the new coordinator creates the group.

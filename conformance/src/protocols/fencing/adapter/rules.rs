@@ -1,27 +1,44 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::added::{self, AllRules, CurrentEpoch, ReferenceRules, RevocationSent, StaticRejoin};
 use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
-use fencepost_reference::coordinator::{self as reference, Mutation, Rules};
+use fencepost_reference::coordinator::{self as reference, AddedRules, Mutation, Rules};
 
-use crate::protocols::adapter::{Unavailable, mutant};
+use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 
 const DEFAULT: &str = "kafka-4.4";
 
-fn find(variant: Option<&str>) -> Result<FencingRules, Unavailable> {
-    let name = variant.unwrap_or(DEFAULT);
-    match variants::find(Protocol::Fencing, name).map(|variant| variant.rules) {
-        Some(variants::Rules::Fencing(rules)) => Ok(rules),
-        _ => Err(Unavailable::variant(Protocol::Fencing, name)),
-    }
+fn find(variant: Option<&str>) -> Result<AllRules<FencingRules, added::FencingRules>, Unavailable> {
+    changed_rules(Protocol::Fencing, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
+        variants::Rules::Fencing(released) => Some(AllRules { released, added: added::FencingRules::of(variant.name) }),
+        _ => None,
+    })
 }
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
     let mutation = mutant(Mutation::ALL, slip)?;
-    let own = ReferenceRules::of(Protocol::Fencing, variant.unwrap_or(DEFAULT));
-    Ok(Rules { mutation, ..rules_of(find(variant)?, own) })
+    let own = ReferenceRules::of(Protocol::Fencing, base_name(variant.unwrap_or(DEFAULT)));
+    Ok(Rules { mutation, ..rules_of(find(variant)?.released, own) })
+}
+
+/// True if `variant` has switched off the assignment interval of a release that has one. Older releases lack the timestamp for
+/// it, but keep the setting for a fail-over to a newer one.
+pub(super) fn ignores_interval(variant: Option<&str>) -> Result<bool, Unavailable> {
+    let rules = find(variant)?.released;
+    Ok(!rules.assignment_delay && rules.release >= Release::V4_3)
+}
+
+/// The rules of `variant` that [`Rules`] cannot hold.
+pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
+    let added::FencingRules { revocation_sent, current_epoch, static_rejoin } = find(variant)?.added;
+    Ok(AddedRules {
+        ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
+        ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
+        repeats_revocation: revocation_sent == RevocationSent::UntilRevoked,
+        repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
+    })
 }
 
 fn rules_of(fencing: FencingRules, own: ReferenceRules) -> Rules {

@@ -66,7 +66,7 @@ impl Adapter<Replication> for Cluster {
             let mut setup = BrokerSetup::new(id, &replicas, usize::from(configure.min_isr), rules, Path::new("/logs"));
             setup.old_message_format = configure.old_message_format.contains(name);
             let mut broker = Broker::new(setup, Arc::new(MemoryFs::new()));
-            broker.set_move_rules(rules::of_moves(own));
+            rules::set_added(&mut broker, own)?;
             broker.start(&Process::default()).map_err(|error| broken(&error))?;
             brokers.insert(id, broker);
         }
@@ -298,10 +298,10 @@ impl Cluster {
 
     fn started(&mut self, id: BrokerId, start: &Start) -> Result<Result<(), BrokerError>, Fault> {
         if let Some(variant) = &start.rules {
-            let rules =
-                rules::of(Some(variant), self.slip.as_deref()).map_err(|error| Fault::broken(error.to_string()))?;
+            let unavailable = |error: Unavailable| Fault::broken(error.to_string());
+            let rules = rules::of(Some(variant), self.slip.as_deref()).map_err(unavailable)?;
             self.broker(id)?.set_rules(rules);
-            self.broker(id)?.set_move_rules(rules::of_moves(Some(variant)));
+            rules::set_added(self.broker(id)?, Some(variant)).map_err(unavailable)?;
         }
         let registered = self.controller.brokers().get(id).map_or(BrokerEpoch(1), |broker| broker.broker_epoch);
         let process = Process {

@@ -1,43 +1,46 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, FutureMark, MovedEpoch, ReferenceRules};
+use fencepost_fixtures::variants::added::{self, AllRules, FutureMark, MovedEpoch, ReferenceRules, WatermarkCheck};
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
 };
+use fencepost_reference::replica::broker::Broker;
 use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
 
-use crate::protocols::adapter::{Unavailable, mutant};
+use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
-/// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let name = variant.unwrap_or(DEFAULT);
-    let known = variants::find(Protocol::Replication, name).map(|variant| variant.rules);
-    let Some(variants::Rules::Replication(rules)) = known else {
-        return Err(Unavailable::variant(Protocol::Replication, name));
-    };
-    Ok(reference::Rules {
-        slip: mutant(Slip::ALL, slip)?,
-        ..of_broker(&rules, ReferenceRules::of(Protocol::Replication, name))
+fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, added::ReplicationRules>, Unavailable> {
+    changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
+        variants::Rules::Replication(released) => {
+            Some(AllRules { released, added: added::ReplicationRules::of(variant.name) })
+        }
+        _ => None,
     })
 }
 
-/// The rules of `variant` for moves between log directories.
-pub(super) fn of_moves(variant: Option<&str>) -> reference::MoveRules {
-    // Every variant has Kafka's `watermark_check`, so the reference has no switch for it. `follower_state` needs
-    // a fetch of two steps, which no trace has.
-    let added::ReplicationRules { moved_epoch, future_mark, watermark_check: _, follower_state: _ } =
-        added::ReplicationRules::of(variant.unwrap_or(DEFAULT));
-    reference::MoveRules {
+/// The rules of `variant`, with the mutant `slip`.
+pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
+    let own = ReferenceRules::of(Protocol::Replication, base_name(variant.unwrap_or(DEFAULT)));
+    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&find(variant)?.released, own) })
+}
+
+/// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
+pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
+    // `follower_state` needs a fetch of two steps, which no trace has.
+    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _ } = find(variant)?.added;
+    broker.set_move_rules(reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: future_mark == FutureMark::EveryTruncation,
-    }
+    });
+    broker.set_watermark_recheck(watermark_check == WatermarkCheck::AtOnce);
+    Ok(())
 }
 
 fn of_broker(rules: &ReplicationRules, own: ReferenceRules) -> reference::Rules {
@@ -111,7 +114,9 @@ mod tests {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-            assert_eq!(of_moves(Some(name)), reference::MoveRules::implied_by(&rules), "{name}");
+            let (added, implied) = (find(Some(name)).unwrap().added, reference::MoveRules::implied_by(&rules));
+            assert_eq!(added.moved_epoch == MovedEpoch::Kept, implied.keeps_empty_epoch, "{name}");
+            assert_eq!(added.future_mark == FutureMark::EveryTruncation, implied.marks_every_truncation, "{name}");
         }
     }
 }

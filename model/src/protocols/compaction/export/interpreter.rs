@@ -369,7 +369,7 @@ impl Interpreter {
         // per cent.
         let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
         let range = round::dirty_range(setting, &broker.log, range);
-        let dirty = replica.is_dirtier_than(setting.rules.tombstones, range, percent);
+        let dirty = replica.is_dirtier_than(&setting.rules, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
         self.run(place, Timer::StartRound)
     }
@@ -387,7 +387,7 @@ impl Interpreter {
         if !replica.broker.round.as_ref().is_some_and(Round::has_group) {
             return Err("no group is left".to_owned());
         }
-        setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
+        setting.bounds.capacity = replica.group_under(Some(&setting.rules), limit);
         self.time_out(place, Timer::CleanGroup)
     }
 
@@ -415,7 +415,7 @@ impl Interpreter {
         if crash.during_swap.is_some() && !replica.broker.round.as_ref().is_some_and(Round::has_group) {
             return Err("no group is left".to_owned());
         }
-        setting.bounds.capacity = replica.group_under(setting.rules.tombstones, limit);
+        setting.bounds.capacity = replica.group_under(Some(&setting.rules), limit);
         let moment = match crash.during_swap {
             None => Moment::Between,
             Some(SwapStep::Cleaned) => Moment::Cleaned,
@@ -450,7 +450,7 @@ impl Interpreter {
         }
         let new = leader.broker.log.batches.iter().filter(|batch| batch.last() >= from);
         let active = follower.broker.log.batches_of(follower.broker.log.segments.len() - 1);
-        let bytes = |replica: &Replica, batch: &Batch| replica.bytes_under(setting.rules.tombstones, *batch);
+        let bytes = |replica: &Replica, batch: &Batch| replica.bytes_under(Some(&setting.rules), *batch);
         let had: u32 = active.map(|batch| bytes(follower, batch)).sum();
         let new: u32 = new.map(|batch| bytes(leader, batch)).sum();
         if had > 0 && self.segment_bytes.is_some_and(|limit| had + new > limit) {

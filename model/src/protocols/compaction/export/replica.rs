@@ -207,26 +207,30 @@ impl Replica {
     /// Returns the number of batches in the round's next group, if a merged segment holds at most `limit` bytes.
     #[must_use]
     pub fn group(&self, limit: Option<u32>) -> u8 {
-        self.group_under(HorizonRule::BatchHeader, limit)
+        self.group_under(None, limit)
     }
 
-    /// Returns a batch's size in bytes under `rule`, which decides where the delete horizon is stored.
-    pub(super) fn bytes_under(&self, rule: HorizonRule, mut batch: Batch) -> u32 {
-        if rule != HorizonRule::RecordHeader || matches!(batch.horizon, 0 | CLIENT_BIT) {
+    /// Returns a batch's size in bytes under `rules`, which decide where the delete horizon is stored. Without rules, it is in
+    /// the batch header.
+    pub(super) fn bytes_under(&self, rules: Option<&CompactionRules>, mut batch: Batch) -> u32 {
+        if rules.is_none_or(|rules| batch.horizon_rule(rules) != HorizonRule::RecordHeader)
+            || matches!(batch.horizon, 0 | CLIENT_BIT)
+        {
             return self.bytes(&batch);
         }
         batch.horizon = 0;
-        self.bytes(&batch) + batch.records().filter(|(_, record)| record.tombstone).map(|_| TIME_HEADER).sum::<u32>()
+        let stamped = batch.records().filter(|(_, record)| record.tombstone || batch.is_control());
+        self.bytes(&batch) + stamped.map(|_| TIME_HEADER).sum::<u32>()
     }
 
-    /// Like [`Self::group`], with the batch sizes of `rule`.
-    pub(super) fn group_under(&self, rule: HorizonRule, limit: Option<u32>) -> u8 {
+    /// Like [`Self::group`], with the batch sizes of `rules`.
+    pub(super) fn group_under(&self, rules: Option<&CompactionRules>, limit: Option<u32>) -> u8 {
         let Some(round) = &self.broker.round else { return 0 };
         let log = &self.broker.log;
         let first = log.segment_of(round.next);
         let (mut size, mut batches) = (0, 0_usize);
         for (at, segment) in log.segments.iter().enumerate().skip(first) {
-            let more: u32 = log.batches_of(at).map(|batch| self.bytes_under(rule, *batch)).sum();
+            let more: u32 = log.batches_of(at).map(|batch| self.bytes_under(rules, *batch)).sum();
             if segment.base >= round.cleaned_to || at > first && limit.is_some_and(|limit| size + more > limit) {
                 break;
             }
@@ -239,9 +243,9 @@ impl Replica {
 
     /// True if the dirty bytes in `from..bound` exceed `percent` of the log's clean and dirty bytes
     /// (`docs/compaction.md` 2.1).
-    pub(super) fn is_dirtier_than(&self, rule: HorizonRule, (from, bound): (u8, u8), percent: u8) -> bool {
+    pub(super) fn is_dirtier_than(&self, rules: &CompactionRules, (from, bound): (u8, u8), percent: u8) -> bool {
         let share = Share::weighed(&self.broker.log, from, bound, |batch| {
-            u16::try_from(self.bytes_under(rule, *batch)).expect("a batch has at most two records")
+            u16::try_from(self.bytes_under(Some(rules), *batch)).expect("a batch has at most two records")
         });
         u32::from(share.dirty) * 100 > u32::from(percent) * u32::from(share.total)
     }
@@ -269,7 +273,7 @@ impl Replica {
     fn seen(&self, setting: &Setting, batch: &Batch) -> Result<SeenBatch, String> {
         // The `record-header` variant stores the removal time in the tombstone's record header, so the batch shows no
         // delete horizon.
-        let hidden = setting.rules.tombstones == HorizonRule::RecordHeader && !batch.is_control();
+        let hidden = batch.horizon_rule(&setting.rules) == HorizonRule::RecordHeader;
         let control = batch.is_control();
         let marker = match batch.kind() {
             Kind::Commit if !batch.is_empty() => Some(TransactionResult::Commit),

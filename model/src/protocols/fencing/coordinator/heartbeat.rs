@@ -77,7 +77,9 @@ impl Coordinator {
         // The target assignment is outdated. Recomputing it waits for the assignment interval (KIP-1263), so that one
         // new target covers several changes.
         if self.assignment_epoch < self.group_epoch {
-            if self.interval_runs && rules.assignment_delay {
+            // The interval counts from a timestamp in the target's record, which releases before 4.3 do not write.
+            let delays = rules.assignment_delay && rules.release >= Release::V4_3;
+            if self.interval_runs && delays {
                 trail.mark(Label::TargetDelayed);
             } else {
                 trail.mark(Label::TargetComputed);
@@ -86,7 +88,7 @@ impl Coordinator {
                     self.target[slot] = if present { self.script[slot] } else { Partitions::NONE };
                 }
                 self.assignment_epoch = self.group_epoch;
-                self.interval_runs = setting.bounds.interval && rules.assignment_delay;
+                self.interval_runs = setting.bounds.interval && delays;
             }
         }
         // The rebalance timer runs only while the member must revoke partitions, because other members wait for them.
