@@ -391,13 +391,13 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/kip-320/preferred-replica-lags
-  unique: 541
-  generated: 1292
+  unique: 562
+  generated: 1326
   fails:
+    P5-range: 10
     P5-zombie: 11
   vacuous:
   - P5-CL
-  - P5-range
   - P5-exception
   - P5-errors
   - P5-once
@@ -596,8 +596,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/list-offsets-epoch/log-end
-  unique: 1116
-  generated: 3031
+  unique: 1084
+  generated: 2969
   fails:
     P5-calm: 7
     P5-range: 7

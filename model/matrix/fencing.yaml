@@ -714,7 +714,8 @@ rows:
 - configuration: fencing/assignment-epoch-owned/one-lost-answer-and-rebalance-timer
   unique: 88967
   generated: 331336
-  fails: {}
+  fails:
+    L1: 19
   vacuous:
   - S3
   - S3'
@@ -933,6 +934,7 @@ rows:
   unique: 6010
   generated: 16027
   fails:
+    L1: 17
     S6: 9
   vacuous:
   - S1

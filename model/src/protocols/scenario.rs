@@ -34,7 +34,7 @@ pub(super) struct Violation<Mutant> {
 }
 
 impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
-    /// Builds the list by calling each function in `groups`. `fixed` names the protocol's variant with all known fixes.
+    /// Builds the list by calling each function in `groups`. `fixed` names the protocol's fixed variant.
     pub(super) fn of(fixed: &'static str, groups: &[fn(&mut Self)]) -> Self {
         let mut list = Self { fixed, all: Vec::new() };
         for group in groups {

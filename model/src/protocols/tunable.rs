@@ -19,7 +19,7 @@ pub(crate) trait Tunable: Exported {
     /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.
     type Rules: DeserializeOwned + JsonSchema;
 
-    /// The variant with all known fixes.
+    /// The fixed variant.
     const FIXED: &'static str;
 
     /// Returns the protocol's variants. By default, they are those that the trace format defines for the protocol of

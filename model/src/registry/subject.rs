@@ -97,7 +97,7 @@ pub trait Subject: Send + Sync {
     fn story(&self, _path: &Indices) -> Option<Story> {
         None
     }
-    /// Repeats a path's actions in the variant that has all known bug fixes, if the protocol has one.
+    /// Repeats a path's actions in the fixed variant, if the protocol has one.
     fn fixed_story(&self, _path: &Indices) -> Option<FixedStory> {
         None
     }

@@ -21,7 +21,7 @@ const ABORT: Timer = Timer::End { producer: 1, commit: false };
 const COMMIT: Timer = Timer::End { producer: 1, commit: true };
 const CLEAN: Timer = Timer::Clean { entries: 3 };
 
-/// An execution of the compaction model with all known bug fixes.
+/// An execution of the compaction model with the fixed variant's rules.
 struct Run {
     world: World<Compaction>,
     walk: Vec<(WorldState<Compaction>, Option<ActionOf<Compaction>>)>,

@@ -3,11 +3,14 @@
 use std::collections::{BTreeSet, HashSet};
 
 use fencepost_model::engine::protocol::Protocol;
-use fencepost_model::engine::world::{World, WorldState};
+use fencepost_model::engine::world::{Action, Envelope, World, WorldState};
+use fencepost_model::protocols::consumer::Consumer;
 use fencepost_model::protocols::consumer::bounds::{Bounds as ConsumerBounds, Start};
-use fencepost_model::protocols::consumer::message::{Spec, Target};
+use fencepost_model::protocols::consumer::message::{Fetched, Msg as ConsumerMsg, Refusal, Spec, Target};
 use fencepost_model::protocols::fencing::Fencing;
 use fencepost_model::protocols::fencing::bounds::Bounds as FencingBounds;
+use fencepost_model::protocols::fencing::coordinator::Member;
+use fencepost_model::protocols::fencing::message::Timer;
 use fencepost_model::protocols::fencing::partitions::Topics;
 use stateright::Model;
 
@@ -39,10 +42,43 @@ const UNREAD: ConsumerBounds = ConsumerBounds {
 };
 
 #[test]
-fn a_reset_to_the_log_end_leaves_the_condition_of_two_properties() {
-    let consumer = models::consumer("strict", ConsumerBounds { reset: Some(Spec::Latest), ..UNREAD });
-    assert_eq!(violated(consumer.without_conditions()), ["P5-ALO", "P5-CL", "P5-range"]);
-    assert_eq!(violated(consumer), NONE);
+fn a_jump_to_the_log_end_excuses_the_records_below_it() {
+    let reset = ConsumerBounds { reset: Some(Spec::Latest), unclean: 0, appends: [2, 0, 0], ..UNREAD };
+    assert_eq!(violated(models::consumer("strict", reset).without_conditions()), NONE);
+    let start = Start { read: 1, ..UNREAD.start };
+    let seek = ConsumerBounds { reset: Some(Spec::Earliest), start, seeks: 1, targets: &[Target::End], ..reset };
+    assert_eq!(violated(models::consumer("strict", seek).without_conditions()), NONE);
+}
+
+/// The log starts empty, so the reset skips nothing. A consumer without epochs then misses a replaced record
+/// (`docs/consumers.md`, the first example).
+#[test]
+fn a_jump_to_the_log_end_excuses_no_later_skip() {
+    let start = Start { ends: [0; 3], high: 0, ..UNREAD.start };
+    for reset in [Spec::Earliest, Spec::Latest] {
+        let bounds = ConsumerBounds { reset: Some(reset), start, appends: [1, 2, 0], ..UNREAD };
+        assert!(violated(models::consumer("no-epoch", bounds)).contains(&"P5-ALO"), "{reset:?}");
+    }
+}
+
+#[test]
+fn the_leaders_out_of_range_error_is_false_while_it_has_every_consumed_record() {
+    let bounds = ConsumerBounds { start: Start { read: 2, ..UNREAD.start }, ..UNREAD };
+    let world = World::new(models::consumer("strict", bounds));
+    let fetched = |state: &WorldState<Consumer>| {
+        let is_first = state.actors.cluster.spent == [0; 3];
+        state.network.iter().find_map(|envelope| match envelope.msg {
+            ConsumerMsg::Fetch(way, fetch) if is_first && fetch.offset == 2 => Some((*envelope, way, fetch)),
+            _ => None,
+        })
+    };
+    let (mut state, (request, way, fetch)) =
+        states(&world).into_iter().find_map(|state| fetched(&state).map(|found| (state, found))).expect("a fetch");
+    let msg = ConsumerMsg::FetchReply(way, fetch, Fetched::Error(Refusal::OffsetOutOfRange));
+    let response = Envelope { src: request.dst, dst: request.src, msg };
+    state.network = [response].into_iter().collect();
+    let after = world.next_state(&state, Action::Deliver(response)).expect("it is in flight");
+    assert!(world.violations(&after).any(|claim| claim.id == "P5-range"));
 }
 
 #[test]
@@ -117,4 +153,43 @@ fn a_fail_over_may_lose_the_unacknowledged_return_of_a_removed_member() {
 fn a_fetch_after_a_lost_marker_does_not_count_as_answered() {
     let bounds = FencingBounds { targets: 1, transactions: 1, fetches: 1, fail_overs: 1, ..ONE_PARTITION };
     assert_eq!(violated(fixed(bounds)), NONE);
+}
+
+#[test]
+fn a_fail_over_may_not_lose_a_member_that_was_never_removed() {
+    let world = World::new(fixed(FencingBounds { fail_overs: 1, ..ONE_PARTITION }));
+    // The first member joined at an earlier epoch than the second.
+    let mut state = world.init_states().remove(0);
+    let held = state.actors.broker.held.as_mut().expect("a replicated state");
+    held.replicated.members[0] = Member::NONE;
+    held.replicated.group_epoch += 1;
+    let after = world.next_state(&state, Action::Timeout(0, Timer::FailOver { other: false })).expect("a step");
+    assert!(world.violations(&after).any(|claim| claim.id == "S10"));
+}
+
+/// A static leave resets the assignment epochs to 0 (`docs/fencing.md` 2.6).
+#[test]
+fn a_static_members_return_revives_a_commit_from_an_earlier_ownership() {
+    let bounds = FencingBounds { targets: 2, commits: 1, statics: 1, leaves: 1, returns: 1, ..ONE_PARTITION };
+    let world = World::new(fixed(bounds));
+    // Member a commits, loses the partition and regains it. Then it sends its leave and its join.
+    let state = [0, 1, 4, 2, 0, 0, 2, 1, 4, 2, 0, 0, 2, 2, 2]
+        .into_iter()
+        .fold(world.init_states().remove(0), |state, index| world.next_states(&state).swap_remove(index));
+    assert!(world.violations(&state).any(|claim| claim.id == "S7"));
+    assert!(!violated(fixed(FencingBounds { targets: 0, ..bounds })).contains(&"S7"), "it never lost the partition");
+}
+
+#[test]
+fn a_group_has_not_converged_while_the_coordinator_keeps_an_old_subscription() {
+    let topics = Topics { t: 1, u: 1 };
+    let world = World::new(fixed(FencingBounds { members: 1, topics, give_ups: 1, subscriptions: 2, ..ONE_PARTITION }));
+    let is_stale = |state: &&WorldState<Fencing>| {
+        let (member, client) = (state.actors.broker.now.members[0], state.actors.consumers[0]);
+        member.topics != client.topics && member.pending.is_empty() && Fencing::is_quiescent(&world, state)
+    };
+    let states = states(&world);
+    let mut stale = states.iter().filter(is_stale).peekable();
+    assert!(stale.peek().is_some());
+    assert!(stale.all(|state| world.violations(state).any(|claim| claim.id == "L1")));
 }

@@ -6,6 +6,7 @@
 
 use super::bounds::Setting;
 use super::client::{Client, Thrown};
+use super::enabled::Budget;
 use super::log::{Epoch, Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{Heard, Spec, Target};
 
@@ -35,11 +36,12 @@ pub mod fault {
     pub const FOLLOWER_RANGE: u16 = 1 << 9;
 }
 
-/// The bits of `Client::faults` that record an event after which some properties no longer apply.
+/// The bits of `Client::faults` that record a choice of the application.
 pub(super) mod left {
-    /// The consumer went to the log end by `auto.offset.reset=latest` or `seekToEnd`.
+    /// The pending reset is the application's `seekToEnd`.
     pub(crate) const LOG_END: u16 = 1 << 14;
-    /// The application supplied a position that does not follow a record that it could have read.
+    /// The application supplied a position that does not follow a record that it could have read. Some properties no
+    /// longer apply.
     pub(crate) const UNREAD: u16 = 1 << 15;
 }
 
@@ -60,6 +62,7 @@ impl Client {
             let exists = !setting.bounds.old_format && (setting.bounds.recreations == 0 || epoch < 4);
             exists && self.seen.has(offset - 1, Record::new(epoch, Kind::Plain, self.known.topic))
         };
+        self.faults &= !left::LOG_END;
         self.faults |= match target {
             Target::End => left::LOG_END,
             Target::Offset(offset) if offset > 0 && !self.seen.has_any(offset - 1) => left::UNREAD,
@@ -68,12 +71,32 @@ impl Client {
         };
     }
 
-    /// Records an offset reset. Records skipped by the application's own reset policy are no violation, but those
-    /// skipped because the client guesses the log end are (`docs/consumers.md` 7j).
-    pub(super) fn note_reset(&mut self, setting: &Setting, strategy: Spec) {
-        if strategy == Spec::Latest && setting.bounds.reset == Some(Spec::Latest) {
-            self.faults |= left::LOG_END;
+    /// Records that the reset policy or a guess of the client has replaced the position, and any pending seek.
+    pub(super) fn note_reset(&mut self) {
+        self.faults &= !left::LOG_END;
+    }
+
+    /// Records the offset at which a reset ends. The application's own jump to the log end excuses the records below that
+    /// offset, and no others. A jump that is the client's guess excuses none (`docs/consumers.md` 7j).
+    pub(super) fn note_reset_done(&mut self, setting: &Setting, strategy: Spec, offset: Offset) {
+        let is_chosen = setting.bounds.reset == Some(Spec::Latest) || self.faults & left::LOG_END != 0;
+        if self.base == UNDEFINED || strategy == Spec::Latest && is_chosen {
+            self.base = offset;
         }
+        self.faults &= !left::LOG_END;
+    }
+
+    /// Records that validation has moved the position back. The records from there on are new, so no jump skipped them.
+    pub(super) fn note_moved_back(&mut self, offset: Offset) {
+        self.base = self.base.min(offset);
+    }
+
+    /// True if the position is still where the reset policy or a seek during the run has jumped to.
+    pub(super) fn is_at_log_end_jump(&self, setting: &Setting) -> bool {
+        let bounds = &setting.bounds;
+        let may_jump = bounds.reset == Some(Spec::Latest)
+            || bounds.targets.contains(&Target::End) && self.spent[Budget::Seeks as usize] > 0;
+        may_jump && self.base > 0 && self.position.offset == self.base
     }
 
     /// Checks and records a record that `poll` returns. `log` and `ghost` describe the broker that sent it.
@@ -171,12 +194,13 @@ impl Client {
     }
 
     /// Checks an `OFFSET_OUT_OF_RANGE` error. It is a false alarm if the application has nothing to lose (P5-range).
-    /// An error from a follower proves nothing, so the property also judges that.
+    /// An error from a follower proves nothing, so the property also judges that. The other errors need the cluster's
+    /// logs, so `properties::step_violations` judges them.
     pub(super) fn note_out_of_range(&mut self, setting: &Setting, from: u8) {
         if !self.warned && from == setting.bounds.preferred && from != self.position.leader {
             self.faults |= fault::FOLLOWER_RANGE;
         }
-        if self.has_nothing_to_lose() {
+        if self.has_nothing_to_lose() && !self.is_at_log_end_jump(setting) {
             self.faults |= fault::RANGE;
         }
     }
@@ -222,6 +246,7 @@ impl Client {
 
     /// The application restarts from its last commit.
     pub(super) fn note_restart(&mut self) {
+        self.faults &= !left::LOG_END;
         self.heard = (0, UNDEFINED);
         self.view = self.kept;
         self.warned = false;

@@ -6,11 +6,11 @@ use super::Consumer;
 use super::broker::Broker;
 use super::client::State as PositionState;
 use super::log::{Kind, UNDEFINED};
-use super::message::NOBODY;
+use super::message::{Fetched, Msg, NOBODY, Refusal};
 use super::monitor::{fault, left};
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 type State = WorldState<Consumer>;
 
@@ -25,12 +25,6 @@ const UNCLEAN: Condition<Consumer> =
     Condition::new("after an unclean election or a recreated topic", &["P5-CL"], |_, state| {
         state.actors.cluster.unclean
     });
-/// Suspends some properties once the consumer has jumped to the log end. It has chosen to skip records, and that end
-/// can be truncated before it reads anything.
-const LOG_END: Condition<Consumer> =
-    Condition::new("after a reset or a seek to the log end", &["P5-range", "P5-ALO"], |_, state| {
-        !without(state, left::LOG_END)
-    });
 /// Suspends some properties once the application supplies a position that it did not reach by reading. The client
 /// cannot know what precedes that position, or if it ever existed.
 const UNREAD: Condition<Consumer> = Condition::new(
@@ -39,10 +33,45 @@ const UNREAD: Condition<Consumer> = Condition::new(
     |_, state| !without(state, left::UNREAD),
 );
 
-pub(super) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, LOG_END, UNREAD];
+pub(super) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, UNREAD];
 
-fn has_jumped(world: &World<Consumer>, state: &State) -> bool {
-    LOG_END.excuses(world, state) || UNREAD.excuses(world, state)
+/// The bit of `no-false-out-of-range` in `WorldState::violated`, which is its index in [`CLAIMS`].
+const FALSE_RANGE: u32 = 1 << 5;
+
+/// The broker that sends `OFFSET_OUT_OF_RANGE` in this step.
+pub(super) fn out_of_range_from(action: &ActionOf<Consumer>) -> Option<u8> {
+    let Action::Deliver(envelope) = action else { return None };
+    let Msg::FetchReply(way, _, Fetched::Error(Refusal::OffsetOutOfRange)) = envelope.msg else { return None };
+    Some(way.broker)
+}
+
+/// Checks `no-false-out-of-range` against the cluster's logs, where the consumer's monitor cannot decide it alone.
+pub(super) fn step_violations(protocol: &Consumer, before: &State, action: &ActionOf<Consumer>, after: &State) -> u32 {
+    let Some(sender) = out_of_range_from(action) else { return 0 };
+    let (client, cluster) = (&before.actors.client, &before.actors.cluster);
+    let gives_up = !client.warned && after.actors.client.warned;
+    let is_excused = !protocol.unconditional && !without(before, left::UNREAD);
+    if !gives_up || is_excused || !without(after, fault::RANGE) || obeys_follower(after) {
+        return 0;
+    }
+    // The record before a log end that the consumer jumped to was never consumed, but an unclean election can remove it.
+    let relies_on_position = cluster.unclean || !client.is_at_log_end_jump(&protocol.setting);
+    let last = client.position.offset - 1;
+    let lacks = |broker: &Broker| {
+        client.view.iter().any(|(at, read)| broker.log.get(at) != Some(read))
+            || relies_on_position
+                && last >= 0
+                && !broker.log.get(last).is_some_and(|record| client.seen.has(last, record))
+    };
+    // After an unclean election, a later one may have brought the lost records back while the error was in flight.
+    let may_have_lost = cluster.unclean && (lacks(cluster.broker(sender)) || cluster.spent[0] + cluster.spent[1] > 1);
+    let is_lost = may_have_lost || cluster.topic > 0 || lacks(cluster.broker(cluster.elected().leader));
+    if is_lost { 0 } else { FALSE_RANGE }
+}
+
+/// True if the consumer has given up a position because of a false `OFFSET_OUT_OF_RANGE`.
+fn had_false_alarm(state: &State) -> bool {
+    !without(state, fault::RANGE) || state.violated & FALSE_RANGE != 0 || obeys_follower(state)
 }
 
 /// True if any broker that acts as a leader, even a former one, meets the test.
@@ -214,23 +243,22 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     Claim {
         id: "P5-range",
         statement: "a consumer receives OFFSET_OUT_OF_RANGE only if a consumed record was lost",
-        assumption: "",
-        holds: |world, state| without(state, fault::RANGE) && !obeys_follower(state) || has_jumped(world, state),
+        assumption: "no unclean election has removed a log end that the consumer jumped to",
+        holds: |world, state| !had_false_alarm(state) || UNREAD.excuses(world, state),
         applies: |world, state| {
-            // An out-of-range error is no false alarm once the application has read a record or a truncation was
-            // reported, so only earlier states test this property. A follower's error can be false at any time.
+            // A false alarm is likely only before the application has read a record, or from a follower.
             let client = &state.actors.client;
             let is_blameless = client.position.offset > 0 && client.has_nothing_to_lose();
             let could_fail = is_blameless || awaits_former_replica(world, state);
-            (could_fail || !without(state, fault::RANGE) || obeys_follower(state)) && !has_jumped(world, state)
+            (could_fail || had_false_alarm(state)) && !UNREAD.excuses(world, state)
         },
     },
     Claim {
         id: "P5-ALO",
-        statement: "no record of the log is skipped",
+        statement: "no record of the log is skipped, except by the application's own jump to the log end",
         assumption: "the full history of epochs",
-        holds: |world, state| without(state, fault::SKIPPED) || has_jumped(world, state),
-        applies: |world, state| (could_skip(state) || !without(state, fault::SKIPPED)) && !has_jumped(world, state),
+        holds: |world, state| without(state, fault::SKIPPED) || UNREAD.excuses(world, state),
+        applies: |world, state| (could_skip(state) || !without(state, fault::SKIPPED)) && !UNREAD.excuses(world, state),
     },
     Claim {
         id: "P5-exception",

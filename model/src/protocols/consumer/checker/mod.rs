@@ -81,6 +81,10 @@ impl Protocol for Consumer {
         Some(&self.events)
     }
 
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        properties::step_violations(self, before, action, after)
+    }
+
     fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {
         state.network.is_empty()
     }

@@ -5,6 +5,7 @@ use crate::engine::world::{ActionOf, Envelope};
 use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::actors::ActorState;
 use crate::protocols::consumer::message::{CLUSTER, CONSUMER, Msg, Timer};
+use crate::protocols::consumer::properties::out_of_range_from;
 
 impl Reads for Consumer {
     /// The properties read both actors, but not the network.
@@ -19,8 +20,13 @@ impl Reads for Consumer {
         !matches!(timer, Timer::Metadata(_))
     }
 
-    fn step_reads(&self, _: &ActionOf<Self>) -> Scope {
-        Scope::Own
+    fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
+        // `no-false-out-of-range` compares what the consumer has read with the brokers' logs.
+        if out_of_range_from(action).is_some() { Scope::Actor(CLUSTER) } else { Scope::Own }
+    }
+
+    fn may_violate(&self, _: &ActorState, action: &ActionOf<Self>) -> bool {
+        out_of_range_from(action).is_some()
     }
 
     fn actor_view(&self, _: &ActorState) -> Option<()> {

@@ -58,9 +58,6 @@ impl Client {
                 effect.trail.mark(Label::SeeksEdge);
                 let edge = if target == Target::Beginning { Spec::Earliest } else { Spec::Latest };
                 self.reset(edge, &mut effect.trail);
-                if target == Target::End {
-                    self.base = UNDEFINED;
-                }
                 return;
             }
             Target::Divergence => (divergence.end, divergence.epoch),
@@ -72,6 +69,7 @@ impl Client {
         // A seek without a leader epoch can take one from the epochs that the client has read. In the `leader-detects`
         // variant (an early KIP-320 proposal), it keeps the old position's epoch.
         let remembered = match setting.rules.history {
+            _ if setting.rules.detection == Detection::LeaderNotAfterSeek => UNDEFINED,
             History::Cache | History::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
             History::OnePair if setting.rules.detection == Detection::Leader => self.position.epoch,
             History::OnePair => UNDEFINED,

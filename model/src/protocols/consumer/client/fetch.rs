@@ -70,7 +70,7 @@ impl Client {
                     FetchError::Resets(strategy) => {
                         self.note_out_of_range(setting, from);
                         self.note_loss();
-                        self.reset_by_policy(setting, strategy, &mut effect.trail);
+                        self.reset_by_policy(strategy, &mut effect.trail);
                     }
                     FetchError::Throws => {
                         self.note_out_of_range(setting, from);

@@ -38,7 +38,7 @@ impl Client {
                 effect.trail.mark(Label::TopicLost);
                 self.topic = heard.topic;
                 self.note_loss();
-                return self.reset_by_policy(setting, strategy, &mut effect.trail);
+                return self.reset_by_policy(strategy, &mut effect.trail);
             }
             // The topic was recreated, so forget the position's leader: even the same broker and epoch now count as a
             // new leader.

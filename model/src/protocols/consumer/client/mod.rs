@@ -109,7 +109,8 @@ pub struct Client {
     pub counts: [u8; 2],
     /// Ghost state: true if a truncation was reported and no record has been returned since.
     pub warned: bool,
-    /// Ghost state: the offset at which the application chose to start. It is undefined while a `seekToEnd` is pending.
+    /// Ghost state: the offset at which the application chose to start, or to continue after a jump to the log end. It is
+    /// undefined while an initial `seekToEnd` is pending.
     pub base: Offset,
     /// Ghost state: one bit for each property that a step has violated.
     pub faults: u16,
@@ -259,7 +260,7 @@ impl Client {
     fn progress(&mut self, setting: &Setting, effect: &mut Effect) {
         self.idle = false;
         if let (State::Initializing, Some(strategy)) = (self.state, setting.bounds.reset) {
-            self.reset_by_policy(setting, strategy, &mut effect.trail);
+            self.reset_by_policy(strategy, &mut effect.trail);
         }
         let (leader, leader_epoch) = self.current_leader(setting);
         // Mutant: an old broker needs no validation, so the missing position counts as valid (KAFKA-10123).

@@ -50,8 +50,8 @@ impl Client {
     }
 
     /// Starts an offset reset under `auto.offset.reset`, after a truncation or because there is no position.
-    pub(super) fn reset_by_policy(&mut self, setting: &Setting, strategy: Spec, trail: &mut Trail) {
-        self.note_reset(setting, strategy);
+    pub(super) fn reset_by_policy(&mut self, strategy: Spec, trail: &mut Trail) {
+        self.note_reset();
         self.reset(strategy, trail);
     }
 
@@ -148,6 +148,7 @@ impl Client {
                     self.note_failed_validation(setting, log);
                 }
                 self.note_silent_move(setting);
+                self.note_moved_back(offset);
                 effect.moved = Some(offset);
                 self.position.offset = offset;
                 self.position.epoch = epoch;
@@ -159,7 +160,7 @@ impl Client {
             Reaction::Resets(strategy) => {
                 self.note_failed_validation(setting, log);
                 self.history = Epochs::default();
-                self.reset_by_policy(setting, strategy, &mut effect.trail);
+                self.reset_by_policy(strategy, &mut effect.trail);
             }
             Reaction::Throws(parts) => {
                 let Position { mut offset, epoch, .. } = self.position;
@@ -204,9 +205,7 @@ impl Client {
         let epoch = if setting.rules.listed_epoch { epoch } else { UNDEFINED };
         self.state = State::Fetching;
         self.topic = self.known.topic;
-        if self.base == UNDEFINED {
-            self.base = offset;
-        }
+        self.note_reset_done(setting, spec, offset);
         self.position = Position { offset, epoch, leader, leader_epoch };
     }
 }

@@ -7,6 +7,7 @@ use crate::engine::scene::{Harm, last_step};
 use crate::engine::world::{Action, Envelope};
 use crate::protocols::consumer::log::Kind;
 use crate::protocols::consumer::message::{Fetched, Msg};
+use crate::protocols::consumer::properties::out_of_range_from;
 use crate::protocols::consumer::{Consumer, Done};
 
 /// Describes how the last step of `walk` violated `property`.
@@ -68,7 +69,8 @@ pub(crate) fn harm(protocol: &Consumer, walk: &Walk<Consumer>, property: &str) -
             Harm::new(text).mark(CONSUMER, old.offset.unsigned_abs().saturating_sub(1), "false alarm")
         }
         "P5-range" if !client.had_early_out_of_range() => Harm::new(format!(
-            "A lagging follower sent OFFSET_OUT_OF_RANGE, and the consumer gave up {position}, although the leader has it."
+            "{} sent OFFSET_OUT_OF_RANGE, and the consumer gave up {position}, although the leader has every record that it read.",
+            broker(out_of_range_from(action)?)
         )).mark(CONSUMER, old.offset.unsigned_abs().saturating_sub(1), "false alarm"),
         "P5-range" => {
             Harm::new(format!("The consumer received OFFSET_OUT_OF_RANGE at {position}, although it had read nothing."))

@@ -102,7 +102,7 @@ pub struct Rules {
     pub one_pair: OnePair,
 }
 
-/// The name of the fixed variant, which has all known fixes.
+/// The name of the fixed variant.
 pub const ORACLE: &str = "strict";
 /// The name of the variant that models the Java client, from 2.3 to 4.4.
 pub const KIP_320: &str = "kip-320";

@@ -5,7 +5,7 @@ use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;
 use crate::protocols::fencing::coordinator::Coordinator;
-use crate::protocols::fencing::message::{Msg, Timer};
+use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
@@ -59,8 +59,14 @@ impl Reads for Fencing {
     fn network_view(&self, network: &[Envelope<Msg>]) -> Option<View> {
         let messages = network.iter().map(|envelope| envelope.msg);
         // Besides the commits in flight, `rejection-changes-nothing` also looks for a rejected heartbeat.
-        let commits =
-            messages.filter(|msg| matches!(msg, Msg::Commit(_) | Msg::TxnCommit(_) | Msg::HeartbeatRefusal { .. }));
+        let bounds = &self.setting.bounds;
+        // `no-commit-before-assignment` looks for a static member's leave and return.
+        let may_revive = bounds.statics > 0 && bounds.leaves > 0 && bounds.commits + bounds.transactions > 0;
+        let commits = messages.filter(|msg| match msg {
+            Msg::Commit(_) | Msg::TxnCommit(_) | Msg::HeartbeatRefusal { .. } => true,
+            Msg::Leave { .. } | Msg::Heartbeat(Heartbeat { epoch: 0, .. }) => may_revive,
+            _ => false,
+        });
         // With an empty network, the test for quiescence reads every actor.
         (!network.is_empty()).then(|| View::Commits(commits.collect()))
     }

@@ -4,18 +4,21 @@ use super::scene::{OFFSETS, commit_in, name, outcome};
 use super::text::client;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::World;
+use crate::engine::world::{World, WorldState};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::consumer::Life;
 use crate::protocols::fencing::coordinator::Phase;
 use crate::protocols::fencing::message::Commit;
-use crate::protocols::fencing::properties::{clients, culprit, departed, outsider};
+use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::fencing::properties::{clients, culprit, departed, outsider, revival};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> Option<Harm> {
     let (before, _, state) = last_step(walk)?;
-    if let Some((commit, _)) = culprit(&World::new(protocol.clone()), state, property) {
-        return wrong_outcome(protocol, walk, commit);
+    let world = World::new(protocol.clone());
+    if let Some(found @ (commit, _)) = culprit(&world, state, property) {
+        let is_revived = property == "S7" && revival(&world, state, found).is_some();
+        return if is_revived { revived(protocol, walk, commit) } else { wrong_outcome(protocol, walk, commit) };
     }
     let (old, new, bounds) = (&before.actors.broker.now, &state.actors.broker.now, &protocol.setting.bounds);
     let of_partition = |slot: u8, partition: u8| {
@@ -73,6 +76,7 @@ pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> 
                     "The target stays at epoch {}, behind group epoch {}.",
                     new.assignment_epoch, new.group_epoch
                 ),
+                "L1" if outsider(state).is_none() => return disagreement(protocol, state),
                 "L1" | "L5" => {
                     let failed = clients(state).find(|(_, one)| one.life == Life::Failed).map(|(_, one)| one.slot);
                     format!("The client of {} cannot rejoin the group.", name(protocol, failed.or(outsider(state))?))
@@ -85,6 +89,51 @@ pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> 
             }))
         },
     )
+}
+
+/// A member whose client and coordinator each keep a different view for good.
+fn disagreement(protocol: &Fencing, state: &WorldState<Fencing>) -> Option<Harm> {
+    let (group, topics) = (&state.actors.broker.now, protocol.setting.bounds.topics);
+    clients(state).filter(|(_, client)| group.member(client.slot).exists()).find_map(|(_, client)| {
+        let (member, who) = (group.member(client.slot), name(protocol, client.slot));
+        let (wanted, known) = (topics.of(client.topics), topics.of(member.topics));
+        let first =
+            |partitions: Partitions| partitions.iter().next().map(|partition| (partition, topics.name(partition)));
+        let (partition, text) = if let Some((partition, what)) = first(wanted.minus(known)) {
+            (
+                partition,
+                format!("{who} subscribes to the topic of {what}, but the coordinator keeps an older subscription."),
+            )
+        } else if let Some((partition, what)) = first(known.minus(wanted)) {
+            (
+                partition,
+                format!("{who} has dropped the topic of {what}, but the coordinator keeps an older subscription."),
+            )
+        } else if let Some((partition, what)) = first(member.assigned.minus(client.owned)) {
+            (
+                partition,
+                format!("{what} is assigned to {who}, but its client never learns that, so nobody consumes it."),
+            )
+        } else {
+            let (partition, what) = first(client.owned.minus(member.assigned))?;
+            (partition, format!("The client of {who} keeps consuming {what}, which is not assigned to it."))
+        };
+        Some(Harm::new(text).mark(who, partition, "views differ"))
+    })
+}
+
+/// A commit from an earlier ownership that the coordinator would accept after a static member's return.
+fn revived(protocol: &Fencing, walk: &Walk<Fencing>, commit: Commit) -> Option<Harm> {
+    let member = walk.last()?.0.actors.broker.now.member(commit.slot);
+    let partition = commit.partitions.iter().max_by_key(|partition| member.since[usize::from(*partition)])?;
+    let (sender, what) = (name(protocol, commit.slot), protocol.setting.bounds.topics.name(partition));
+    let text = format!(
+        "The commit of {sender} for {what} (epoch {}) is accepted if it arrives after the leave and the join that are in \
+         flight, although {what} was assigned again in epoch {}. The leave resets that assignment epoch to 0.",
+        commit.epoch,
+        member.since[usize::from(partition)]
+    );
+    Some(Harm::new(text).mark(format!("commit #{}", commit.id), partition, "accepted later"))
 }
 
 /// A commit in flight that the coordinator would wrongly accept or reject.

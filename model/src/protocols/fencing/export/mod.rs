@@ -31,16 +31,24 @@ use crate::protocols::exporter::{Exporter, Rendered};
 
 pub use replay::meets;
 
-/// The name of the fixed variant, which has all known fixes. It supplies the correct responses for each counterexample.
+/// The name of the fixed variant. It supplies the correct responses for each counterexample.
 pub const ORACLE: &str = "assignment-epoch-owned";
 
 type Behaved = Behaviour<Vocabulary>;
 
 /// Returns the path to export. If the violation is a client that cannot rejoin (`group-converges`,
 /// `fenced-client-rejoins`), the path gains one more heartbeat from that client, so that the trace shows the rejection.
+/// If it is a commit that a static member's return revives, the path gains that leave and join.
 fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> States<Fencing> {
     let mut path = walk.to_vec();
     let last = walk.last().map(|(state, _)| state);
+    let revived = last.filter(|_| goal.aim == Aim::Violation("S7"));
+    let revived = revived.and_then(|state| properties::revival(world, state, properties::culprit(world, state, "S7")?));
+    for action in revived.into_iter().flatten().map(Action::Deliver) {
+        let (state, _) = path.pop().expect("a path has a state");
+        let after = world.next_state(&state, action).expect("the message is in flight");
+        path.extend([(state, Some(action)), (after, None)]);
+    }
     let outsider = last.filter(|_| matches!(goal.aim, Aim::Violation("L1" | "L5"))).and_then(properties::outsider);
     let Some(consumer) = outsider else { return path };
     let asks = Action::Timeout(consumer + 1, Timer::Heartbeat);

@@ -101,6 +101,8 @@ pub(super) fn keeps_crashed(world: &World<Fencing>, state: &State) -> bool {
     departed(state).is_some() && (can_expire || !NO_TIMEOUT.excuses(world, state))
 }
 
+/// True if every member has reached the current target. Each side may be content with its own view, so the client must have
+/// the same subscription and partitions.
 pub(super) fn converged(world: &World<Fencing>, state: &State) -> bool {
     let coordinator = now(state);
     let setting = &world.protocol.setting;
@@ -108,9 +110,11 @@ pub(super) fn converged(world: &World<Fencing>, state: &State) -> bool {
     coordinator.assignment_epoch == coordinator.group_epoch
         && coordinator.slots().all(|slot| {
             let member = coordinator.member(slot);
+            let client = &state.actors.consumers[usize::from(setting.bounds.consumer(slot))];
             let target = coordinator.target[usize::from(slot)];
-            let target = if filters { target & setting.bounds.topics.of(member.topics) } else { target };
-            member.phase == Phase::Stable && member.epoch == coordinator.assignment_epoch && member.assigned == target
+            let target = if filters { target & setting.bounds.topics.of(client.topics) } else { target };
+            let is_stable = member.phase == Phase::Stable && member.epoch == coordinator.assignment_epoch;
+            is_stable && member.assigned == target && member.topics == client.topics && client.owned == target
         })
 }
 

@@ -1,16 +1,20 @@
 //! The properties that judge commits in flight, such as `no-zombie-commit` (S3, S4, S7, S9 and S11).
 //!
 //! They need no ghost state. Each asks whether a commit that could be delivered now would be wrongly accepted or rejected.
+//!
+//! They read the coordinator's assignment epochs, so other checks vouch for those. `group-epochs-monotonic` checks every
+//! step that sets one, and `commits-survive-fail-over` every load. That leaves a static member's temporary leave, which
+//! resets them: see [`revival`].
 
 use fencepost_fixtures::variants::ClientRule;
 
 use super::{State, member_of, now};
-use crate::engine::world::World;
+use crate::engine::world::{Envelope, World};
 use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::commit_request;
+use crate::protocols::fencing::actors::{commit_request, heartbeat_request, instance_of};
 use crate::protocols::fencing::commit::CommitRequest;
 use crate::protocols::fencing::consumer::Life;
-use crate::protocols::fencing::coordinator::Coordinator;
+use crate::protocols::fencing::coordinator::{AWAY, Coordinator};
 use crate::protocols::fencing::fail_over::{MISSING, rules_of};
 use crate::protocols::fencing::labels::Trail;
 use crate::protocols::fencing::message::{Commit, Msg};
@@ -55,7 +59,9 @@ impl Offence {
                 }
                 Self::Owner => legal(coordinator, commit) && !accepted(),
                 Self::Holder => held_throughout(world, state, commit) && !accepted(),
-                Self::BeforeAssignment => before_grant(coordinator, commit) && accepted(),
+                Self::BeforeAssignment => {
+                    before_grant(coordinator, commit) && (accepted() || revival(world, state, *found).is_some())
+                }
                 Self::AfterFetch => late(coordinator, commit) && accepted(),
                 Self::RemovedMember => gone(coordinator, commit) && accepted(),
             }
@@ -128,6 +134,32 @@ pub(super) fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
         && (commit.partitions & member.owned()).iter().any(|partition| {
             commit.epoch < member.since[usize::from(partition)] && member.since[usize::from(partition)] != MISSING
         })
+}
+
+/// Returns a static member's temporary leave and its join, if both are in flight and the coordinator would accept this
+/// commit after them, but not now.
+///
+/// The leave resets the member's assignment epochs to 0, so no later state shows that the commit predates an assignment.
+/// The commit is therefore judged by the epochs before the leave.
+pub(in crate::protocols::fencing) fn revival(
+    world: &World<Fencing>,
+    state: &State,
+    (commit, transactional): (Commit, bool),
+) -> Option<[Envelope<Msg>; 2]> {
+    let (setting, slot) = (&world.protocol.setting, commit.slot);
+    let leave = state.network.iter().find(|envelope| envelope.msg == Msg::Leave { slot, epoch: AWAY })?;
+    let (join, request) = state.network.iter().find_map(|envelope| match envelope.msg {
+        Msg::Heartbeat(join) if join.slot == slot && join.epoch == 0 => {
+            Some((envelope, heartbeat_request(setting, &join)))
+        }
+        _ => None,
+    })?;
+    let (mut later, trail) = (*now(state), &mut Trail::default());
+    let rules = rules_of(setting, &later);
+    later.leave(setting, &rules, slot, AWAY, instance_of(setting, slot), trail).ok()?;
+    later.heartbeat_with(setting, &rules, world.protocol.added, &request, trail).ok()?;
+    let commit = commit_request(&commit, transactional);
+    (accepts(world, &later, &commit) && !accepts(world, now(state), &commit)).then_some([*leave, *join])
 }
 
 pub(super) fn gone(coordinator: &Coordinator, commit: &Commit) -> bool {

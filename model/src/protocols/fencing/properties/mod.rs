@@ -11,6 +11,7 @@ use self::convergence::{
     is_waiting, keeps_crashed, owners_get_through, revocations_end,
 };
 pub use self::convergence::{departed, is_quiescent, outsider};
+pub(super) use self::in_flight::revival;
 use self::in_flight::{Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, zombie};
 pub use self::in_flight::{commits, culprit};
 pub use self::steps::step_violations;
@@ -225,7 +226,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "L1",
-        statement: "the target assignment is current, and every member is STABLE and owns its part of it",
+        statement: "the target assignment is current, every member is STABLE, and its client consumes its part of the topics that it subscribes to",
         assumption: QUIET,
         holds: |world, state| {
             converged(world, state) || !Fencing::is_quiescent(world, state) || NO_TIMEOUT.excuses(world, state)

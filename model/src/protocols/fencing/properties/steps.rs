@@ -140,6 +140,12 @@ fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
     }
     let mut holds = new.group_epoch >= old.group_epoch && new.assignment_epoch >= old.assignment_epoch;
     for (before, after) in old.members.iter().zip(&new.members) {
+        // A static member that returns takes over the assignment epochs of its predecessor.
+        let takes_over = after.instance != 0
+            && old.static_member(after.instance).is_some_and(|resident| old.member(resident).epoch == AWAY);
+        for partition in after.owned().minus(before.owned()).iter().filter(|_| !takes_over) {
+            holds &= [after.epoch, MISSING].contains(&after.since[usize::from(partition)]);
+        }
         if leave || !before.exists() || !after.exists() || before.epoch == AWAY || after.epoch == AWAY {
             continue;
         }
@@ -161,19 +167,24 @@ fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
 fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
     let setting = &protocol.setting;
     let (old, new) = (now(before), now(after));
+    let Some(held) = &before.actors.broker.held else { return 0 };
+    let log = &held.replicated;
     let mut holds = old.acknowledged.iter().zip(&new.committed).all(|(id, stored)| *id == 0 || id == stored);
     for (_, client) in clients(before) {
         let (from, to) = (old.member(client.slot), new.member(client.slot));
         if client.life == Life::Active && client.epoch > 0 && from.epoch != AWAY && to.epoch != AWAY {
             // A member epoch that the client knows was acknowledged, so it must survive the fail-over. The exception is
-            // a later removal of the member, which raises the group epoch.
+            // a later removal of the member that was replicated. A late join may have created the member again since,
+            // at another epoch unless the assignment interval has outlasted a late leave.
+            let was_removed = || {
+                let has_timed_out = old.sessions + old.rebalances > 0 && from.epoch != client.epoch;
+                !from.exists() || (has_timed_out || client.leaves > 0) && log.group_epoch > client.epoch
+            };
             holds &=
-                if to.exists() { to.epoch >= client.epoch } else { !from.exists() || new.group_epoch > client.epoch };
+                if to.exists() { to.epoch >= client.epoch } else { !log.member(client.slot).exists() && was_removed() };
         }
     }
     // The new coordinator must accept no commit that the replicated state would have rejected.
-    let Some(held) = &before.actors.broker.held else { return 0 };
-    let log = &held.replicated;
     let rules = rules_of(setting, new);
     for slot in new.slots() {
         for partition in 0..setting.bounds.topics.count() {

@@ -131,8 +131,11 @@ pub(super) fn live_followers(state: &State) -> impl Iterator<Item = u8> {
     state.actors.numbered().filter(move |(id, broker)| *id != now.leader && is_live(*id, broker)).map(|(id, _)| id)
 }
 
+/// The ISR is only what the leader has told the controller, so each follower must also have reached the leader's log end.
 pub(super) fn everybody_is_in_sync(state: &State) -> bool {
-    live_followers(state).all(|id| state.actors.controller.now.isr & bit(id) != 0)
+    let has_caught_up =
+        |id: u8| leader(state).is_none_or(|leader| state.actors.brokers()[usize::from(id)].log.end >= leader.log.end);
+    live_followers(state).all(|id| state.actors.controller.now.isr & bit(id) != 0 && has_caught_up(id))
 }
 
 pub(super) fn has_records(state: &State) -> bool {

@@ -238,7 +238,7 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P7a",
-        statement: "in a quiescent state, every live and unfenced replica is in sync",
+        statement: "in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader's log end",
         assumption: "the leader is running",
         holds: |world, state| at_rest(world, state).is_none_or(|rest| !is_led(&rest) || everybody_is_in_sync(&rest)),
         applies: |world, state| {
