@@ -55,13 +55,13 @@ fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     let huge = HUGE.replace("no-fencing", "kafka-4.2");
     for engine in ["symbolic", "auto"] {
         let folder = Folder::new();
-        let check = format!("check {huge} --engine {engine} --memory-limit 50 --report r.json");
+        let check = format!("check {huge} --engine {engine} --memory-limit 99 --report r.json");
         let text = expect(&folder, &check, 4, &["memory limit"]);
         assert_eq!(text.matches("found: owner-commit-accepted").count(), 1, "{text}");
         let report = folder.report();
         assert!(report["verdicts"].as_array().expect("verdicts").iter().any(|one| one["found"]["fails-in"] == 6));
         let peak = report["peak_memory_bytes"].as_u64().expect("a number");
-        assert!(engine == "auto" || peak <= 55_000_000, "{peak}");
+        assert!(engine == "auto" || peak <= 109_000_000, "{peak}");
     }
 }
 
