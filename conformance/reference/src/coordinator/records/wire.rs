@@ -11,7 +11,7 @@
 //!
 //! Only offset commits and classic groups have non-flexible values.
 //!
-//! [`read`] checks every length against the input. Like Kafka, [`write`] omits a tagged field that has its default
+//! [`read`] checks every length against the input. Like Kafka, [`mod@write`] omits a tagged field that has its default
 //! value. The sources are KIP-482, and Kafka's `ByteBufferAccessor` and `ByteUtils#readUnsignedVarint`.
 
 mod read;
