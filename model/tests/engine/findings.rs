@@ -35,7 +35,6 @@ fn folder(files: &[(&str, &str)]) -> Folder {
 
 /// The JSON entries of the first release.
 fn entries(folder: &Folder, flags: &str) -> Vec<Value> {
-    let _ = fs::remove_file(folder.0.path().join("r.json")); //TMP
     expect(folder, &format!("findings {flags} --json r.json"), 0, &[]);
     let release = &folder.report()["releases"][0];
     ["findings", "fixed_later"].iter().flat_map(|key| release[key].as_array().expect("a list").clone()).collect()

@@ -317,7 +317,9 @@ impl Diagram {
         let Self { mut edges, nodes, .. } = std::mem::replace(self, Self { work: self.work, ..Self::new() });
         // A node is numbered after its children.
         let mut needed = vec![false; nodes.len()];
-        roots.iter().for_each(|root| needed[**root as usize] = true);
+        for root in &*roots {
+            needed[**root as usize] = true;
+        }
         for (node, entry) in nodes.iter().enumerate().rev() {
             if needed[node] {
                 edges.of(entry).iter().for_each(|(_, child)| needed[*child as usize] = true);
@@ -338,7 +340,9 @@ impl Diagram {
             }
             moved.push(new);
         }
-        roots.iter_mut().for_each(|root| **root = moved[**root as usize]);
+        for root in roots {
+            **root = moved[**root as usize];
+        }
     }
 }
 
