@@ -20,19 +20,19 @@ pub(super) struct BootstrapArgs {
     #[arg(conflicts_with_all = ["target", "variant", "at"])]
     bootstrap: Vec<String>,
     /// Kafka client properties for TLS (PEM) and SASL (PLAIN, SCRAM)
-    #[arg(long, value_name = "FILE", requires = "bootstrap")]
+    #[arg(long, value_name = "FILE", requires = "bootstrap", help_heading = "Broker")]
     command_config: Option<PathBuf>,
     /// Time limit for the broker to compact a topic
-    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, requires = "bootstrap")]
+    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, requires = "bootstrap", help_heading = "Broker")]
     clean_timeout: Duration,
     /// The highest version of an API to use, such as `Fetch=11`, or `off` to do without the API (repeatable)
-    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap")]
+    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap", help_heading = "Broker")]
     max_version: Vec<VersionCap>,
     /// Shell command that makes `$NEW_LEADER` the leader of `$TOPIC` [default: a reassignment and an election]
-    #[arg(long, value_name = "COMMAND", requires = "bootstrap")]
+    #[arg(long, value_name = "COMMAND", requires = "bootstrap", help_heading = "Broker")]
     move_leader: Option<String>,
     /// Shell command that starts a compaction of `$TOPIC` [default: wait for the broker's cleaner]
-    #[arg(long, value_name = "COMMAND", requires = "bootstrap")]
+    #[arg(long, value_name = "COMMAND", requires = "bootstrap", help_heading = "Broker")]
     compact: Option<String>,
 }
 

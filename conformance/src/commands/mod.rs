@@ -31,6 +31,12 @@ const SHUTDOWN_SECONDS: u64 = 10;
 /// A trace lists the inputs that an implementation receives and the responses that it must give.
 /// The project's traces are built into this program.
 ///
+/// Protocols:
+///   replication  leader epochs, the ISR and the high watermark
+///   consumer     how a consumer detects a truncated log
+///   compaction   the log cleaner, tombstones and transaction markers
+///   fencing      offset commits in consumer groups and classic groups
+///
 /// Examples:
 ///   fencepost-conformance replay                                # test the reference implementation
 ///   fencepost-conformance replay --target 'python3 driver.py'   # test yours through a driver
@@ -45,11 +51,11 @@ pub struct Cli {
 enum Command {
     Replay(Box<replay::ReplayArgs>),
     Serve(serve::ServeArgs),
-    Fuzz(fuzz::FuzzArgs),
-    Smoke(smoke::SmokeArgs),
+    VerifyLog(verify_log::VerifyLogArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
-    VerifyLog(verify_log::VerifyLogArgs),
+    Smoke(smoke::SmokeArgs),
+    Fuzz(fuzz::FuzzArgs),
     Completions(completions::CompletionsArgs),
 }
 

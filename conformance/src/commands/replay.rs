@@ -53,27 +53,27 @@ pub struct ReplayArgs {
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
     /// Replay only the traces of this protocol (repeatable)
-    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = protocol())]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = protocol(), help_heading = "Traces")]
     protocol: Vec<Protocol>,
     #[command(flatten)]
     target: TargetArgs,
     #[command(flatten)]
     broker: BootstrapArgs,
     /// The variant or Kafka release to run, if the target supports several [default: each trace's own variant]
-    #[arg(long, value_name = "VARIANT")]
+    #[arg(long, value_name = "VARIANT", help_heading = "Traces")]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
-    #[arg(long, value_name = "BROKER")]
+    #[arg(long, value_name = "BROKER", help_heading = "Traces")]
     at: Option<BrokerName>,
     /// Number of traces to replay in parallel [default: 1, or 8 with --bootstrap]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), help_heading = "Target")]
     jobs: Option<u16>,
     /// Which traces the target must pass
-    #[arg(long, value_name = "WHICH")]
+    #[arg(long, value_name = "WHICH", help_heading = "Traces")]
     hold_against: Option<HoldAgainst>,
     /// Compare with a Kafka release, such as kafka-4.4; where it has a known bug, the fixed behaviour also passes
     /// [default with --bootstrap: kafka-4.4]
-    #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against")]
+    #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against", help_heading = "Traces")]
     compatible_with: Option<Release>,
     #[command(flatten)]
     report: ReportArgs,

@@ -22,25 +22,25 @@ pub(super) const IDS_SHOWN: usize = 10;
 #[derive(Debug, Args)]
 pub(super) struct ReportArgs {
     /// The expectation list: the target's known failures, and the traces that it must compare
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     expect: Option<PathBuf>,
     /// Update the expectation list after a complete run; you then add a reason to each new entry
-    #[arg(long, requires = "expect")]
+    #[arg(long, requires = "expect", help_heading = "Reports")]
     update_expect: bool,
     /// Format of the report on standard output
-    #[arg(long, value_name = "FORMAT", default_value = "terminal")]
+    #[arg(long, value_name = "FORMAT", default_value = "terminal", help_heading = "Reports")]
     format: Format,
     /// Also write the results as JUnit XML
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
     /// Also write the results as Markdown, for the summary of a CI run
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
     /// Also write the results as JSON
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
     json: Option<PathBuf>,
     /// Also list passed, inconclusive and expected results
-    #[arg(long, short)]
+    #[arg(long, short, help_heading = "Reports")]
     verbose: bool,
 }
 

@@ -15,13 +15,13 @@ const REFERENCE: &str = "reference";
 #[derive(Debug, Args)]
 pub(super) struct TargetArgs {
     /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
-    #[arg(long, value_name = "COMMAND", default_value = "reference")]
+    #[arg(long, value_name = "COMMAND", default_value = "reference", help_heading = "Target")]
     target: String,
     /// Time limit for a driver's or broker's response to one request
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds, help_heading = "Target")]
     pub(super) step_timeout: std::time::Duration,
     /// Time limit for a driver to start and respond to `hello`, or for a broker to finish one set-up step
-    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, help_heading = "Target")]
     pub(super) start_timeout: std::time::Duration,
 }
 

@@ -13,12 +13,27 @@ use crate::engine::{OTHER_PROGRAM, program};
 use crate::registry::Registry;
 use crate::registry::shipped::Shipped;
 
-/// Model-checks Kafka's replication, consumer, compaction and fencing protocols, shows counterexamples and exports traces.
+const OVERVIEW: &str = "\
+Protocols:
+  replication  leader epochs, the ISR and the high watermark
+  consumer     how a consumer detects a truncated log
+  compaction   the log cleaner, tombstones and transaction markers
+  fencing      offset commits in consumer groups (KIP-848)
+  classic      offset commits in classic groups
+
+Examples:
+  fencepost-model check 'replication/kafka-4.4/*'
+  fencepost-model show lost-ack
+  fencepost-model findings --release 3.9.1";
+
+const EXIT_CODES: &str = "\
+Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usage error or invalid file,
+            3 the matrix is stale, 4 a run was cut short.";
+
+/// Model-checks the protocols that protect data in Kafka, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
-#[command(after_help = "\
-Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usage error or invalid file,
-            3 the matrix is stale, 4 a run was cut short.")]
+#[command(after_help = format!("{OVERVIEW}\n\n{EXIT_CODES}"))]
 struct Program {
     #[command(subcommand)]
     command: Command,
@@ -33,13 +48,6 @@ enum Command {
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated.
     Check(Box<check::Arguments>),
-    /// Look for violations of a design, without naming any bounds
-    ///
-    /// Exhausts general bounds with ever more faults, and takes weighted random walks beside that. Reports one shrunk
-    /// counterexample per cause, and what was not covered. Exits with 0 if the time runs out without a violation.
-    Hunt(hunt::Arguments),
-    /// List the bugs found in Kafka that apply to a release and to your settings
-    Findings(findings::Arguments),
     /// Browse counterexamples in Stateright's explorer
     ///
     /// Without arguments, serves an index of the known counterexamples. Otherwise prints the URL of the last state of a
@@ -47,8 +55,19 @@ enum Command {
     Explore(explore::Arguments),
     /// Print a counterexample or a stored trace as steps, a diagram or YAML
     Show(show::Arguments),
+    /// List the bugs found in Kafka that apply to a release and to your settings
+    Findings(findings::Arguments),
+    /// Look for violations of a design, without naming any bounds
+    ///
+    /// Exhausts general bounds with ever more faults, and takes weighted random walks beside that. Reports one shrunk
+    /// counterexample per cause, and what was not covered. Exits with 0 if the time runs out without a violation.
+    Hunt(hunt::Arguments),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),
+    /// List the properties
+    Properties(listings::Arguments),
+    /// List the variants, or the mutants
+    Variants(listings::VariantArguments),
     /// Write the generated traces, or check that they match the models
     ///
     /// Writes the shortest trace to each goal, unless it is a prefix of another trace. Removes a file only if an earlier
@@ -59,10 +78,6 @@ enum Command {
     ///
     /// The traces are separated by `---`. The same seed gives the same traces.
     Simulate(simulate::Arguments),
-    /// List the properties
-    Properties(listings::Arguments),
-    /// List the variants, or the mutants
-    Variants(listings::VariantArguments),
     /// Check the searches' caches and hints, and that every run can reach a quiescent state
     Audit(audit::Arguments),
     /// Measure one configuration with Stateright's checker
@@ -93,6 +108,7 @@ fn command_for(registry: &Registry) -> clap::Command {
     command()
         .name(program())
         .about(format!("Model-checks {} and shows counterexamples.", protocols.join(", ")))
+        .after_help(EXIT_CODES)
         .mut_subcommands(|subcommand| subcommand.after_help(None::<&str>))
         .mut_subcommand("findings", |findings| findings.hide(true))
 }

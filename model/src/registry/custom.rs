@@ -296,10 +296,15 @@ pub(super) fn apply<'a>(
             }
             let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));
             let unknown = UnknownName::new(kind, name, keys.iter().map(|key| key.about.name.clone()).chain(kafka));
-            return Err(QuestionError::Invalid(format!(
-                "{unknown}\n`check {} --print-config` lists the keys",
-                question.base
-            )));
+            let mut text = format!("{unknown}\n`check {} --print-config` lists the keys", question.base);
+            if is_rule && !keys.is_empty() {
+                let names: Vec<&str> = keys.iter().map(|key| key.about.name.as_str()).collect();
+                text = format!(
+                    "{text}\nThe rules are {}.\nTo model another, see CONTRIBUTING.md#add-a-rule",
+                    names.join(", ")
+                );
+            }
+            return Err(QuestionError::Invalid(text));
         };
         let translated = release::among_values(&key.about, value).unwrap_or_else(|| key.about.translated(name, value));
         if (key.store)(&translated).is_none() {

@@ -41,7 +41,8 @@ impl Folder {
 #[test]
 fn every_help_example_runs() {
     let mut count = 0;
-    for command in cli::command().get_subcommands() {
+    let program = cli::command();
+    for command in program.get_subcommands().chain([&program]) {
         let folder = Folder::new();
         let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {
