@@ -220,8 +220,9 @@ def main() -> int:
     args = parser.parse_args()
     print(f"seed {args.seed}, {args.count} questions", flush=True)
     protocols = [Protocol.read(args.model, name) for name in args.protocols]
+    numbers = range(-len(fixes(protocols)), args.count)
     with ThreadPoolExecutor(args.jobs) as pool:
-        totals = Counter(pool.map(lambda number: ask(number, protocols, args), range(-len(fixes(protocols)), args.count)))
+        totals = Counter(pool.map(lambda number: ask(number, protocols, args), numbers))
     print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
     print(f"the engines agree on {len(COMPARED)} questions of at most {COMPARED_STATES} states")
     counts = {**totals, "engines compared": len(COMPARED)}
