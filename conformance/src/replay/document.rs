@@ -69,6 +69,10 @@ fn changed_rules(origin: &Origin) -> String {
         // A twin has exactly the rules of the fixed variant.
         Origin::Twin { .. } | Origin::Regression { .. } | Origin::Written { .. } => "",
     };
+    // The model of classic groups has only rules of the client, and a trace's requests already follow them.
+    if configuration.starts_with("classic/") {
+        return String::new();
+    }
     let changes = configuration.split(RULE_PREFIX).skip(1).filter_map(|rest| rest.split(':').next());
     changes.flat_map(|change| [RULE_PREFIX, change]).collect()
 }

@@ -124,13 +124,12 @@ fn a_failed_write_to_standard_output_is_an_error() {
 }
 
 #[test]
-fn a_failed_report_keeps_the_old_file_and_shows_in_the_other_reports() {
+fn a_failed_report_leaves_no_earlier_result_and_shows_in_the_other_reports() {
     let sandbox = Sandbox::new();
-    let old = r#"{"totals": {}, "fingerprints": []}"#;
-    sandbox.write("r.json", old);
+    sandbox.write("r.json", r#"{"totals": {}, "fingerprints": []}"#);
     let line = format!("trap '' XFSZ; ulimit -f 2; fencepost-conformance replay my-trace.yaml {REPORTS}");
     assert_contains(&sandbox.run(&line, 2), "1 passed");
-    assert_eq!(sandbox.read("r.json"), old);
+    assert_contains(&sandbox.read("r.json"), "did not finish");
     assert_contains(&sandbox.read("r.md"), "cannot write r.json");
 }
 

@@ -120,7 +120,8 @@ fn the_lean_engine_finds_the_same_counterexamples_in_fewer_states() {
     let ((lean_paths, lean), (paths, explicit)) = (verdicts("lean"), verdicts("fencepost"));
     assert_eq!(lean_paths, paths);
     assert!(lean["unique"].as_u64() < explicit["unique"].as_u64(), "{lean}");
-    assert!(lean["not_exercised"].as_array().expect("a list").contains(&"P6c".into()), "{lean}");
+    assert_eq!(lean["not_checked"][0]["properties"][0], "P6c", "{lean}");
+    assert!(!lean["not_exercised"].as_array().expect("a list").contains(&"P6c".into()), "{lean}");
 }
 
 #[test]

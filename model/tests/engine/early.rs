@@ -41,9 +41,9 @@ fn a_killed_run_leaves_its_violations_and_no_earlier_result() {
 #[test]
 fn a_limit_keeps_the_violations_of_every_search() {
     let small = "fencing/no-fencing/two-members-two-targets:commits=1";
-    for search in ["--engine symbolic", "--engine fencepost", "--walks 1000000"] {
+    for (search, limit) in [("--engine symbolic", 20_000), ("--engine fencepost", 20_000), ("--walks 1000000", 3_000)] {
         let folder = Folder::new();
-        expect(&folder, &format!("check {small} {search} --state-limit 20000 --report r.json"), 4, &["found: "]);
+        expect(&folder, &format!("check {small} {search} --state-limit {limit} --report r.json"), 4, &["found: "]);
         assert!(zombie_commit(&folder)["fails-in"].as_u64() >= Some(11), "{search}");
     }
 }

@@ -111,7 +111,10 @@ fn a_mistake_is_refused_with_its_remedy() {
         (format!("simulate {fencing} --set restarts=2"), "is 6; allowed: 1 to 4"),
         (format!("explore {fencing} --set commit_check=strict"), "use --rule"),
         (format!("check {fencing} --rule commit_check=lax"), "allowed: none, strict"),
-        (format!("check {fencing} --rule election=longest-log"), "The rules are commit_check, "),
+        (
+            format!("check {fencing} --rule election=longest-log"),
+            "The rules are assignment_delay, client, commit_check, ",
+        ),
         (format!("check {fencing} --bless --matrix m"), "remove the filter"),
         ("check fencing/kafka-4.4+marker-win/fetch".to_owned(), "did you mean marker-wins"),
         (format!("check {fencing}:walks=1,0,0"), "at least 1 step"),

@@ -1,4 +1,4 @@
-//! The rules, mutants and bounds that were added after [`Setting`] was released. That struct cannot gain a field.
+//! The rules, mutants and bounds that were added after `Setting` was released. That struct cannot gain a field.
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{self, CompactionRules, Rules, added};

@@ -202,7 +202,8 @@ impl Client {
         if setting.fenced() {
             self.saw(setting, epoch);
         }
-        let epoch = if setting.rules.listed_epoch { epoch } else { UNDEFINED };
+        // A client from before KIP-320 uses a version of ListOffsets that has no epoch.
+        let epoch = if setting.rules.listed_epoch && setting.rules.fenced { epoch } else { UNDEFINED };
         self.state = State::Fetching;
         self.topic = self.known.topic;
         self.note_reset_done(setting, spec, offset);
