@@ -44,9 +44,14 @@ fn every_help_example_runs() {
     let program = cli::command();
     for command in program.get_subcommands().chain([&program]) {
         let folder = Folder::new();
-        let questions = folder.0.path().join("questions");
-        std::fs::create_dir(&questions).expect("a folder");
-        std::fs::write(questions.join("a.yaml"), "configuration: fencing/kafka-4.4/rebalance-timer").expect("written");
+        std::fs::create_dir(folder.0.path().join("questions")).expect("a folder");
+        for (name, text) in [
+            ("questions/a.yaml", "configuration: fencing/kafka-4.4/rebalance-timer"),
+            ("server.properties", "min.insync.replicas=2"),
+            ("consumer.properties", "enable.auto.commit=false"),
+        ] {
+            std::fs::write(folder.0.path().join(name), text).expect("written");
+        }
         let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {
             // Run only the part of the example before any pipe, because the program after it is not built with this
