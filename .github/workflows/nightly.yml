@@ -1,3 +1,10 @@
+name: nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
 jobs:
   # Each part is a job with its own verdict.
   nightly:
