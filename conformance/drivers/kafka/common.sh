@@ -73,6 +73,20 @@ use_broker_driver() {
   is_current kafka-broker "$default_version" "$broker_jar" || build kafka-broker "$default_version" "$broker_jar" -Dmaven.test.skip
 }
 
+# Downloads a broker's jars for $version if necessary, and sets `release_jars` to their class path.
+use_release_jars() {
+  local folder=$drivers/kafka-broker/target-$version
+  if [[ ! -f $folder/complete || ! $version =~ ^[0-9.]+$ ]] || [ -n "$(find "$drivers/kafka-broker/pom.xml" \
+    ~/.m2/repository/org/apache/kafka/*/"$version"/*"$version".jar -newer "$folder/complete" -print -quit 2>/dev/null)" ]; then
+    rm -rf "$folder"
+    mvn -q -B -f "$drivers/kafka-broker" dependency:copy-dependencies -Dkafka.version="$version" \
+      -DincludeScope=runtime -DoutputDirectory="$folder" >&2 || fail "could not download Kafka $version"
+    touch "$folder/complete"
+  fi
+  release_jars=$(printf '%s:' "$folder"/*.jar)
+  release_jars=${release_jars%:}
+}
+
 # expectation_list [SUFFIX]: prints the path of the list for $version, or for the nearest release that has one.
 # That is the last one up to $version, or else the first one after it. Releases of the same minor version come first.
 expectation_list() {
