@@ -1,12 +1,15 @@
 """Print fixes as a diff for Kafka's repository, or compile them.
 
-A fix is an edit script in this folder. It holds only our own lines, and edits a file from Kafka's sources jars:
+A fix is an edit script in this folder. It holds only our own lines, and edits files from Kafka's sources jars:
 
   file ARTIFACT PATH SHA256   selects the file for the commands below
+  test ARTIFACT PATH SHA256   selects a file of Kafka's tests; a new file has `new` as its checksum, and only a line 0
   after N                     inserts the following lines, which start with `+`
   delete FIRST LAST           removes lines
   outdent FIRST LAST          removes two leading spaces from lines
+  also CLASS                  names one more of Kafka's test classes that covers the change (see unit_tests.py)
 
+A fix adds at least one test, which compiles against the release and fails there.
 Line numbers refer to the released file, so scripts can be combined. A finding's data file names its fix as `patch`.
 """
 
@@ -41,14 +44,28 @@ class Source:
     artifact: str
     path: str
     checksum: str
+    is_test: bool
+
+    @property
+    def language(self) -> str:
+        return Path(self.path).suffix[1:]
 
     def repository_path(self) -> str:
         module = "core" if self.artifact == "kafka_2.13" else self.artifact.removeprefix("kafka-")
-        return f"{module}/src/main/{Path(self.path).suffix[1:]}/{self.path}"
+        return f"{module}/src/{'test' if self.is_test else 'main'}/{self.language}/{self.path}"
+
+    def class_name(self) -> str:
+        """The Scala tests are in folders that are no part of their package."""
+        return str(Path(self.path.removeprefix("unit/").removeprefix("integration/")).with_suffix("")).replace("/", ".")
 
     def lines(self) -> list[str]:
-        jar_path = download("org.apache.kafka", self.artifact, KAFKA_VERSION, "sources")
+        if self.checksum == "new":
+            return []
+        classifier = "test-sources" if self.is_test else "sources"
+        jar_path = download("org.apache.kafka", self.artifact, KAFKA_VERSION, classifier)
         with zipfile.ZipFile(jar_path) as jar:
+            if self.path not in jar.namelist():
+                raise FixError(f"{jar_path} has no file {self.path}")
             content = jar.read(self.path)
         if hashlib.sha256(content).hexdigest() != self.checksum:
             raise FixError(f"{self.path} in {jar_path} does not have the checksum in the edit script")
@@ -62,9 +79,10 @@ class Edits:
     inserted: dict[int, list[str]] = field(default_factory=dict)
     deleted: set[int] = field(default_factory=set)
     outdented: set[int] = field(default_factory=set)
+    test_classes: set[str] = field(default_factory=set)
 
     def apply(self, old: list[str]) -> list[str]:
-        new = []
+        new = list(self.inserted.get(0, []))
         for number, line in enumerate(old, 1):
             if number not in self.deleted:
                 new.append(line.removeprefix("  ") if number in self.outdented else line)
@@ -74,7 +92,7 @@ class Edits:
 
 def findings_by_fix() -> dict[str, list[str]]:
     """Return the names of the fixes, each with the findings that it fixes."""
-    fixes: dict[str, list[str]] = {}
+    fixes: dict[str, list[str]] = {script.stem: [] for script in HERE.glob("*.edits")}
     for name, finding in findings().items():
         if "patch" in finding:
             fixes.setdefault(finding["patch"], []).append(name)
@@ -100,11 +118,15 @@ def read_script(script: Path, files: dict[Source, Edits]) -> None:
     for number, line in enumerate(script.read_text(encoding="utf-8").splitlines(), 1):
         match line.split():
             case _ if line.startswith("+") and inserted is not None:
-                inserted.append(line[1:] + "\n")
+                # Two fixes may need the same import.
+                if not (line.startswith("+import ") and line[1:] + "\n" in inserted):
+                    inserted.append(line[1:] + "\n")
             case []:
                 pass
-            case ["file", artifact, path, checksum]:
-                edits, inserted = files.setdefault(Source(artifact, path, checksum), Edits()), None
+            case ["file" | "test" as kind, artifact, path, checksum]:
+                edits, inserted = files.setdefault(Source(artifact, path, checksum, kind == "test"), Edits()), None
+            case ["also", test_class] if edits:
+                edits.test_classes.add(test_class)
             case ["after", position] if edits and position.isdigit():
                 inserted = edits.inserted.setdefault(int(position), [])
             case ["delete" | "outdent" as command, first, last] if edits and (first + last).isdigit():
@@ -130,33 +152,48 @@ def download(group: str, artifact: str, version: str, classifier: str = "") -> P
     return jar
 
 
-def compiler(language: str) -> list[str]:
-    """Return the command that compiles against the release's jars, which the driver's build copies."""
-    libraries = BUILD / "lib"
-    if not libraries.exists():
-        options = [f"-Dkafka.version={KAFKA_VERSION}", "-Dmaven.test.skip"]
-        run(["mvn", "-q", "-B", "-f", str(HERE.parent), "package", *options], "build the driver")
-    classpath = os.pathsep.join(map(str, sorted(libraries.glob("*.jar"))))
+def libraries() -> list[str]:
+    """Return the jars of the release, of its tests, and of their tools."""
+    pom = HERE / "pom.xml"
+    folder = BUILD / f"fixes-lib-{digest(pom.read_bytes())}"
+    if not (folder / "complete").exists():
+        options = [f"-Dkafka.version={KAFKA_VERSION}", f"-DoutputDirectory={folder}"]
+        run(["mvn", "-q", "-B", "-f", str(pom), "dependency:copy-dependencies", *options], "download Kafka's jars")
+        (folder / "complete").touch()
+    # The launcher's jar holds all of JUnit.
+    jars = (jar for jar in folder.glob("*.jar") if not jar.name.startswith("junit-") or "standalone" in jar.name)
+    return sorted(map(str, jars))
+
+
+def digest(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()[:16]
+
+
+def compiler(language: str, changed: list[str]) -> list[str]:
+    """Return the command that compiles against these folders of classes and the release."""
+    jars = libraries()
+    classpath = os.pathsep.join([*changed, *jars])
     if language == "java":
         return ["javac", *(f"-J{flag}" for flag in JVM), "-g", "-proc:none", "-nowarn", "-cp", classpath]
-    version = next(libraries.glob("scala-library-*.jar")).stem.removeprefix("scala-library-")
+    version = next(Path(jar).stem for jar in jars if "scala-library-" in jar).removeprefix("scala-library-")
     scalac = download("org.scala-lang", "scala-compiler", version)
-    return ["java", *JVM, "-cp", f"{scalac}{os.pathsep}{classpath}", "scala.tools.nsc.Main", "-nowarn", "-usejavacp"]
+    java = ["java", *JVM, "-Xss4m", "-cp", f"{scalac}{os.pathsep}{classpath}"]
+    return [*java, "scala.tools.nsc.Main", "-nowarn", "-usejavacp"]
 
 
-def compile_language(language: str, texts: dict[str, str]) -> Path:
+def compile_language(language: str, texts: dict[str, str], changed: list[str]) -> Path:
     """Return the folder of the compiled files. It is named after their content, so it is never outdated."""
-    output = BUILD / "fixes" / hashlib.sha256(repr(sorted(texts.items())).encode()).hexdigest()[:16]
+    output = BUILD / "fixes" / digest(repr((sorted(texts.items()), changed)).encode())
     if not output.exists():
         output.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=output.parent) as folder:
             classes = Path(folder, "classes")
             classes.mkdir()
-            paths = [Path(folder, name) for name in texts]
-            for path in paths:
-                path.write_text(texts[path.name], encoding="utf-8")
-            options = ["-encoding", "UTF-8", "-d", str(classes)]
-            run([*compiler(language), *options, *map(str, paths)], f"compile {', '.join(texts)}")
+            for name, text in texts.items():
+                Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+                Path(folder, name).write_text(text, encoding="utf-8")
+            options = ["-encoding", "UTF-8", "-d", str(classes), *(str(Path(folder, name)) for name in texts)]
+            run([*compiler(language, changed), *options], f"compile {', '.join(texts)}")
             classes.rename(output)
     return output
 
@@ -168,27 +205,30 @@ def changes(names: list[str]) -> dict[Source, Edits]:
     return files
 
 
-def compile_fixes(names: list[str]) -> str:
-    """Return the class path of the changed classes."""
-    by_language: dict[str, dict[str, str]] = {}
-    for source, edits in changes(names).items():
-        path = Path(source.path)
-        by_language.setdefault(path.suffix[1:], {})[path.name] = "".join(edits.apply(source.lines()))
-    return os.pathsep.join(str(compile_language(language, texts)) for language, texts in by_language.items())
+def compile_fixes(names: list[str], tests: bool = False) -> str:
+    """Return the class path of the changed classes, or of the changed tests. The tests see only the release."""
+    files = {source: edits for source, edits in changes(names).items() if source.is_test == tests}
+    folders: list[str] = []
+    # Kafka's Scala code uses its Java code.
+    for language in ("java", "scala"):
+        selected = {source: edits for source, edits in files.items() if source.language == language}
+        if texts := {source.path: "".join(edits.apply(source.lines())) for source, edits in selected.items()}:
+            folders.append(str(compile_language(language, texts, [] if tests else folders)))
+    return os.pathsep.join(folders)
 
 
 def diff(names: list[str]) -> str:
     lines: list[str] = []
-    for source, edits in changes(names).items():
+    for source, edits in sorted(changes(names).items(), key=lambda item: item[0].is_test):
         old, path = source.lines(), source.repository_path()
-        lines += difflib.unified_diff(old, edits.apply(old), f"a/{path}", f"b/{path}")
+        lines += difflib.unified_diff(old, edits.apply(old), f"a/{path}" if old else "/dev/null", f"b/{path}")
     return "".join(lines)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(
         prog="fix",
-        description=f"Print fixes for Kafka {KAFKA_VERSION} as a diff for `git apply`.",
+        description=f"Print fixes for Kafka {KAFKA_VERSION} and their tests as a diff for `git apply`.",
         epilog=f"The fixes are {', '.join(findings_by_fix())}.",
     )
     parser.add_argument("names", nargs="+", metavar="NAME", help="a fix, the name of a finding's page, or `all`")

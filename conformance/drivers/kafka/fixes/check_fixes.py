@@ -1,7 +1,8 @@
 """Test the fixes on Kafka: each one alone, and then all together.
 
-The release must have each bug, and the fix must remove it. No other trace may break, `fuzz` must agree with the
-variant that has the same fix, and the demo must be clean.
+A fix's JUnit tests must pass with it, and one must fail without it. The release must have each bug, and the fix must
+remove it. No other trace may break, `fuzz` must agree with the variant that has the same fix, and the demo must be
+clean. With all fixes together, Kafka's own unit tests of the changed classes run too.
 """
 
 import argparse
@@ -16,6 +17,7 @@ from pathlib import Path
 
 from apply import BUILD, HERE, KAFKA_VERSION, FixError, compile_fixes, findings_by_fix, select
 from catalogue import findings
+from unit_tests import added_tests, kafkas_tests
 
 DRIVER = HERE.parent
 ROOT = DRIVER.parents[2]
@@ -36,7 +38,7 @@ def scope_of(fix: str) -> Scope:
     """The most harmful finding with this fix says how to test it."""
     finding = findings()[findings_by_fix()[fix][0]]
     # `finding` already runs a demo that is the finding's only reproduction.
-    runs_demo = any(kind == "consumer_demo" for kind, *_ in finding.get("reproduce", []))
+    runs_demo = any(kind in ("consumer_demo", "scenario") for kind, *_ in finding.get("reproduce", []))
     protocol = finding.get("patch_protocol", finding["protocol"])
     return Scope(protocol, finding.get("patch_variant"), None if runs_demo else finding.get("demo"))
 
@@ -99,12 +101,18 @@ def fuzz_agrees(protocol: str, variant: str, classes: str, count: int) -> bool:
     return report(title, skipped < count, "no sequence could be compared")
 
 
-def check(fixes: list[str], fuzz_count: int, demos: bool) -> bool:
+def check(fixes: list[str], options: argparse.Namespace) -> bool:
     """Apply these fixes together and test them."""
     print(f"{', '.join(fixes)} on Kafka {KAFKA_VERSION}", flush=True)
     classes, alone = compile_fixes(fixes), len(fixes) == 1
+    results = [report(*added_tests(fixes[0]))] if alone else []
+    if options.kafka_tests or not alone:
+        results.append(report(*kafkas_tests(fixes)))
+    if options.junit_only:
+        return all(results)
+    if unused := [fix for fix in fixes if not findings_by_fix()[fix]]:
+        return report("each fix has a finding", False, f"no data file has the patch {', '.join(unused)}")
     scopes = [scope_of(fix) for fix in fixes]
-    results = []
     for finding in (finding for fix in fixes for finding in findings_by_fix()[fix]):
         command: list[str | Path] = [DRIVER / "finding", finding, KAFKA_VERSION]
         if alone:
@@ -113,8 +121,8 @@ def check(fixes: list[str], fuzz_count: int, demos: bool) -> bool:
     results += [no_trace_breaks(protocol, classes) for protocol in sorted({scope.protocol for scope in scopes})]
     for scope in scopes:
         if alone and scope.variant:
-            results.append(fuzz_agrees(scope.protocol, scope.variant, classes, fuzz_count))
-        if demos and scope.demo:
+            results.append(fuzz_agrees(scope.protocol, scope.variant, classes, options.fuzz))
+        if scope.demo and not options.no_demos:
             command = [DRIVER.parent / "kafka-broker/demo", scope.demo, KAFKA_VERSION, "--expect-fixed"]
             results.append(succeeds(f"the demo {scope.demo} is clean", command, KAFKA_CLASSPATH=classes))
     return all(results)
@@ -125,10 +133,12 @@ def main() -> int:
     parser.add_argument("names", nargs="*", metavar="NAME", help="a fix to test alone, or `all` for all together")
     parser.add_argument("--fuzz", type=int, default=200, metavar="N", help="sequences per fix (default: 200)")
     parser.add_argument("--no-demos", action="store_true", help="skip the demos, which start brokers")
+    parser.add_argument("--junit-only", action="store_true", help="run only the JUnit tests")
+    parser.add_argument("--kafka-tests", action="store_true", help="run Kafka's own unit tests for a single fix too")
     options = parser.parse_args()
     try:
         groups = [select([name]) for name in options.names or [*findings_by_fix(), "all"]]
-        results = [check(fixes, options.fuzz, not options.no_demos) for fixes in groups]
+        results = [check(fixes, options) for fixes in groups]
     except (FixError, OSError) as error:
         print(f"check-fixes: {error}", file=sys.stderr)
         return 2

@@ -50,7 +50,7 @@ public final class Cluster {
             auto.leader.rebalance.enable=false
             auto.create.topics.enable=false
             broker.heartbeat.interval.ms=500
-            broker.session.timeout.ms=20000
+            broker.session.timeout.ms=12000
             initial.broker.registration.timeout.ms=180000
             controller.quorum.fetch.timeout.ms=10000
             controller.quorum.append.linger.ms=1
@@ -141,6 +141,11 @@ public final class Cluster {
                 && ((BrokerHeartbeatRequestData) message.request()).brokerId() == broker);
     }
 
+    /** The follower's fetch requests do not reach any leader. */
+    public Hold holdFetches(int follower) {
+        return network.hold(message -> message.isRequest(ApiKeys.FETCH) && message.clientId().startsWith("broker-" + follower + "-"));
+    }
+
     public void awaitFencing(int broker) throws Exception {
         Wait.until("the fencing of broker " + broker, () -> metadata().cluster().broker(broker).fenced());
         awaitMetadata();
@@ -153,11 +158,11 @@ public final class Cluster {
                 message -> message.isResponse(ApiKeys.FETCH) && message.clientId().equals("raft-client-" + id)));
     }
 
-    /** Does not wait for the broker to catch up; {@link #awaitMetadata} does. */
+    /** The broker fetches all that it has missed at once. This does not wait for it; {@link #awaitMetadata} does. */
     public void releaseMetadata(int broker) {
         Hold hold = heldMetadata.remove(broker);
         if (hold != null) {
-            hold.release();
+            hold.drop();
         }
     }
 

@@ -58,9 +58,14 @@ public abstract class Scenario {
         lost = control.lost();
         control(lost == 0, losses(control, lost));
         for (Topic topic : withWorkaround) {
-            lost = topic.lost();
-            workaround(lost == 0, losses(topic, lost));
+            reportWorkaround(topic);
         }
+    }
+
+    /** Reads the topic back. The workaround is clean if no record is lost. */
+    protected final void reportWorkaround(Topic topic) throws Exception {
+        int lost = topic.lost();
+        workaround(lost == 0, losses(topic, lost));
     }
 
     /** The first warning or error in Kafka's log that contains this text. */

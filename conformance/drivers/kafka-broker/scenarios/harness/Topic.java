@@ -122,6 +122,12 @@ public final class Topic {
         TopicPartitionReplica replica = new TopicPartitionReplica(name(), partition.partition(), broker);
         Wait.until("the replica on broker " + broker, () -> log(broker).isPresent());
         cluster.admin().alterReplicaLogDirs(Map.of(replica, target.toString())).all().get();
+        awaitDisk(broker, disk);
+    }
+
+    /** Waits until the broker has its replica on this disk, and the controller knows that. */
+    public void awaitDisk(int broker, String disk) throws Exception {
+        Path target = cluster.node(broker).disk(disk);
         var id = cluster.node(broker).broker().logManager().directoryId(target.toString()).get();
         Wait.until("the replica on disk " + disk, () -> log(broker).filter(log -> log.folder.startsWith(target)).isPresent()
                 && id.equals(cluster.metadata().topics().getTopic(name()).partitions().get(partition.partition()).directory(broker)));
