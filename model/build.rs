@@ -15,8 +15,9 @@ const OF_FINDING: [&str; 7] =
     ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
 const REQUIRED: [&str; 7] = ["rank", "title", "impact", "protocol", "conditions", "cause", "fix"];
 /// The keys whose fields have the type `Option`.
-const OPTIONAL: [&str; 9] = [
+const OPTIONAL: [&str; 10] = [
     "alias",
+    "page",
     "smaller_configuration",
     "rule",
     "workaround",

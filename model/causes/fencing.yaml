@@ -16,14 +16,6 @@
   properties: [held-partition-commit-accepted, owner-can-commit, group-converges]
   trigger: [OutdatedRelease]
 
-- cause: A late heartbeat restores an old subscription, and later heartbeats omit the current one.
-  properties: [group-converges]
-  trigger: [Subscribe < LateHeartbeat + BumpSubscription|BumpJoin]
-
-- cause: A late heartbeat receives a new partition, and the client ignores that response.
-  properties: [group-converges]
-  trigger: [LateHeartbeat + NextGrants]
-
 - cause: A static member's temporary leave resets its assignment epochs, so its return revives a commit from an earlier ownership.
   properties: [no-commit-before-assignment]
   trigger: ["NextGrants, Leave"]

@@ -1003,6 +1003,25 @@ rows:
   - S12
   - L5
   - L6
+- configuration: fencing/kafka-4.4/late-subscription
+  unique: 9539
+  generated: 22773
+  fails:
+    L1: 16
+  vacuous:
+  - S1
+  - S3
+  - S3'
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S9
+  - S10
+  - S11
+  - S12
+  - L3
+  - L6
 - configuration: fencing/assignment-epoch-owned/rollback
   unique: 39499
   generated: 142981

@@ -43,6 +43,8 @@ pub(crate) struct Notes {
     /// Orders the findings by harm. Lower is worse.
     rank: u16,
     pub(crate) protocol: &'static str,
+    /// The name of a page that it shares with other findings.
+    page: Option<&'static str>,
     /// The events that a path must have before it is attributed to this finding.
     pub(crate) trigger: &'static [&'static str],
     /// The one rule that fixes the bug, and its fixed value.
@@ -93,6 +95,7 @@ const EMPTY: Finding = Finding {
     notes: Notes {
         rank: 0,
         protocol: "",
+        page: None,
         trigger: &[],
         rule: None,
         needs: "",
@@ -160,6 +163,11 @@ impl Finding {
     /// Its page, relative to the repository's root.
     #[must_use]
     pub fn page(&self) -> String {
-        format!("docs/findings/{}.md", self.name)
+        format!("docs/findings/{}", self.page_file())
+    }
+
+    /// Its page, relative to `docs/findings`.
+    pub(crate) fn page_file(&self) -> String {
+        format!("{}.md", self.notes.page.unwrap_or(self.name))
     }
 }

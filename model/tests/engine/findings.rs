@@ -234,7 +234,9 @@ fn the_manual_has_the_table_of_findings_and_a_page_for_each() {
     let entries = entries(&Folder::new(), "");
     assert_eq!(entries.len(), table.lines().count() - 2);
     for entry in entries {
-        let [page, title] = ["page", "title"].map(|key| entry[key].as_str().expect("text"));
-        assert!(fs::read_to_string(format!("../{page}")).expect("a page").starts_with(&format!("# {title}")), "{page}");
+        let [name, page, title] = ["name", "page", "title"].map(|key| entry[key].as_str().expect("text"));
+        let text = fs::read_to_string(format!("../{page}")).expect("a page");
+        // A shared page has a section for each of its findings.
+        assert!(text.starts_with(&format!("# {title}")) || text.contains(&format!("\n## {name}\n")), "{name}");
     }
 }

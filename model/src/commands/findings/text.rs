@@ -256,11 +256,12 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
 /// The table of `docs/findings/README.md`.
 pub(super) fn markdown() -> String {
     let mut out = "| Finding | Impact | Model | Classes | Cluster |\n| --- | --- | --- | --- | --- |\n".to_owned();
-    for finding @ Finding { name, title, impact, notes, .. } in Finding::all() {
+    for finding @ Finding { title, impact, notes, .. } in Finding::all() {
         let alias = finding.alias.map(|alias| format!(" ({alias})")).unwrap_or_default();
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
         let (classes, cluster) = (notes.classes.join(", "), notes.cluster.join(", "));
-        let _ = writeln!(out, "| [{title}]({name}.md){alias} | {impact} | {model} | {classes} | {cluster} |");
+        let _ =
+            writeln!(out, "| [{title}]({}){alias} | {impact} | {model} | {classes} | {cluster} |", finding.page_file());
     }
     out
 }

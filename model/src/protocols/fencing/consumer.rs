@@ -3,6 +3,7 @@
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::ClientRule;
+use fencepost_fixtures::variants::added::HeartbeatFields;
 use serde::{Deserialize, Serialize};
 
 use super::bounds::Setting;
@@ -273,6 +274,11 @@ impl Consumer {
             }
             _ => None,
         }
+    }
+
+    /// Applies the rule `heartbeat_fields` to the heartbeat that the client is about to send.
+    pub(super) fn prepare_heartbeat(&mut self, fields: HeartbeatFields) {
+        self.full |= fields == HeartbeatFields::All;
     }
 
     fn heartbeat(&mut self) -> Msg {

@@ -32,7 +32,9 @@ pub(super) fn ignores_interval(variant: Option<&str>) -> Result<bool, Unavailabl
 
 /// The rules of `variant` that [`Rules`] cannot hold.
 pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
-    let added::FencingRules { revocation_sent, current_epoch, static_rejoin } = find(variant)?.added;
+    // `heartbeat_fields` is a rule of the client, whose requests are in the trace.
+    let added::FencingRules { revocation_sent, current_epoch, static_rejoin, heartbeat_fields: _ } =
+        find(variant)?.added;
     Ok(AddedRules {
         ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,

@@ -83,6 +83,13 @@ impl Protocol for Fencing {
         self.actors[usize::from(id)].deliver(self.added, state, src, msg, out);
     }
 
+    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
+        if let (Timer::Heartbeat, ActorState::Consumer(client)) = (timer, state.to_mut()) {
+            client.prepare_heartbeat(self.added.heartbeat_fields);
+        }
+        stateright::actor::Actor::on_timeout(&self.actors[usize::from(id)], id, state, timer, out);
+    }
+
     fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
     }

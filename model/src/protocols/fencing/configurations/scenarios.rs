@@ -192,6 +192,10 @@ fn members(list: &mut List) {
     list.add(Smoke, "two-subscriptions", Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, ..SMALL })
         .about("a member changes its subscription twice")
         .under(&[ORACLE]);
+    let alone = Bounds { members: 1, topics: Topics { t: 1, u: 1 }, targets: 0, commits: 0, ..Bounds::BASE };
+    list.add(Full, "late-subscription", Bounds { subscriptions: 2, give_ups: 1, rebalances: 1, ..alone })
+        .about("a late heartbeat restores an old subscription while the member is revoking a partition")
+        .under(&["kafka-4.4"]);
 }
 
 /// Adds scenarios for a fail-over to an older release, and for behaviour that only older releases have.

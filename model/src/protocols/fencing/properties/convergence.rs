@@ -171,6 +171,7 @@ fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> boo
     let setting = &world.protocol.setting;
     let mut client = state.actors.consumers[usize::from(consumer)];
     let before = client;
+    client.prepare_heartbeat(world.protocol.added.heartbeat_fields);
     let Some(msg) = client.act(setting, consumer, Timer::Heartbeat) else { return true };
     let mut broker = state.actors.broker.clone();
     let effect = broker.receive_with(setting, world.protocol.added, consumer + 1, msg);
