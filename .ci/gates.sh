@@ -167,6 +167,19 @@ gate_live-logs() { with_java live-logs.sh; }
 gate_fuzz-kafka() { with_java fuzz-kafka.sh; }
 gate_fuzz-kafka-long() { with_java fuzz-kafka.sh 10000; }
 
+histories() {
+  needs_java || return 0
+  "$drivers/kafka/histories" "$@"
+}
+
+gate_histories() { histories --seed 1 --count 300; }
+gate_histories-fresh() { histories --count 20000; }
+
+gate_histories-strength() {
+  needs_java || return 0
+  "$drivers/kafka/strength/plant.py"
+}
+
 gate_strength() {
   needs_java || return 0
   build_release
@@ -256,7 +269,7 @@ gate_older-kafka() {
 gate_findings() {
   needs_java || return 0
   build_release
-  for page in docs/findings/*-*.md; do "$drivers/kafka/finding" "$(basename "$page" .md)"; done
+  for name in $(python3 -B "$drivers/kafka/fixes/catalogue.py" names) franz-go; do "$drivers/kafka/finding" "$name"; done
 }
 
 gate_fixes() {

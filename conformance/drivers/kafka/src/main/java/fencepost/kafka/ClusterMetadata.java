@@ -22,15 +22,15 @@ import org.apache.kafka.image.MetadataProvenance;
  * the broker to another rack changes every group's hash and nothing else that a client could see. That is how a trace's
  * {@code target} lets the group epoch rise: see {@link #moveToAnotherRack}.
  */
-final class ClusterMetadata {
+public final class ClusterMetadata {
     private static final int BROKER = 0;
 
     /** A change, in the two forms in which a coordinator takes it. */
-    record Change(MetadataDelta delta, MetadataImage image) {
+    public record Change(MetadataDelta delta, MetadataImage image) {
     }
 
     /** A topic; a deleted one that comes back has another id. */
-    record Topic(Uuid id, int partitions) {
+    public record Topic(Uuid id, int partitions) {
     }
 
     private final Map<String, Topic> topics = new TreeMap<>();
@@ -42,7 +42,7 @@ final class ClusterMetadata {
     private long version;
 
     /** The ids are made up; none is one of Kafka's reserved ones, whose upper half is 0. */
-    ClusterMetadata(Map<String, Integer> partitions) {
+    public ClusterMetadata(Map<String, Integer> partitions) {
         this(partitions, null);
     }
 
@@ -55,21 +55,21 @@ final class ClusterMetadata {
         apply(delta);
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return image;
     }
 
     /** The topic of that name, null where there is none. */
-    Topic topic(String name) {
+    public Topic topic(String name) {
         return topics.get(name);
     }
 
     /** The name that a topic has, or had before it was deleted; null for an id that was never given out. */
-    String name(Uuid id) {
+    public String name(Uuid id) {
         return names.get(id);
     }
 
-    Map<String, Topic> topics() {
+    public Map<String, Topic> topics() {
         return topics;
     }
 
@@ -89,7 +89,7 @@ final class ClusterMetadata {
      *
      * @throws Skipped where a topic would lose partitions, which Kafka can't do
      */
-    Change replaceTopics(Map<String, Integer> partitions) {
+    public Change replaceTopics(Map<String, Integer> partitions) {
         partitions.forEach((name, count) -> {
             if (topics.containsKey(name) && topics.get(name).partitions() > count) {
                 throw new Skipped("a topic of Kafka's can't lose partitions");

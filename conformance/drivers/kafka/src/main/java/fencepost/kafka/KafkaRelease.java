@@ -102,7 +102,7 @@ public final class KafkaRelease {
     }
 
     /** The groups' own settings, of which there are none; each release wants other arguments, all made of the same. */
-    static GroupConfigManager newGroupConfigManager(Map<String, Object> settings, GroupCoordinatorConfig config) {
+    public static GroupConfigManager newGroupConfigManager(Map<String, Object> settings, GroupCoordinatorConfig config) {
         Constructor<?> constructor = GroupConfigManager.class.getConstructors()[0];
         Object[] arguments = Arrays.stream(constructor.getParameterTypes())
             .map(type -> {
@@ -165,11 +165,11 @@ public final class KafkaRelease {
     }
 
     /** TxnOffsetCommit has a member epoch and topic ids by that name from version 6 on (4.4). */
-    static void setEpoch(TxnOffsetCommitRequestData request, int epoch) {
+    public static void setEpoch(TxnOffsetCommitRequestData request, int epoch) {
         call(TXN_GENERATION, request, epoch);
     }
 
-    static void setTopicId(TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic topic, Uuid id) {
+    public static void setTopicId(TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic topic, Uuid id) {
         if (TXN_TOPIC_ID != null) {
             call(TXN_TOPIC_ID, topic, id);
         }

@@ -27,8 +27,8 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * A trace's operations as Kafka's own requests, filled in as {@code KafkaApis} hands them to the coordinator: names and
  * ids of topics both resolved.
  */
-final class Requests {
-    static final String GROUP = "g";
+public final class Requests {
+    public static final String GROUP = "g";
     private static final int FIVE_MINUTES_MS = 300_000;
     private static final int UNCHANGED = -1;
 
@@ -47,7 +47,7 @@ final class Requests {
         return context(api, operation.hasNonNull("version") ? (short) operation.get("version").asInt() : newest);
     }
 
-    static RequestContext context(ApiKeys api, short version) {
+    public static RequestContext context(ApiKeys api, short version) {
         return new RequestContext(
             new RequestHeader(api, version, "fencepost", 0), "connection", InetAddress.getLoopbackAddress(),
             KafkaPrincipal.ANONYMOUS, ListenerName.forSecurityProtocol(SecurityProtocol.PLAINTEXT),
