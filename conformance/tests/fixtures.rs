@@ -81,7 +81,9 @@ fn spares_an_older_target(document: &Document, settings: Settings<'_>) -> Result
 /// The nodes that can be replayed alone: each broker that has a step, and the consumer in a consumer trace.
 fn driven(document: &Document) -> BTreeSet<BrokerName> {
     match document {
-        Document::Replication(Trace { body: Body::Behaviour(behaviour), .. }) => {
+        Document::Replication(Trace { body: Body::Behaviour(behaviour), .. })
+            if behaviour.steps.iter().all(|step| step.operation.name() != "gaps") =>
+        {
             let places = behaviour.steps.iter().filter_map(|step| step.at.clone());
             places.filter(|place| place.as_str() != CONTROLLER).collect()
         }

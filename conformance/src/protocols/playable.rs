@@ -58,6 +58,11 @@ pub trait Playable: Terms {
         1
     }
 
+    /// True if the operation also changes other nodes than its own, without messages that a trace could supply.
+    fn acts_on_several(_operation: &Self::Operation) -> bool {
+        false
+    }
+
     fn message_use(_operation: &Self::Operation) -> Option<MessageUse<'_>> {
         None
     }

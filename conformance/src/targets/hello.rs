@@ -36,6 +36,8 @@ released::extend_feature! {
     MaxTimestampLookUp,
     /// The group can be a classic group, whose leader assigns the partitions.
     ClassicGroups,
+    /// A replicated log can be compacted, lose its start, and have a transaction. The target runs all brokers.
+    LogGaps,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

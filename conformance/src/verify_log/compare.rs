@@ -1,10 +1,12 @@
 //! Finds the first offset at which two replicas of a partition diverge (the failure that KIP-279 fixed).
 //!
 //! Replicas may start and end at different offsets, and each is compacted on its own. They diverge where the same offset
-//! holds different records, where their leader epochs cannot be of one log, or where one lacks the latest value of a key.
+//! holds different records, where their leader epochs cannot be of one log, where one lacks the latest value or
+//! tombstone of a key, or where only one has a transaction open.
 
 use std::collections::VecDeque;
 use std::fmt;
+use std::ops::Range;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -20,8 +22,12 @@ use super::keys::Keys;
 use super::listing::{Listing, SegmentFile};
 use super::live::ATTEMPTS;
 use super::log_dir::topic_id;
+use super::producers::{self, Hanging};
 use super::segment_reader::{DECOMPRESSED_LIMIT, Item, SegmentReader, leader_epoch};
 use crate::exit::Exit;
+
+const COMPACTION: &str = "compaction-hides-divergence";
+const LOG_START: &str = "log-start-hides-divergence";
 
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct Comparison {
@@ -33,6 +39,9 @@ pub(crate) struct Comparison {
     divergence: Option<Divergence>,
     /// Why the comparison ended early.
     incomplete: Option<String>,
+    /// The offsets that one replica lacks just before one of its epochs starts, and that have an earlier epoch in the other.
+    #[serde(skip)]
+    before_epochs: Vec<Range<i64>>,
 }
 
 #[derive(Debug, Serialize)]
@@ -41,6 +50,8 @@ struct Divergence {
     text: String,
     /// True if the offset is below the checkpointed high watermarks of both replicas.
     committed: bool,
+    /// The finding that leaves this kind of damage.
+    resembles: Option<&'static str>,
 }
 
 pub(crate) fn compare(
@@ -52,14 +63,18 @@ pub(crate) fn compare(
     for _ in 0..ATTEMPTS {
         let listings = [Listing::read(paths[0], checkpoints)?, Listing::read(paths[1], checkpoints)?];
         comparison = Comparison { replicas: paths.map(|path| path.display().to_string()), ..Comparison::default() };
-        match check_topic_ids(paths).and_then(|()| comparison.merge(listings.each_ref().map(Replica::new), stop)) {
+        let starts = listings.each_ref().map(|listing| Replica::new(listing).start);
+        let start = starts[0].max(starts[1]);
+        match check_topic_ids(paths).and_then(|()| comparison.first_divergence(&listings, start, stop)) {
             Ok(None) if comparison.equal == 0 && comparison.not_compared > 0 => {
                 comparison.incomplete = Some("they have no offset in common".to_owned());
             }
             Ok(None) => break,
             Ok(Some((offset, text))) => {
                 let committed = listings.iter().all(|listing| Some(offset) < listing.high_watermark);
-                comparison.divergence = Some(Divergence { offset, text, committed });
+                let precedes_epoch = comparison.before_epochs.iter().any(|range| range.contains(&offset));
+                let resembles = (offset < start).then_some(LOG_START).or(precedes_epoch.then_some(COMPACTION));
+                comparison.divergence = Some(Divergence { offset, text, committed, resembles });
             }
             Err(reason) => comparison.incomplete = Some(reason),
         }
@@ -95,8 +110,44 @@ impl Comparison {
         }
     }
 
-    /// Reads both logs in offset order, and returns the first divergence.
-    fn merge(&mut self, mut replicas: [Replica<'_>; 2], stop: &AtomicBool) -> Result<Option<(i64, String)>, String> {
+    /// `start` is the higher of the two log start offsets.
+    fn first_divergence(
+        &mut self,
+        listings: &[Listing; 2],
+        start: i64,
+        stop: &AtomicBool,
+    ) -> Result<Option<(i64, String)>, String> {
+        if let Some(Hanging { side, producer, first_offset }) = producers::hanging(listings, start) {
+            let text = format!(
+                "only {} has producer {producer}'s transaction open, so read_committed stalls there",
+                self.replicas[side]
+            );
+            return Ok(Some((first_offset, text)));
+        }
+        let mut tombstones = [Keys::default(), Keys::default()];
+        if let Some(found) = self.merge(listings.each_ref().map(Replica::new), &mut tombstones, stop)? {
+            return Ok(Some(found));
+        }
+        for side in (0..2).filter(|side| tombstones[*side].count() > 0) {
+            if let Some(offset) = Replica::new(&listings[1 - side]).first_missed(&tombstones[side], stop)? {
+                let text = format!(
+                    "only {} has the tombstone, and the other replica still has the value",
+                    self.replicas[side]
+                );
+                return Ok(Some((offset, text)));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Reads both logs in offset order, and returns the first divergence. For each replica, it collects in `tombstones` those
+    /// that the other lacks, and that are the last record of their key.
+    fn merge(
+        &mut self,
+        mut replicas: [Replica<'_>; 2],
+        tombstones: &mut [Keys; 2],
+        stop: &AtomicBool,
+    ) -> Result<Option<(i64, String)>, String> {
         // For each replica, the keys of the records that the other lacks. A later record with the same key shows that
         // compaction removed them.
         let mut unexplained = [Keys::default(), Keys::default()];
@@ -111,7 +162,7 @@ impl Comparison {
             let follows_a_gap = replicas[side].advance(entry);
             let twin = heads[1 - side].filter(|twin| twin.offset == entry.offset);
             for key in [entry.key, twin.and_then(|twin| twin.key)].iter().flatten() {
-                for keys in &mut unexplained {
+                for keys in unexplained.iter_mut().chain(&mut *tombstones) {
                     keys.remove(*key);
                 }
             }
@@ -132,14 +183,21 @@ impl Comparison {
                 self.not_compared += 1;
                 let epochs =
                     [other.last.and_then(|last| last.epoch), entry.epoch, heads[1 - side].and_then(|next| next.epoch)];
+                if let Some(next) = heads[1 - side].filter(|next| entry.epoch.is_some() && entry.epoch < next.epoch)
+                    && self.before_epochs.last().is_none_or(|range| range.end != next.offset)
+                {
+                    self.before_epochs.push(entry.offset..next.offset);
+                }
+                let fits = |epoch| epochs.iter().flatten().is_sorted() && !other.epochs.has_ended(epoch, entry.offset);
                 match entry.key {
-                    _ if entry.epoch.is_some() && !epochs.iter().flatten().is_sorted() => {
+                    _ if !entry.epoch.is_none_or(fits) => {
                         difference =
                             Some(format!("its leader epoch in {} does not fit the other log", self.replicas[side]));
                     }
                     Some(key) if entry.is_plain_value && found.is_none() => {
                         unexplained[side].insert(key, entry.offset);
                     }
+                    Some(key) if entry.is_plain_tombstone => _ = tombstones[side].insert(key, entry.offset),
                     None if other.listing.first_dirty.is_none() => difference = Some(self.only_in(side)),
                     _ => {}
                 }
@@ -160,9 +218,12 @@ impl fmt::Display for Comparison {
         write!(out, "{} and {} ", printable(&self.replicas[0]), printable(&self.replicas[1]))?;
         let equal = counted(self.equal, "record", "records");
         match (&self.divergence, &self.incomplete) {
-            (Some(Divergence { offset, text, committed }), _) => {
+            (Some(Divergence { offset, text, committed, resembles }), _) => {
                 writeln!(out, "DIVERGE at offset {offset}: {}", printable(text))?;
-                if !committed {
+                if let Some(finding) = resembles {
+                    writeln!(out, "Possible cause: {finding} (`fencepost-model show {finding}`).")?;
+                }
+                if !committed && *resembles != Some(LOG_START) {
                     writeln!(
                         out,
                         "The offset may be uncommitted. If so, the follower truncates it when it next fetches."
@@ -188,6 +249,7 @@ struct Entry {
     digest: u64,
     /// False for a tombstone or part of a transaction, which the cleaner can remove without a successor.
     is_plain_value: bool,
+    is_plain_tombstone: bool,
 }
 
 impl Entry {
@@ -201,6 +263,7 @@ impl Entry {
 
 struct Replica<'a> {
     listing: &'a Listing,
+    epochs: Epochs,
     start: i64,
     /// The end of what has been read.
     end: i64,
@@ -213,10 +276,10 @@ struct Replica<'a> {
 
 impl<'a> Replica<'a> {
     fn new(listing: &'a Listing) -> Self {
-        let start =
-            listing.start().max(Epochs::read(&listing.path).ok().and_then(|epochs| epochs.start()).unwrap_or(0));
+        let epochs = Epochs::read(&listing.path).unwrap_or_default();
+        let start = listing.start().max(epochs.start().unwrap_or(0));
         let entries = VecDeque::new();
-        Self { listing, start, end: 0, segment: 0, reader: None, entries, last: None, missed_a_gap: false }
+        Self { listing, epochs, start, end: 0, segment: 0, reader: None, entries, last: None, missed_a_gap: false }
     }
 
     fn peek(&mut self) -> Result<Option<Entry>, String> {
@@ -224,6 +287,23 @@ impl<'a> Replica<'a> {
             self.read_batch(segment).map_err(|error| format!("{}: {error}", segment.log.display()))?;
         }
         Ok(self.entries.front().copied())
+    }
+
+    /// The offset of the first of these tombstones whose key has a value as its last record here. The cleaner removes the value first.
+    fn first_missed(mut self, tombstones: &Keys, stop: &AtomicBool) -> Result<Option<i64>, String> {
+        let mut missed = Keys::default();
+        while let Some(entry) = self.peek()? {
+            if stop.load(Ordering::Relaxed) {
+                return Err("the run was interrupted".to_owned());
+            }
+            self.advance(entry);
+            match entry.key.and_then(|key| Some((key, tombstones.get(key)?))) {
+                Some((key, offset)) if entry.is_plain_value && entry.offset < offset => _ = missed.insert(key, offset),
+                Some((key, _)) => missed.remove(key),
+                None => {}
+            }
+        }
+        Ok(missed.lowest_offset())
     }
 
     /// Moves past `entry`. Returns true if the offset before it is absent.
@@ -249,12 +329,14 @@ impl<'a> Replica<'a> {
         batch.check_crc().map_err(|error| error.fault)?;
         self.end = batch.next_offset().0;
         for record in batch.unpacked(DECOMPRESSED_LIMIT)?.records()? {
+            let is_plain = !batch.is_transactional() && record.offset.0 >= self.start;
             self.entries.push_back(Entry {
                 offset: record.offset.0,
                 epoch: leader_epoch(&batch),
                 key: record.key.map(digest::of_key),
                 digest: digest::of_record(&record, batch.producer_id().0),
-                is_plain_value: record.value.is_some() && !batch.is_transactional() && record.offset.0 >= self.start,
+                is_plain_value: is_plain && record.value.is_some(),
+                is_plain_tombstone: is_plain && record.value.is_none(),
             });
         }
         Ok(())

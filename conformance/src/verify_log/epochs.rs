@@ -52,6 +52,12 @@ impl Epochs {
         self.entries.first().map(|(_, start)| *start)
     }
 
+    /// True if an epoch after `epoch` had begun at `offset`. A listed start can be too late, but only the first can be too early.
+    pub(super) fn has_ended(&self, epoch: i32, offset: i64) -> bool {
+        let next = self.entries.partition_point(|(listed, _)| *listed <= epoch).max(1);
+        self.entries.get(next).is_some_and(|(_, start)| *start <= offset)
+    }
+
     /// Checks the epoch of the batch with the offsets `first` to `last`.
     pub(super) fn check(&mut self, first: i64, last: i64, epoch: i32) -> Option<Problem> {
         if matches!(&self.confirmed, Some((known, offsets)) if *known == epoch && offsets.start <= first && last < offsets.end)

@@ -41,6 +41,12 @@ impl Keys {
         }
     }
 
+    pub(super) fn get(&self, hash: u128) -> Option<i64> {
+        let (bucket, hash) = split(hash);
+        let bucket = self.buckets.get(bucket)?;
+        Some(bucket[bucket.binary_search_by_key(&hash, |(hash, _)| *hash).ok()?].1)
+    }
+
     pub(super) fn remove(&mut self, hash: u128) {
         let (bucket, hash) = split(hash);
         if let Some(bucket) = self.buckets.get_mut(bucket)

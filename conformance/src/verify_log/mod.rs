@@ -17,6 +17,7 @@ pub(crate) mod live;
 pub(crate) mod log_dir;
 pub mod pass;
 mod problems;
+mod producers;
 pub mod report;
 mod scan;
 mod segment_reader;

@@ -3,7 +3,9 @@
 use std::fs;
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
-use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset};
+use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerId};
+use fencepost_reference::storage::producer_entry::ProducerEntry;
+use fencepost_reference::storage::producer_snapshot;
 use fencepost_reference::storage::record::Record;
 use serde_json::{Value, json};
 
@@ -131,11 +133,17 @@ fn old_message_formats_are_checked() {
 }
 
 /// Writes a segment. Each word is a leader epoch and a key, `-` for a compacted offset, or `_` for a deleted one.
+/// An upper-case key is a tombstone.
 fn write_log(sandbox: &Sandbox, directory: &str, words: &str) {
     let batches = (0..).map(Offset).zip(words.split_whitespace()).filter_map(|(offset, word)| {
         let (epoch, key) = word.split_at(1);
         let header = BatchHeader { leader_epoch: LeaderEpoch(epoch.parse().ok()?), ..BatchHeader::plain(offset) };
-        let record = Record::new(offset, Millis(0), Some(key.as_bytes()), Some(b"v"));
+        let record = Record::new(
+            offset,
+            Millis(0),
+            Some(key.to_lowercase().as_bytes()),
+            (key != key.to_uppercase()).then_some(b"v"),
+        );
         Some(BatchBuilder::new(header).record(record).build().unwrap())
     });
     fs::create_dir_all(sandbox.path(directory)).unwrap();
@@ -165,6 +173,11 @@ fn replicas_diverge_where_compaction_retention_and_lag_explain_nothing() {
         ("0a - 0b 1c", "0a 1c - 1c", Some(1)),
         // One replica missed a's tombstone.
         ("0b 0a - 0c", "0b - - 0c", Some(1)),
+        // A tombstone can expire in one replica first, but only after its value is gone.
+        ("0b 0a 0A 0c", "0b - - 0c", None),
+        ("0a 0A 0c", "0a - 0c", Some(1)),
+        ("0a 0A 0A 0c", "0a 0A - 0c", None),
+        ("0a 0A 0a", "0a - 0a", None),
     ] {
         let sandbox = Sandbox::new();
         write_log(&sandbox, "a/t-0", one);
@@ -174,6 +187,63 @@ fn replicas_diverge_where_compaction_retention_and_lag_explain_nothing() {
         for report in [&single, &verify(&sandbox, "b --compare a", exit)["partitions"][0]] {
             assert_eq!(report["comparison"]["divergence"]["offset"].as_i64(), offset, "{one} | {other}");
         }
+    }
+}
+
+/// Compares two brokers' partition in a copy of a demo's directories. Returns the divergence.
+fn in_demo(demo: &str, [one, other]: [&str; 2], exit: i32) -> Value {
+    let sandbox = Sandbox::new();
+    sandbox.run(&format!("cp -r \"$CRATE/tests/data/hidden-divergence/{demo}/.\" ."), 0);
+    let [divergence, reversed] = [[one, other], [other, one]].map(|[one, other]| {
+        verify(&sandbox, &format!("broker-{one}-0 --compare broker-{other}-0"), exit)["comparison"]["divergence"].take()
+    });
+    assert_eq!(divergence, reversed);
+    divergence
+}
+
+#[test]
+fn a_tombstone_that_compaction_hid_from_the_leader_is_a_divergence() {
+    let divergence = in_demo("compaction", ["1/bug", "4/bug"], 1);
+    assert_eq!((&divergence["offset"], &divergence["resembles"]), (&json!(1), &json!("compaction-hides-divergence")));
+    assert_eq!(in_demo("compaction", ["1/control", "4/control"], 0), Value::Null);
+}
+
+#[test]
+fn a_transaction_that_only_one_replica_has_open_is_a_divergence() {
+    let divergence = in_demo("log-start", ["1/open", "2/open"], 1);
+    assert_eq!((&divergence["offset"], &divergence["resembles"]), (&json!(1), &json!("log-start-hides-divergence")));
+    assert_contains(divergence["text"].as_str().unwrap(), "only broker-1/open-0 has producer");
+    assert_eq!(in_demo("log-start", ["1/open-control", "2/open-control"], 0), Value::Null);
+}
+
+#[test]
+fn snapshots_show_an_open_transaction_whose_records_are_deleted() {
+    let minutes = |count: i64| Millis(count * 60_000);
+    let open = ProducerEntry {
+        transaction_start: Some(Offset(1)),
+        last_timestamp: minutes(-1),
+        ..ProducerEntry::empty(ProducerId(7))
+    };
+    let ended = ProducerEntry { transaction_start: None, ..open.clone() };
+    let overdue = ProducerEntry { last_timestamp: minutes(-16), ..open.clone() };
+    for (one, other, offset) in [
+        (&open, Some(&open), None),
+        (&open, Some(&ended), Some(1)),
+        // A replica that was copied after the deletion does not know of a transaction in progress.
+        (&open, None, None),
+        (&overdue, None, Some(1)),
+    ] {
+        let sandbox = Sandbox::new();
+        for (directory, entry) in [("a/t-0", Some(one)), ("b/t-0", other)] {
+            write_log(&sandbox, directory, "_ _ 0a 0b");
+            fs::write(
+                sandbox.path(&format!("{directory}/{:020}.snapshot", 2)),
+                producer_snapshot::encode(entry.into_iter()),
+            )
+            .unwrap();
+        }
+        let report = verify(&sandbox, "a/t-0 --compare b/t-0", i32::from(offset.is_some()));
+        assert_eq!(report["comparison"]["divergence"]["offset"].as_i64(), offset, "{one:?} | {other:?}");
     }
 }
 

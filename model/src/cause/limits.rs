@@ -9,12 +9,13 @@ use super::trigger::Trigger;
 use super::{Case, Repair};
 use crate::engine::keys::text;
 
-const FILES: [(&str, &str); 5] = [
+const FILES: [(&str, &str); 6] = [
     ("fencing", include_str!("../../causes/fencing.yaml")),
     ("compaction", include_str!("../../causes/compaction.yaml")),
     ("replication", include_str!("../../causes/replication.yaml")),
     ("consumer", include_str!("../../causes/consumer.yaml")),
     ("classic", include_str!("../../causes/classic.yaml")),
+    ("gaps", include_str!("../../causes/gaps.yaml")),
 ];
 
 /// `model/causes/README.md` describes the fields.

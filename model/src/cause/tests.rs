@@ -9,6 +9,7 @@ use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
 use crate::protocols::fencing::Fencing;
+use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::Replication;
 use crate::protocols::tunable::Tunable;
 use crate::registry::custom::{Question, configure};
@@ -52,4 +53,5 @@ fn every_name_exists_and_each_finding_has_its_trigger_on_its_path() {
     all_names_exist::<Replication>();
     all_names_exist::<Consumer>();
     all_names_exist::<Classic>();
+    all_names_exist::<Gaps>();
 }

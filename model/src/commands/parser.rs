@@ -16,6 +16,7 @@ use crate::registry::shipped::Shipped;
 const OVERVIEW: &str = "\
 Protocols:
   replication  leader epochs, the ISR and the high watermark
+  gaps         leader epochs on a log that is compacted or loses its start
   consumer     how a consumer detects a truncated log
   compaction   the log cleaner, tombstones and transaction markers
   fencing      offset commits in consumer groups (KIP-848)

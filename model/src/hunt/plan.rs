@@ -110,6 +110,7 @@ impl Plan {
             "replication" => include_str!("../../hunt/replication.yaml"),
             "consumer" => include_str!("../../hunt/consumer.yaml"),
             "classic" => include_str!("../../hunt/classic.yaml"),
+            "gaps" => include_str!("../../hunt/gaps.yaml"),
             _ => return None,
         };
         Some(yaml::from_str(text).expect("the built-in plans are valid"))
@@ -160,7 +161,7 @@ mod tests {
     #[test]
     fn each_plan_covers_every_key_and_each_fault_fits_a_size() {
         let registry = Registry::shipped();
-        for protocol in ["fencing", "compaction", "replication", "consumer", "classic"] {
+        for protocol in ["fencing", "compaction", "replication", "consumer", "classic", "gaps"] {
             let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
             let build = |change: Change| {
                 registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })

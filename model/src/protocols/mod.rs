@@ -10,13 +10,14 @@
 //! | `export` | which paths become traces, and how |
 //! | `display` | states and steps as text and pictures |
 //!
-//! `classic` is small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
+//! `classic` and `gaps` are small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
 pub(crate) mod classic;
 pub mod compaction;
 pub mod consumer;
 mod exporter;
 pub mod fencing;
+pub(crate) mod gaps;
 mod goal_list;
 mod rendering;
 pub mod replication;

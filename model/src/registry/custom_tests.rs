@@ -18,6 +18,7 @@ use crate::engine::protocol::{Configuration, Walks};
 use crate::engine::survey::StateSpace;
 use crate::engine::walks;
 use crate::protocols::classic::Classic;
+use crate::protocols::gaps::Gaps;
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
 use crate::protocols::{compaction::Compaction, consumer::Consumer, fencing::Fencing, replication::Replication};
@@ -37,6 +38,7 @@ static CHECKS: LazyLock<Vec<Check>> = LazyLock::new(|| {
         checks::<Tla<tla::variants::Replication>>(StateSpace::single),
         checks::<Tla<AsyncIsr>>(StateSpace::single),
         checks::<Classic>(StateSpace::cached),
+        checks::<Gaps>(StateSpace::single),
     ];
     protocols.into_iter().flatten().collect()
 });

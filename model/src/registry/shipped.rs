@@ -8,6 +8,7 @@ use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
 use crate::protocols::fencing::Fencing;
+use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::{Replication, SplitFetch};
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::{Tunable, Variant};
@@ -57,6 +58,7 @@ pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("tla-parity", Tla<tla::variants::Replication>, StateSpace::single),
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
     shipped!("classic", Classic, StateSpace::cached),
+    shipped!("gaps", Gaps, StateSpace::single),
 ];
 
 impl Shipped {

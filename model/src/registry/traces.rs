@@ -16,11 +16,12 @@ pub(super) fn origin(goal: &Goal, configuration: &str, path: &Indices) -> Origin
     }
 }
 
-/// The header for `Exported::open_trace`. So far only fencing traces of version 1 are exported. The id of one that
+/// The header for `Exported::open_trace`. A private model's traces belong to fencing or to replication. The id of one that
 /// is named after its configuration must also start with that protocol.
 fn header(id: &TraceId, title: String, origin: Origin, rests_on: Vec<String>) -> Result<Header, RenderError> {
-    let protocol = Protocol::Fencing;
-    let rest = id.as_str().strip_prefix("fencing/").unwrap_or(id.as_str());
+    let is_fencing = ["fencing/", "classic/"].iter().any(|prefix| id.as_str().starts_with(prefix));
+    let protocol = if is_fencing { Protocol::Fencing } else { Protocol::Replication };
+    let rest = id.as_str().strip_prefix(&format!("{protocol}/")).unwrap_or(id.as_str());
     let id = format!("{protocol}/{rest}").parse().map_err(RenderError::Trace)?;
     let (variant, holds_for) = (String::new(), Vec::new());
     Ok(Header { id, title, protocol, variant, mutant: None, holds_for, origin, twin: None, rests_on, decisive: None })

@@ -81,13 +81,22 @@ fn each_added_mutant_violates_its_property_and_its_control_does_not() {
 
 #[test]
 fn every_classic_mutant_violates_a_property_that_its_control_satisfies() {
-    let matrix = crate::matrix::matrix("classic");
+    assert_each_mutant_fails_alone("classic", 10);
+}
+
+fn assert_each_mutant_fails_alone(protocol: &str, mutants: usize) {
+    let matrix = crate::matrix::matrix(protocol);
     let mutated: Vec<_> =
         matrix.rows.iter().filter_map(|row| Some((row, row.configuration.split_once('+')?))).collect();
-    assert_eq!(mutated.len(), 10);
+    assert_eq!(mutated.len(), mutants);
     for (row, (variant, rest)) in mutated {
         let (_, bounds) = rest.split_once('/').expect("a name ends with its bounds");
         let control = matrix.row(&format!("{variant}/{bounds}")).expect("a control");
         assert!(!row.fails.is_empty() && control.fails.is_empty(), "{}", row.configuration);
     }
+}
+
+#[test]
+fn every_mutant_of_a_log_with_gaps_violates_a_property_that_its_control_satisfies() {
+    assert_each_mutant_fails_alone("gaps", 6);
 }

@@ -17,6 +17,7 @@ use std::path::{Path, PathBuf};
 use super::disk::{self, EpochFileFault};
 use super::effects::{Effects, Input};
 use super::future::Future;
+use super::gaps::{GapFixes, LogTask};
 use super::metadata::Registrations;
 use super::names::{BrokerEpoch, BrokerId, Correlation, LagPeriod, LeaderEpoch, Node, Offset, PartitionEpoch};
 use super::observe::BrokerState;
@@ -118,6 +119,10 @@ impl BrokerSetup {
 
     pub(super) fn checkpoint_high_watermark(&self, log: &Log) -> Result<(), LogError> {
         self.write_checkpoint(&**log.fs(), CheckpointKind::HighWatermark, log.high_watermark())
+    }
+
+    pub(super) fn checkpoint_log_start(&self, log: &Log) -> Result<(), LogError> {
+        self.write_checkpoint(&**log.fs(), CheckpointKind::LogStart, log.log_start())
     }
 
     fn write_checkpoint(&self, fs: &dyn fs::FileSystem, kind: CheckpointKind, offset: Offset) -> Result<(), LogError> {
@@ -224,6 +229,7 @@ pub struct Broker {
     setup: BrokerSetup,
     moves: MoveRules,
     rechecks_watermark: bool,
+    gap_fixes: GapFixes,
     fs: SharedFs,
     next_correlation: Correlation,
     process: Option<Process>,
@@ -236,6 +242,7 @@ impl Broker {
         Self {
             moves: MoveRules::implied_by(&setup.rules),
             rechecks_watermark: false,
+            gap_fixes: GapFixes::NONE,
             setup,
             fs,
             next_correlation: Correlation(0),
@@ -280,6 +287,12 @@ impl Broker {
         self.rechecks_watermark = rechecks;
     }
 
+    /// Sets the fixes for a log with gaps, from the next start on.
+    #[doc(hidden)]
+    pub fn set_gap_fixes(&mut self, fixes: GapFixes) {
+        self.gap_fixes = fixes;
+    }
+
     /// Replaces the file system for the next start, for example with what survived a power failure.
     pub fn set_fs(&mut self, fs: SharedFs) {
         self.fs = fs;
@@ -304,6 +317,7 @@ impl Broker {
         let future = Future::open(&self.setup, self.moves, current, &self.fs)?;
         self.process = Some(Process {
             broker_epoch: start.broker_epoch,
+            checkpointed_start: log.log_start(),
             log,
             role: Role::None,
             leader_epoch: LeaderEpoch::NONE,
@@ -320,6 +334,8 @@ impl Broker {
             future,
             has_risen: false,
             rechecks_watermark: self.rechecks_watermark,
+            gap_fixes: self.gap_fixes,
+            is_checked: false,
             effects: Effects::default(),
             setup: self.setup.clone(),
         });
@@ -335,6 +351,12 @@ impl Broker {
             self.process = None;
         }
         Ok(handled?)
+    }
+
+    /// Works on the broker's own log.
+    #[doc(hidden)]
+    pub fn perform(&mut self, task: &LogTask) -> Result<Effects, BrokerError> {
+        Ok(self.process.as_mut().ok_or(BrokerError::Down)?.perform(task)?)
     }
 
     /// Like [`Input::ShrinkIsr`], but no time passes.
@@ -389,7 +411,7 @@ impl Broker {
         log.close()?;
         let fs = &*self.fs;
         self.setup.write_checkpoint(fs, CheckpointKind::RecoveryPoint, log.recovery_point())?;
-        self.setup.write_checkpoint(fs, CheckpointKind::LogStart, log.log_start())?;
+        self.setup.checkpoint_log_start(log)?;
         self.setup.checkpoint_high_watermark(log)?;
         fs.create(&self.setup.log_dir.join(CLEAN_SHUTDOWN)).map_err(LogError::from)?;
         fs.sync_dir(&self.setup.log_dir).map_err(LogError::from)?;

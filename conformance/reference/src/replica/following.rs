@@ -213,6 +213,12 @@ impl Process {
             self.fail();
             return Ok(());
         }
+        let is_deleted = self.log.log_start() < log_start && self.log.end_offset() == log_start;
+        if !std::mem::replace(&mut self.is_checked, true) && is_deleted && self.gap_fixes.discards_unchecked_log {
+            // The leader has dropped the epochs below its log start offset, so it could not tell whether we diverge there.
+            self.log.truncate_fully(log_start, Self::clock())?;
+            self.future.on_truncated(log_start);
+        }
         let wanted = self.within_own_epoch(batches);
         match self.append_as_follower(wanted) {
             Ok(()) => {}
@@ -232,7 +238,10 @@ impl Process {
             self.fail();
             return Ok(());
         }
-        self.log.advance_log_start(log_start)?;
+        // Mutant: `LogStartIgnored` keeps the records that the leader has deleted.
+        if !self.slips(Slip::LogStartIgnored) {
+            self.log.advance_log_start(log_start)?;
+        }
         let last = BatchReader::new(wanted).filter_map(Result::ok).last();
         let last_fetched_epoch = match last {
             Some(batch) => Some(epoch_of(&batch)).filter(|epoch| *epoch != LeaderEpoch::NONE),
@@ -266,8 +275,17 @@ impl Process {
 
     fn append_as_follower(&mut self, batches: &[u8]) -> Result<(), LogError> {
         let end = self.log.end_offset();
+        if self.gap_fixes.keeps_epoch_starts && self.log.epochs().latest().is_none() && self.log.log_start() == end {
+            // The first batch's epoch may have begun anywhere in the gap before it.
+            let first = BatchReader::new(batches).next().and_then(Result::ok);
+            if let Some(first) = first.filter(|batch| !batch.is_legacy() && batch.base_offset() > end) {
+                self.log.assign_epoch(epoch_of(&first))?;
+            }
+        }
+        // Mutant: `BatchAroundStartRejected` fails instead of restarting the log.
+        let may_restart = end == self.log.log_start() && !self.slips(Slip::BatchAroundStartRejected);
         match self.log.append_as_follower(batches, Self::clock()) {
-            Err(LogError::Refused(AppendError::OffsetsGoBack { .. })) if end == self.log.log_start() => {
+            Err(LogError::Refused(AppendError::OffsetsGoBack { .. })) if may_restart => {
                 let first = BatchReader::new(batches).next().and_then(Result::ok);
                 let covers = |batch: &LogBatch<'_>| batch.base_offset() < end && end <= batch.last_offset();
                 let Some(first) = first.filter(covers).map(|batch| batch.base_offset()) else {
@@ -346,6 +364,7 @@ impl Process {
     }
 
     fn fetch_from(&mut self, entry: FetchEntry, offset: Offset) {
+        self.is_checked = true;
         let last_fetched_epoch = self.log.epochs().latest();
         self.entry = Some(FetchEntry { offset, last_fetched_epoch, state: FetchState::Fetching, ..entry });
     }

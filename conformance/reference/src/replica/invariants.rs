@@ -5,6 +5,8 @@ use super::process::Process;
 impl Process {
     pub(super) fn validate(&self) {
         let (start, high_watermark, end) = (self.log.log_start(), self.log.high_watermark(), self.log.end_offset());
+        // Kafka's high watermark can fall to the base offset of the batch around the log start offset.
+        let start = start.min(self.position_of(start));
         assert!(start <= high_watermark && high_watermark <= end, "the high watermark is outside the log");
         let epochs = self.log.epochs().entries();
         assert!(

@@ -19,6 +19,9 @@ use super::slip::Slip;
 impl Process {
     /// Raises the high watermark if possible, and completes the produce requests that it passes.
     pub(super) fn raise_high_watermark(&mut self) {
+        if self.leading().is_some_and(|leading| leading.isr.committed().len() >= self.min_isr()) {
+            self.locate_high_watermark();
+        }
         let Role::Leader(leading) = &self.role else { return };
         let slip = self.setup.rules.slip;
         let (now, log_end) = (self.now, self.log.end_offset());
@@ -86,12 +89,16 @@ impl Process {
         if stale && !self.slips(Slip::BrokerEpochIgnored) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        let now = self.now;
+        // Kafka records the base offset of the batch that it read. Like the model of replication, we keep the fetch offset of
+        // a follower whose records have no epochs.
+        let has_epochs = request.last_fetched_epoch.is_some() || request.offset == request.log_start;
+        let is_located = has_epochs && request.offset <= leader_end;
+        let (now, offset) = (self.now, if is_located { self.position_of(request.offset) } else { request.offset });
         let Role::Leader(leading) = &mut self.role else { return Ok(()) };
         let Some(remote) = leading.remotes.get_mut(&follower) else { return Ok(()) };
         let before = remote.end;
         *remote = remote.fetched(CountedFetch {
-            offset: request.offset,
+            offset,
             log_start: request.log_start,
             leader_end,
             now,
@@ -119,7 +126,8 @@ impl Process {
             high_watermark: self.log.high_watermark(),
             epoch_start,
         });
-        if joins {
+        let lacks_start = remote.log_start < Some(self.log.log_start());
+        if joins && !(lacks_start && self.gap_fixes.isr_needs_log_start) {
             let mut isr = leading.isr.committed().to_vec();
             isr.push(follower);
             self.propose(&isr);

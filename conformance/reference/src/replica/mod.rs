@@ -44,6 +44,8 @@ pub mod error;
 pub mod fetcher;
 mod following;
 mod future;
+#[doc(hidden)]
+pub mod gaps;
 pub mod high_watermark;
 mod invariants;
 pub mod isr;

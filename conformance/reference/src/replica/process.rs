@@ -14,6 +14,7 @@ use super::broker::BrokerSetup;
 use super::effects::{Effects, Input};
 use super::fetcher::{FetchEntry, Outstanding};
 use super::future::Future;
+use super::gaps::GapFixes;
 use super::high_watermark::effective_min_isr;
 use super::isr::{IsrState, SentProposal};
 use super::message::{Content, Message};
@@ -57,6 +58,7 @@ pub(super) struct PendingProduce {
 
 /// A running broker. A crash loses everything here except the log's files.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Process {
     pub(super) setup: BrokerSetup,
     pub(super) broker_epoch: BrokerEpoch,
@@ -81,6 +83,11 @@ pub(super) struct Process {
     pub(super) has_risen: bool,
     /// See [`Broker::set_watermark_recheck`](super::broker::Broker::set_watermark_recheck).
     pub(super) rechecks_watermark: bool,
+    pub(super) gap_fixes: GapFixes,
+    /// True once the leader has accepted a fetch since the fetcher got the partition.
+    pub(super) is_checked: bool,
+    /// The log start offset that the next start would load.
+    pub(super) checkpointed_start: Offset,
     pub(super) effects: Effects,
 }
 
@@ -126,11 +133,21 @@ impl Process {
             self.complete_parked()?;
         }
         self.run_fetcher()?;
+        self.persist()?;
+        Ok(std::mem::take(&mut self.effects))
+    }
+
+    /// Writes the files that must be current at the end of a step.
+    pub(super) fn persist(&mut self) -> Result<(), LogError> {
+        if self.gap_fixes.checkpoints_log_start && self.checkpointed_start != self.log.log_start() {
+            self.setup.checkpoint_log_start(&self.log)?;
+            self.checkpointed_start = self.log.log_start();
+        }
         if !self.setup.flushes_epochs_late {
             self.log.flush_epochs()?;
             self.future.flush_epochs()?;
         }
-        Ok(std::mem::take(&mut self.effects))
+        Ok(())
     }
 
     fn deliver(&mut self, message: Message) -> Result<(), LogError> {

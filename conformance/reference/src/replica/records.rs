@@ -29,11 +29,14 @@ pub fn epoch_of(batch: &LogBatch<'_>) -> LeaderEpoch {
     }
 }
 
-/// Decodes a sequence of whole batches into records.
+/// Decodes a sequence of whole batches into records, without transaction markers.
 pub fn decode(batches: &[u8]) -> Result<Vec<LogRecord>, BatchError> {
     let mut records = Vec::new();
     for batch in BatchReader::new(batches) {
         let batch = batch?;
+        if batch.is_control() {
+            continue;
+        }
         let epoch = epoch_of(&batch);
         let of_batch = batch.records()?.into_iter();
         records.extend(of_batch.map(|record| LogRecord {

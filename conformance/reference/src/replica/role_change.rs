@@ -186,6 +186,7 @@ impl Process {
         };
         self.entry = Some(initial_entry(leader, self.leader_epoch, log, truncation));
         self.failed = false;
+        self.is_checked = false;
         Ok(())
     }
 

@@ -66,7 +66,10 @@ impl Process {
             reply.high_watermark = self.log.high_watermark();
         }
         match &answer {
-            Ok(FetchReply { found: Fetched::Records(records), .. }) if records.is_empty() => self.parked.push(message),
+            Ok(FetchReply { found: Fetched::Records(records), .. }) if records.is_empty() => {
+                self.locate_high_watermark();
+                self.parked.push(message);
+            }
             _ => self.effects.sends.push(message.reply(Content::FetchReply(answer))),
         }
         Ok(())

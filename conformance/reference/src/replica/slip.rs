@@ -137,6 +137,11 @@ pub enum Slip {
     AppendKeepsLastEpoch,
     /// A broker applies a metadata record that is older than its last `AlterPartition` response.
     OldMetadataApplied,
+    // The log start offset (docs/gaps.md).
+    /// An empty follower rejects the batch around the leader's log start offset (KAFKA-6975).
+    BatchAroundStartRejected,
+    /// A follower ignores the leader's log start offset.
+    LogStartIgnored,
 }
 
 impl Slip {

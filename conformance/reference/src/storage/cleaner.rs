@@ -19,7 +19,7 @@ use super::log::Log;
 use super::log_error::LogError;
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
-use super::offset_map::OffsetMap;
+use super::offset_map::{ExactOffsetMap, OffsetMap};
 use super::retention::{ActiveProducers, LastRecord};
 use super::round::{
     self, FinishedGroup, MappedRound, Progress, Recopied, RoundError, RoundInput, RoundOutcome, RoundStorage,
@@ -68,6 +68,30 @@ pub fn clean(
 ) -> Result<RoundOutcome, CleaningError> {
     let input = input(log, to_clean, now, chunk_bytes);
     on_files(log, now, hook, |storage| round::run(storage, &input, map))
+}
+
+/// Runs a round from the log start offset to `bound`, whatever the cleanup policy. A batch that contains one of
+/// `kept_headers` stays even without records.
+pub(crate) fn clean_below(
+    log: &mut Log,
+    bound: Offset,
+    kept_headers: Vec<Offset>,
+    now: Millis,
+) -> Result<(), LogError> {
+    let (start, directory) = (log.log_start(), log.directory().to_owned());
+    let input = RoundInput { log_start: start, ..RoundInput::new(start, bound, now, log.rules().cleaner) };
+    let mut map = ExactOffsetMap::new(usize::try_from(bound.0).unwrap_or(0).saturating_add(1));
+    let cleaned = on_files(log, now, &mut NoHook, |storage| {
+        let mut round = MappedRound::build(storage, input, &mut map)?;
+        round.kept_headers = kept_headers;
+        while round.clean_group(storage, &map)? {}
+        Ok(())
+    });
+    cleaned.map_err(|error| match error {
+        RoundError::Storage(error) => error,
+        RoundError::Batch { position, error, .. } => LogError::corrupt(&directory, position, error.fault),
+        RoundError::MapFull(_) | RoundError::NoProgress(_) => LogError::CleaningAborted,
+    })
 }
 
 /// Builds the offset map, which is the first step of a round that is run step by step.

@@ -65,7 +65,7 @@ impl Log {
     }
 
     /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.
-    fn locate(&self, offset: Offset) -> Result<Offset, LogError> {
+    pub(crate) fn locate(&self, offset: Offset) -> Result<Offset, LogError> {
         if self.rules.is_fixed() {
             return Ok(offset);
         }

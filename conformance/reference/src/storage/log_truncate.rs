@@ -130,7 +130,8 @@ impl Log {
         Ok((base < offset).then_some(base))
     }
 
-    /// Sets the high watermark without clamping it to the log. Only a mutant does this (KAFKA-9491).
+    /// Sets the high watermark without clamping it to the log. A mutant does this (KAFKA-9491), and so does the
+    /// lookup of its file position.
     pub(crate) fn force_high_watermark(&mut self, offset: Offset) {
         self.high_watermark = offset;
     }

@@ -21,12 +21,13 @@ use super::chunks::Chunks;
 use super::clean_times::CleanTimes;
 use super::compression;
 use super::error::BatchError;
-use super::filter::filter_with;
+use super::filter::{Kept, filter_with};
 use super::grouping::{GroupLimits, group_segments};
 use super::mapping;
 use super::mutation::Mutation;
 use super::names::{Millis, Offset};
 use super::offset_map::OffsetMap;
+use super::rebuild;
 use super::retention::{ActiveProducers, Output, Pass};
 use super::rules::{Removal, Rules, Worth};
 use super::transaction_tracker::{AbortedTxn, TransactionTracker, collect_aborted};
@@ -244,6 +245,8 @@ pub struct MappedRound {
     clean_times: CleanTimes,
     /// All groups of segments share one transaction tracker, because a transaction can span groups (KAFKA-8351).
     tracker: TransactionTracker,
+    /// A batch that contains one of these offsets keeps its header, like the round's last batch.
+    pub(super) kept_headers: Vec<Offset>,
 }
 
 impl MappedRound {
@@ -296,6 +299,7 @@ impl MappedRound {
             groups: groups.into(),
             clean_times: storage.clean_times()?,
             tracker: TransactionTracker::within(input.max_decompressed_bytes),
+            kept_headers: Vec::new(),
         })
     }
 
@@ -337,6 +341,7 @@ impl MappedRound {
             all: &all,
             clean_times: &self.clean_times,
             tracker: &mut self.tracker,
+            kept_headers: &self.kept_headers,
         };
         for segment in &group {
             recopy.segment(segment, &producers, &mut self.outcome)?;
@@ -365,6 +370,7 @@ struct Recopy<'a, S> {
     all: &'a [SourceSegment],
     clean_times: &'a CleanTimes,
     tracker: &'a mut TransactionTracker,
+    kept_headers: &'a [Offset],
 }
 
 impl<S: RoundStorage> Recopy<'_, S> {
@@ -428,8 +434,13 @@ impl<S: RoundStorage> Recopy<'_, S> {
             let batch = batch?;
             let can_discard = self.tracker.read(&batch, pass.rules).map_err(|error| error.within(position))?;
             let limit = self.input.max_decompressed_bytes;
-            let written = filter_with(markers, &batch, can_discard, self.map, pass, limit, &mut kept)
+            let mut written = filter_with(markers, &batch, can_discard, self.map, pass, limit, &mut kept)
                 .map_err(|error| error.within(position))?;
+            let is_inside = |offset| (batch.base_offset()..=batch.last_offset()).contains(offset);
+            if written.output == Output::Nothing && self.kept_headers.iter().any(is_inside) {
+                written = Kept { output: Output::Header, largest_offset: Some(batch.last_offset()) };
+                rebuild::write(&batch, Output::Header, Vec::new(), pass.rules, &mut kept)?;
+            }
             let counts = written.output != Output::Header || !pass.rules.slips(Mutation::EmptyHeadersNotCounted);
             if counts {
                 largest = largest.max(written.largest_offset);

@@ -43,6 +43,7 @@ impl Playable for Replication {
             ],
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
             Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],
+            Operation::Gaps(_) => &[(true, Feature::LogGaps)],
             Operation::Checkpoint(_) => &[(true, Feature::CheckpointOnDemand)],
             Operation::Expire(_) => &[(true, Feature::RequestTimeouts)],
             Operation::AlterLogDirs(_) | Operation::Copy(_) | Operation::DiskOffline(_) | Operation::DiskOnline(_) => {
@@ -102,6 +103,10 @@ impl Playable for Replication {
 
     fn brokers(configure: &Configure) -> usize {
         configure.brokers.len()
+    }
+
+    fn acts_on_several(operation: &Operation) -> bool {
+        matches!(operation, Operation::Gaps(_))
     }
 
     fn message_use(operation: &Operation) -> Option<MessageUse<'_>> {

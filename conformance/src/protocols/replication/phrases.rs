@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::gaps::GapOperation;
 use fencepost_fixtures::open::replication::functions::Remote;
 use fencepost_fixtures::open::replication::messages::PartitionState;
 use fencepost_fixtures::open::replication::observed::TruncatedBelow;
@@ -54,6 +55,30 @@ fn partition_change(change: &PartitionChange) -> String {
     format!("{leader} leads epoch {leader_epoch}, ISR {}{elr}{recovering}{epoch}", set(isr))
 }
 
+fn gap_operation(operation: &GapOperation) -> String {
+    match operation {
+        GapOperation::Lead(lead) => {
+            format!(
+                "leads epoch {}, ISR {}, partition epoch {}",
+                lead.leader_epoch,
+                set(&lead.isr),
+                lead.partition_epoch
+            )
+        }
+        GapOperation::Append(batch) => {
+            let records = list(batch.records.iter().map(|(key, id)| format!("{key}={id}")));
+            format!("appends {records}{}", if batch.transactional { " in a transaction" } else { "" })
+        }
+        GapOperation::Abort(_) => "appends an ABORT marker".to_owned(),
+        GapOperation::Fetch(round) if round.response_lost => "fetches, but the response is lost".to_owned(),
+        GapOperation::Fetch(_) => "fetches once".to_owned(),
+        GapOperation::Clean(bound) => format!("cleans its log below {bound}"),
+        GapOperation::Expire(offset) => format!("deletes its segments below {offset}"),
+        GapOperation::ReplaceDisk(_) => "gets empty log directories".to_owned(),
+        GapOperation::LastStableOffset(_) => "reports its last stable offset".to_owned(),
+    }
+}
+
 fn records(records: &[Record]) -> String {
     joined(records.iter().map(record), "; then ", "nothing")
 }
@@ -91,6 +116,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::Expire(name) => format!("request {name} times out"),
         Operation::ShrinkIsr(_) => "checks the ISR for lagging replicas".to_owned(),
         Operation::CheckIsr(_) => "checks the ISR for lagging replicas, without waiting".to_owned(),
+        Operation::Gaps(operation) => gap_operation(operation),
         Operation::Checkpoint(_) => "checkpoints its high watermark".to_owned(),
         Operation::DeleteRecords(start) => format!("deletes the records below {start}"),
         Operation::Stop(_) => "shuts down cleanly".to_owned(),

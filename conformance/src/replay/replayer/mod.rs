@@ -279,6 +279,9 @@ impl<V: Playable> Run<'_, V> {
         let Some(only) = self.settings.only else {
             return Ok(decisive);
         };
+        if behaviour.steps.iter().any(|step| V::acts_on_several(&step.operation)) {
+            return Err(End::other("the trace's steps act on several brokers at once; replay it without --at"));
+        }
         let at_it = |step: &Step<V>| step.at.as_ref() == Some(only);
         match behaviour.steps.iter().rposition(at_it) {
             Some(last) => Ok(last + 1),

@@ -83,6 +83,7 @@ pub(super) static SETTINGS: &[Setting] = {
         },
         Setting { on_controller: true, ..setting("auto.leader.rebalance.enable", Broker, Flag, &[("0.8", "true")]) },
         setting("log.dirs", Broker, Paths, &[("0.8", "/tmp/kafka-logs")]),
+        setting("min.compaction.lag.ms", Topic("log.cleaner.min.compaction.lag.ms"), Number, &[("0.10.1", "0")]),
         setting("log.cleaner.enable", Broker, Flag, &[("0.8", "false"), ("0.9.0.1", "true")]),
         setting("log.cleaner.threads", Broker, Number, &[("0.8", "1")]),
         setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8", "524288000"), ("0.9.0.1", "134217728")]),

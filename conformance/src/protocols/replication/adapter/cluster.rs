@@ -24,7 +24,7 @@ use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use super::convert::{self, Brokers};
-use super::{functions, rules};
+use super::{functions, gaps, rules};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
@@ -264,6 +264,11 @@ impl Cluster {
             Operation::CheckIsr(_) => {
                 let effects = self.broker(id)?.check_isr().map_err(|error| broken(&error))?;
                 return self.reply(effects);
+            }
+            Operation::Gaps(operation) => {
+                return gaps::Replicas { names: &self.names, brokers: &mut self.brokers }
+                    .apply(id, operation)
+                    .map(Reply::new);
             }
             Operation::Checkpoint(_) => Input::Checkpoint,
             Operation::DeleteRecords(start) => Input::DeleteRecords(Offset(*start)),

@@ -4,6 +4,7 @@ mod cluster;
 mod controller;
 mod convert;
 mod functions;
+mod gaps;
 mod rules;
 
 pub(crate) use self::cluster::Cluster;

@@ -1,12 +1,15 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, AllRules, FutureMark, MovedEpoch, ReferenceRules, WatermarkCheck};
+use fencepost_fixtures::variants::added::{
+    self, AllRules, FutureMark, GapRules, MovedEpoch, ReferenceRules, WatermarkCheck,
+};
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
 };
 use fencepost_reference::replica::broker::Broker;
+use fencepost_reference::replica::gaps::GapFixes;
 use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
@@ -16,10 +19,16 @@ use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
-fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, added::ReplicationRules>, Unavailable> {
+type Added = AllRules<added::ReplicationRules, GapRules>;
+
+fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, Added>, Unavailable> {
     changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
         variants::Rules::Replication(released) => {
-            Some(AllRules { released, added: added::ReplicationRules::of(variant.name) })
+            let gaps = ReferenceRules::of(Protocol::Replication, variant.name).gaps;
+            Some(AllRules {
+                released,
+                added: AllRules { released: added::ReplicationRules::of(variant.name), added: gaps },
+            })
         }
         _ => None,
     })
@@ -33,8 +42,16 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
 
 /// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
 pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
+    let AllRules { released: rules, added: gaps } = find(variant)?.added;
+    broker.set_gap_fixes(GapFixes {
+        keeps_epoch_starts: gaps.keeps_epoch_starts,
+        discards_unchecked_log: gaps.discards_unchecked_log,
+        isr_needs_log_start: gaps.isr_needs_log_start,
+        clamps_watermark: gaps.clamps_watermark,
+        checkpoints_log_start: gaps.checkpoints_log_start,
+    });
     // `follower_state` needs a fetch of two steps, which no trace has.
-    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _ } = find(variant)?.added;
+    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _ } = rules;
     broker.set_move_rules(reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: future_mark == FutureMark::EveryTruncation,
@@ -114,7 +131,7 @@ mod tests {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-            let (added, implied) = (find(Some(name)).unwrap().added, reference::MoveRules::implied_by(&rules));
+            let (added, implied) = (find(Some(name)).unwrap().added.released, reference::MoveRules::implied_by(&rules));
             assert_eq!(added.moved_epoch == MovedEpoch::Kept, implied.keeps_empty_epoch, "{name}");
             assert_eq!(added.future_mark == FutureMark::EveryTruncation, implied.marks_every_truncation, "{name}");
         }

@@ -69,6 +69,15 @@ final class Broker {
         this.disks = List.of(directory.resolve("0").toAbsolutePath(), directory.resolve("1").toAbsolutePath());
         this.cluster = new ClusterImage(names);
         this.config = config(minIsr);
+        replaceDisks();
+        boot();
+    }
+
+    /** Gives the broker, which must be down, empty log directories. */
+    void replaceDisks() {
+        if (isUp) {
+            throw new IllegalArgumentException("the broker is up");
+        }
         LogFiles.deleteAll(directory);
         try {
             for (Path disk : disks) {
@@ -78,7 +87,6 @@ final class Broker {
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);
         }
-        boot();
     }
 
     int id() {

@@ -72,6 +72,11 @@ public final class ReplicationTrace implements Trace {
             return setUp(operation);
         }
         Place place = place(broker);
+        if (operation.has("gaps")) {
+            Map<String, Broker> brokers = new LinkedHashMap<>();
+            places.forEach((name, each) -> brokers.put(name, each.broker()));
+            return Outcome.answered(new GapOperations(names, brokers).apply(broker, operation.get("gaps")));
+        }
         Reply reply = operate(place, operation, message);
         return outcome(place, reply);
     }

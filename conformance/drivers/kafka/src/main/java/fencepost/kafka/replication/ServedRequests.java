@@ -47,6 +47,7 @@ final class ServedRequests {
     private static final int NOT_SAID = -1;
     private static final int MAX_BYTES = 1024 * 1024;
     private static final int FOREVER_MS = Integer.MAX_VALUE;
+    private static final String ONLY_FETCH = "fetch";
     private static final Map<String, Short> ACKS = Map.of("all", (short) -1, "leader", (short) 1, "none", (short) 0);
 
     /** The answer to a fetch as a trace has it, and the batches in it as Kafka has them. */
@@ -152,12 +153,37 @@ final class ServedRequests {
         return fetched(data);
     }
 
+    /**
+     * A follower's own request, limited to one batch.
+     *
+     * @return null if it waits for {@link #expireFetch}
+     */
+    Fetched fetchOneBatch(int from, FetchRequest request) {
+        var asked = request.fetchData(Topic.NAMES).values().iterator().next();
+        FetchParams params =
+            new FetchParams(from, request.replicaEpoch(), FOREVER_MS, 1, 1, FetchIsolation.LOG_END, Optional.empty());
+        broker.fetchTimer().takeNewest();
+        fetch(params, asked, data -> fetched.put(ONLY_FETCH, fetched(data)));
+        waiting.put(ONLY_FETCH, broker.fetchTimer().takeNewest());
+        return fetched.get(ONLY_FETCH);
+    }
+
+    Fetched expireFetch() {
+        if (!fetched.containsKey(ONLY_FETCH)) {
+            expire(ONLY_FETCH);
+        }
+        return fetched.get(ONLY_FETCH);
+    }
+
     private void fetch(
         FetchParams params, long offset, Optional<Integer> leaderEpoch, Optional<Integer> lastEpoch,
         Consumer<FetchPartitionData> answer
     ) {
+        fetch(params, new FetchRequest.PartitionData(Topic.ID, offset, 0, MAX_BYTES, leaderEpoch, lastEpoch), answer);
+    }
+
+    private void fetch(FetchParams params, FetchRequest.PartitionData partition, Consumer<FetchPartitionData> answer) {
         ReplicaManager replicas = broker.replicas();
-        var partition = new FetchRequest.PartitionData(Topic.ID, offset, 0, MAX_BYTES, leaderEpoch, lastEpoch);
         replicas.fetchMessages(params, seq(new Tuple2<>(Topic.PARTITION_WITH_ID, partition)), QuotaFactory.UNBOUNDED_QUOTA,
             (Seq<Tuple2<TopicIdPartition, FetchPartitionData>> answered) -> {
                 answer.accept(answered.head()._2());

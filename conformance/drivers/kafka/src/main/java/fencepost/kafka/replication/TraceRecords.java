@@ -3,8 +3,6 @@ package fencepost.kafka.replication;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,7 +10,6 @@ import java.util.List;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
-import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** Records as a trace writes them, {@code [offset, epoch, id]}, and as Kafka has them: the id is the value. */
@@ -65,12 +62,12 @@ final class TraceRecords {
         return written(records, 0);
     }
 
-    /** The records from an offset on. */
+    /** The records from an offset on, without transaction markers. */
     static ArrayNode written(Records records, long from) {
         ArrayNode written = JsonNodeFactory.instance.arrayNode();
         for (RecordBatch batch : records.batches()) {
             for (var record : batch) {
-                if (record.offset() >= from) {
+                if (record.offset() >= from && !batch.isControlBatch()) {
                     written.addArray().add(record.offset()).add(batch.partitionLeaderEpoch())
                         .add(StandardCharsets.UTF_8.decode(record.value()).toString());
                 }
@@ -79,14 +76,11 @@ final class TraceRecords {
         return written;
     }
 
-    /** A whole log. It is read from the base of a batch, which may hold records from before the log's start. */
+    /** A whole log, from its start. One read would end with its segment. */
     static ArrayNode written(UnifiedLog log) {
-        long start = log.logStartOffset();
-        try {
-            return written(log.read(start, Integer.MAX_VALUE, FetchIsolation.LOG_END, true).records, start);
-        } catch (IOException problem) {
-            throw new UncheckedIOException(problem);
-        }
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        log.logSegments().forEach(segment -> all.addAll(written(segment.log(), log.logStartOffset())));
+        return all;
     }
 
     private static SimpleRecord record(long timestamp, String id) {

@@ -1,0 +1,40 @@
+import gaps.Logs;
+import harness.Scenario;
+import harness.Topic;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A truncation removes the record for which the cleaner has removed an older value. See docs/gaps.md. */
+public final class UncleanElectionAfterCompaction extends Scenario {
+    @Override
+    protected void run() throws Exception {
+        cluster.start(1, 2);
+        Topic bug = cluster.createTopic("bug", Logs.compacted(1, 0), 1, 2);
+        Topic control = cluster.createTopic("control", Logs.compacted(1, 86_400_000), 1, 2);
+        List<Topic> both = List.of(bug, control);
+        for (Topic topic : both) {
+            topic.set("unclean.leader.election.enable", true);
+            topic.write("x", "old");
+        }
+        cluster.stop(2);
+        Logs.writeUntilCleaned(0, "x", bug, control);
+        cluster.stop(1);
+        cluster.start(2);
+        Map<Topic, Map<String, String>> served = new HashMap<>();
+        for (Topic topic : both) {
+            topic.await("an unclean election", state -> state.leader() == 2);
+            topic.write("y", "new");
+            served.put(topic, Logs.values(topic));
+        }
+        say("broker 1 had cleaned x=old away; broker 2 has only that value, and is elected uncleanly", bug);
+
+        cluster.start(1);
+        for (Topic topic : both) {
+            topic.lead(1, 2);
+        }
+        say("broker 1 has joined the ISR, and leads again", bug);
+        bug(!served.get(bug).equals(Logs.values(bug)), "broker 2 served " + served.get(bug) + ", and broker 1 serves " + Logs.values(bug));
+        control(served.get(control).equals(Logs.values(control)), "both brokers serve " + served.get(control));
+    }
+}

@@ -1,0 +1,210 @@
+package fencepost.kafka.replication;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import fencepost.kafka.KafkaRelease;
+import fencepost.kafka.ManualClock;
+import fencepost.kafka.Reply;
+import fencepost.kafka.Skipped;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import kafka.cluster.Partition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.*;
+import org.apache.kafka.common.record.internal.*;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.common.RequestLocal;
+import org.apache.kafka.storage.internals.log.AppendOrigin;
+import org.apache.kafka.storage.internals.log.Cleaner;
+import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
+import org.apache.kafka.storage.internals.log.LogToClean;
+import org.apache.kafka.storage.internals.log.SkimpyOffsetMap;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.apache.kafka.storage.internals.log.VerificationGuard;
+import org.apache.kafka.storage.internals.utils.Throttler;
+
+/** The operations on a log with gaps (docs/gaps.md). Each can act on several brokers, and reports no messages. */
+final class GapOperations {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final long PRODUCER = 1;
+    private static final short PRODUCER_EPOCH = 0;
+    private static final short TRANSACTION_PROTOCOL = 1;
+    private static final int CLEANER_BYTES = 64 * 1024;
+    private static final Throttler NO_THROTTLE =
+        new Throttler(Double.MAX_VALUE, Long.MAX_VALUE, "cleaner-io", "bytes", Time.SYSTEM);
+    /** From 4.2 on, it also takes the version of the transaction protocol. */
+    private static final Method APPEND = KafkaRelease.firstOf(
+        KafkaRelease.method(Partition.class, "appendRecordsToLeader", 6),
+        KafkaRelease.method(Partition.class, "appendRecordsToLeader", 5));
+
+    private final BrokerNames names;
+    private final Map<String, Broker> brokers;
+
+    GapOperations(BrokerNames names, Map<String, Broker> brokers) {
+        this.names = names;
+        this.brokers = brokers;
+    }
+
+    /** @return null if the operation has no response */
+    Reply apply(String at, JsonNode operation) {
+        try {
+            Reply reply = perform(at, operation.fieldNames().next(), operation.elements().next());
+            for (Broker broker : running()) {
+                broker.links().forEach(GapOperations::pause);
+                UnifiedLog log = broker.log().orElse(null);
+                if (log != null && log.activeSegment().size() > 0) {
+                    log.roll();
+                }
+                broker.settle();
+                broker.takeTruncationsBelow();
+            }
+            return reply;
+        } catch (IOException problem) {
+            throw new UncheckedIOException(problem);
+        } catch (GeneralSecurityException problem) {
+            throw new IllegalStateException(problem);
+        }
+    }
+
+    private Reply perform(String at, String name, JsonNode body) throws IOException, GeneralSecurityException {
+        Broker broker = brokers.get(at);
+        switch (name) {
+            case "lead" -> lead(at, body);
+            case "fetch" -> fetch(broker, body.path("response_lost").asBoolean());
+            case "replace_disk" -> broker.replaceDisks();
+            case "append", "abort" -> {
+                Partition partition = broker.partition().filter(Partition::isLeader).orElse(null);
+                if (partition == null) {
+                    return Reply.of(Errors.NOT_LEADER_OR_FOLLOWER);
+                }
+                append(partition, body);
+            }
+            case "clean", "expire" -> {
+                UnifiedLog log = broker.log().orElseThrow();
+                if (body.asLong() > log.highWatermark()) {
+                    return Reply.of(Errors.OFFSET_OUT_OF_RANGE);
+                } else if (name.equals("clean")) {
+                    new Cleaner(0, new SkimpyOffsetMap(CLEANER_BYTES), CLEANER_BYTES, CLEANER_BYTES, 0.9, NO_THROTTLE,
+                        new ManualClock(), partition -> { }).clean(new LogToClean(log, log.logStartOffset(), body.asLong(), false));
+                } else {
+                    log.maybeIncrementLogStartOffset(body.asLong(), LogStartOffsetIncrementReason.SegmentDeletion);
+                    log.deleteOldSegments();
+                }
+            }
+            case "last_stable_offset" -> {
+                return Reply.of(JSON.objectNode().put("offset", broker.log().orElseThrow().lastStableOffset()));
+            }
+            default -> throw new Skipped("this driver has no operation `" + name + "` on a log with gaps");
+        }
+        return null;
+    }
+
+    private List<Broker> running() {
+        return brokers.values().stream().filter(Broker::isUp).toList();
+    }
+
+    /** Lets a fetcher do what needs no response, such as a truncation to the high watermark. Then it waits. */
+    private static void pause(FetcherLink link) {
+        if (link.isReady()) {
+            link.run();
+        }
+        if (link.outstanding() != null) {
+            link.fail();
+        }
+    }
+
+    private void lead(String leader, JsonNode leadership) {
+        List<Integer> isr = names.ids(leadership.get("isr"));
+        ArrayNode records = JSON.arrayNode();
+        names.ids().forEach(id -> records.add(registration(id, !isr.contains(id))));
+        records.addObject().put("leader", leader).setAll((ObjectNode) leadership);
+        running().forEach(broker -> broker.metadata(records));
+    }
+
+    private ObjectNode registration(int broker, boolean fenced) {
+        return JSON.objectNode().put("broker", names.name(broker)).put("broker_epoch", ClusterImage.FIRST_BROKER_EPOCH)
+            .put("fenced", fenced);
+    }
+
+    /** Appends the batch in {@code body}, or else an ABORT marker. */
+    private static void append(Partition partition, JsonNode body) {
+        List<SimpleRecord> records = new ArrayList<>();
+        long offset = partition.localLogOrException().logEndOffset();
+        for (JsonNode record : body.path("records")) {
+            records.add(new SimpleRecord(offset + records.size(), bytes(record.get(0)), bytes(record.get(1))));
+        }
+        SimpleRecord[] all = records.toArray(SimpleRecord[]::new);
+        VerificationGuard guard = VerificationGuard.SENTINEL;
+        MemoryRecords batch;
+        if (!body.has("records")) {
+            batch = MemoryRecords.withEndTransactionMarker(
+                offset, PRODUCER, PRODUCER_EPOCH, new EndTransactionMarker(ControlRecordType.ABORT, 0));
+        } else if (body.path("transactional").asBoolean()) {
+            guard = partition.maybeStartTransactionVerification(PRODUCER, 0, PRODUCER_EPOCH, false);
+            batch = MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, PRODUCER_EPOCH, 0, all);
+        } else {
+            batch = MemoryRecords.withRecords(Compression.NONE, all);
+        }
+        AppendOrigin origin = body.has("records") ? AppendOrigin.CLIENT : AppendOrigin.COORDINATOR;
+        Object[] arguments = {batch, origin, 1, RequestLocal.noCaching(), guard, TRANSACTION_PROTOCOL};
+        KafkaRelease.call(APPEND, partition, Arrays.copyOf(arguments, APPEND.getParameterCount()));
+    }
+
+    private static byte[] bytes(JsonNode text) {
+        return text.asText().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void fetch(Broker follower, boolean isLost) {
+        // A follower that has failed, or that has no leader, sends nothing.
+        FetcherLink link = follower.links().stream().filter(FetcherLink::isDelayed).findAny().orElse(null);
+        if (link == null) {
+            return;
+        }
+        link.setDelay(null);
+        link.run();
+        Broker leader = brokers.get(names.name(link.leaderId()));
+        ServedRequests served = new ServedRequests(leader);
+        leader.metadata(JSON.arrayNode().add(registration(follower.id(), false)));
+        ServedRequests.Fetched fetched = served.fetchOneBatch(follower.id(), (FetchRequest) link.outstanding());
+        acceptProposal(leader);
+        if (fetched == null) {
+            fetched = served.expireFetch();
+        }
+        boolean inIsr = ReplicaRelease.inSync(leader.partition().orElseThrow()).confirmed().contains(follower.id());
+        leader.metadata(JSON.arrayNode().add(registration(follower.id(), !inIsr)));
+        if (isLost) {
+            return;
+        }
+        link.answer(Messages.response(link.outstanding(), JSON.objectNode().set("fetch_reply", fetched.reply()), fetched.records()));
+        while (link.outstanding() instanceof ListOffsetsRequest request) {
+            Reply reply = served.listOffsets(Messages.request("", request).get("list_offsets"), follower.id());
+            JsonNode answer = reply.error() == null ? reply.answer() : JSON.objectNode().put("error", reply.error());
+            link.answer(Messages.response(request, JSON.objectNode().set("list_offsets_reply", answer), null));
+        }
+    }
+
+    private void acceptProposal(Broker leader) {
+        if (leader.controller().outstanding() == null) {
+            return;
+        }
+        JsonNode proposal = Messages.proposal(leader.controller().outstanding(), names).get("alter_partition");
+        ObjectNode reply = JSON.objectNode().put("leader", names.name(leader.id()))
+            .put("leader_epoch", proposal.get("leader_epoch").asInt())
+            .put("partition_epoch", proposal.get("partition_epoch").asInt() + 1);
+        ArrayNode isr = reply.putArray("isr");
+        proposal.get("isr").fieldNames().forEachRemaining(isr::add);
+        leader.controller().answer(Messages.controllerResponse(reply, names));
+    }
+}

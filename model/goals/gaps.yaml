@@ -1,0 +1,2 @@
+contained:
+  replication/gaps/cleaner/batch-removed: replication/gaps/cleaner/gap-copied

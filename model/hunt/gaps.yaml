@@ -1,0 +1,30 @@
+sizes:
+- writes=2:elections=1:shrinks=1
+- writes=1:transaction=true:elections=1:shrinks=1
+- brokers=3:outside=1:writes=3:elections=2:shrinks=1
+- brokers=3:writes=1:pairs=1:elections=2
+- outside=1:writes=2:elections=1
+large:
+- writes=3:pairs=1:transaction=true:elections=3:shrinks=2
+- brokers=3:outside=1:keys=2:committed=true:writes=4:elections=3:shrinks=2
+- brokers=3:min_isr=2:keys=2:writes=4:pairs=1:transaction=true:elections=3:shrinks=2
+- brokers=4:outside=1:min_isr=2:keys=2:committed=true:writes=4:elections=3:shrinks=2
+sized_by: [brokers, min_isr]
+faults:
+  cleaning rounds: [cleanings=1, cleanings=2]
+  DeleteRecords: [deletions=1, deletions=2]
+  retention: [retentions=1, retentions=2]
+  batches of two: [pairs=1, pairs=2]
+  lost fetch responses: [lost_responses=1]
+  new replicas: [new_replicas=1]
+  crashes: [crashes=1, crashes=2]
+  clean restarts: [restarts=1]
+  more elections: [elections=2, elections=3]
+off:
+  unclean: unclean elections
+fixed: [in_turn, epoch_records]
+permits:
+  unclean:
+    when: after an unclean election
+    property: committed-value-kept
+    with: ["elections=1:shrinks=1"]

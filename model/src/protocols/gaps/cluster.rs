@@ -1,0 +1,365 @@
+//! The replicas of one partition, and the steps that clients, operators and faults cause.
+
+use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
+
+use super::labels::Labels;
+use super::log::{Batch, Epoch, Key, Kind, Log, Offset, TRANSACTIONAL};
+use super::setting::{Bounds, Budget, Setting};
+
+pub(super) type Broker = u8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) enum Step {
+    /// The leader appends a batch of one record.
+    Write(Key),
+    /// The leader appends a batch with the first key and the last one.
+    WritePair,
+    /// The leader appends the transaction's only record.
+    WriteInTransaction,
+    /// The leader appends the transaction's ABORT marker.
+    Abort,
+    /// The follower fetches one batch, or truncates.
+    Fetch(Broker),
+    /// The leader handles the follower's fetch, but the response is lost.
+    LostFetch(Broker),
+    Elect(Broker),
+    /// The follower is fenced, and leaves the ISR.
+    Shrink(Broker),
+    /// The replica's cleaner runs up to this offset.
+    Clean(Broker, Offset),
+    /// The leader receives `DeleteRecords`.
+    Delete(Offset),
+    /// The replica's retention deletes the segments below this offset.
+    Expire(Broker, Offset),
+    /// A replica with an empty log takes this one's place.
+    Replace(Broker),
+    Restart(Broker),
+    /// The process dies. Its files stay, but its checkpoints are those of its last clean shutdown.
+    Crash(Broker),
+}
+
+impl Step {
+    /// The broker that acts, or `None` for the leader.
+    pub(super) fn broker(self) -> Option<Broker> {
+        match self {
+            Self::Write(_) | Self::WritePair | Self::WriteInTransaction | Self::Abort | Self::Delete(_) => None,
+            Self::Fetch(broker)
+            | Self::LostFetch(broker)
+            | Self::Elect(broker)
+            | Self::Shrink(broker)
+            | Self::Clean(broker, _)
+            | Self::Expire(broker, _)
+            | Self::Replace(broker)
+            | Self::Restart(broker)
+            | Self::Crash(broker) => Some(broker),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Replica {
+    pub(super) log: Log,
+    pub(super) in_isr: bool,
+    /// The log end offset that the leader has recorded for this follower in its epoch. It is 0 outside the ISR, where it
+    /// decides nothing.
+    pub(super) position: Offset,
+    /// The fetcher has dropped the partition until the next leader epoch.
+    pub(super) failed: bool,
+    /// The leader has accepted a fetch in this epoch. Only `discards_unchecked_log` records it.
+    pub(super) checked: bool,
+    /// The checkpointed log start offset and high watermark.
+    checkpoint: (Offset, Offset),
+}
+
+impl Replica {
+    fn new(in_isr: bool) -> Self {
+        Self { log: Log::at(0), in_isr, position: 0, failed: false, checked: false, checkpoint: (0, 0) }
+    }
+
+    /// Starts the fetcher. Without an epoch the leader cannot check the log, so only the committed records stay.
+    fn follow(&mut self, setting: &Setting, labels: &mut Labels) {
+        if self.log.epochs.is_empty() {
+            self.log.truncate(self.log.high_watermark, setting, labels);
+        }
+    }
+}
+
+/// What clients have observed. Only the properties read it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct History {
+    /// The batches that a leader's high watermark has passed, as they were then.
+    pub(super) committed: SmallVec<[Batch; 6]>,
+    /// The offset of the latest `DeleteRecords` request that the current leader has received.
+    deleting: Offset,
+    /// The largest offset for which `DeleteRecords` has succeeded.
+    pub(super) deleted: Offset,
+    pub(super) had_unclean_election: bool,
+}
+
+impl History {
+    pub(super) fn end(&self) -> Offset {
+        self.committed.last().map_or(0, |batch| batch.next)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) struct Cluster {
+    pub(super) replicas: SmallVec<[Replica; 3]>,
+    pub(super) leader: Broker,
+    pub(super) epoch: Epoch,
+    /// The leader's log end offset when it was elected.
+    pub(super) epoch_start: Offset,
+    /// True once a leader has appended the transaction's record.
+    transaction_began: bool,
+    left: Budget,
+    pub(super) history: History,
+}
+
+impl Cluster {
+    /// Broker A leads in epoch 0, and all logs are empty.
+    pub(super) fn empty(setting: &Setting) -> Self {
+        let Bounds { brokers, outside, .. } = setting.bounds;
+        let mut replicas: SmallVec<[_; 3]> =
+            (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
+        replicas[0].log.assign_epoch(0, 0);
+        let (mut left, history) = (setting.bounds.budget, History::default());
+        left.writes += u8::from(setting.bounds.committed);
+        Self { replicas, leader: 0, epoch: 0, epoch_start: 0, transaction_began: false, left, history }
+    }
+
+    /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
+    pub(super) fn prelude(bounds: &Bounds) -> Vec<Step> {
+        let fetches = (0..3).flat_map(|_| 1..bounds.brokers - bounds.outside).map(Step::Fetch);
+        std::iter::once(Step::Write(0)).chain(fetches).filter(|_| bounds.committed).collect()
+    }
+
+    pub(super) fn new(setting: &Setting) -> Self {
+        Self::prelude(&setting.bounds)
+            .into_iter()
+            .fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
+    }
+
+    pub(super) fn replica(&self, broker: Broker) -> &Replica {
+        &self.replicas[usize::from(broker)]
+    }
+
+    pub(super) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
+        &mut self.replicas[usize::from(broker)]
+    }
+
+    pub(super) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+        (0..).zip(&self.replicas)
+    }
+
+    pub(super) fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+        self.numbered().filter(|(broker, _)| *broker != self.leader)
+    }
+
+    pub(super) fn leader_log(&self) -> &Log {
+        &self.replica(self.leader).log
+    }
+
+    fn isr_size(&self) -> usize {
+        self.replicas.iter().filter(|replica| replica.in_isr).count()
+    }
+
+    pub(super) fn after(&self, setting: &Setting, step: Step) -> Self {
+        let mut next = self.clone();
+        next.take(setting, step);
+        next
+    }
+
+    /// True if the follower's next fetch changes anything.
+    pub(super) fn can_fetch(&self, setting: &Setting, follower: Broker) -> bool {
+        !self.replica(follower).failed && self.after(setting, Step::Fetch(follower)) != *self
+    }
+
+    /// The steps that can happen and that change the state, in ascending order.
+    pub(super) fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
+        let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
+        let mut steps = SmallVec::<[Step; 24]>::new();
+        let mut offer = |is_enabled: bool, step| steps.extend(is_enabled.then_some(step));
+        let has_turn = leading.end - self.epoch_start < bounds.epoch_records[usize::from(self.leader)];
+        if has_turn && self.isr_size() >= usize::from(bounds.min_isr) {
+            (0..bounds.keys).for_each(|key| offer(left.writes > 0, Step::Write(key)));
+            offer(left.pairs > 0, Step::WritePair);
+            offer(bounds.transaction && !self.transaction_began, Step::WriteInTransaction);
+            // The coordinator sends the marker to each leader until one has replicated it.
+            let mut written = leading.batches.iter().chain(&self.history.committed);
+            offer(self.transaction_began && written.all(|batch| batch.kind != Kind::Abort), Step::Abort);
+        }
+        (leading.start + 1..=leading.high_watermark).for_each(|offset| offer(left.deletions > 0, Step::Delete(offset)));
+        for (broker, replica) in self.followers() {
+            if self.can_fetch(setting, broker) {
+                offer(true, Step::Fetch(broker));
+                offer(left.lost_responses > 0 && self.loss_matters(setting, broker), Step::LostFetch(broker));
+            }
+            let is_next = !bounds.in_turn || broker == (self.leader + 1) % bounds.brokers;
+            offer(left.elections > 0 && is_next && (replica.in_isr || bounds.unclean), Step::Elect(broker));
+            offer(left.shrinks > 0 && replica.in_isr, Step::Shrink(broker));
+            offer(left.new_replicas > 0, Step::Replace(broker));
+        }
+        for (broker, Replica { log, .. }) in self.numbered() {
+            // A leader that stops is replaced, unless it is alone in the ISR. That replacement is a step of its own.
+            let may_stop = broker != self.leader || self.isr_size() == 1;
+            offer(left.restarts > 0 && may_stop, Step::Restart(broker));
+            offer(left.crashes > 0 && may_stop, Step::Crash(broker));
+            for base in log.segments.iter().map(|segment| segment.base).filter(|base| *base > log.start) {
+                offer(left.retentions > 0 && base <= log.high_watermark, Step::Expire(broker, base));
+                if left.cleanings > 0 && base <= log.last_stable_offset() {
+                    let mut cleaned = log.clone();
+                    cleaned.clean(base, setting.rules, &mut Labels::default());
+                    offer(cleaned.batches != log.batches, Step::Clean(broker, base));
+                }
+            }
+        }
+        steps.sort_unstable();
+        steps
+    }
+
+    /// True if a fetch changes both the leader and the follower. Otherwise its loss equals a delay or a delivery.
+    fn loss_matters(&self, setting: &Setting, follower: Broker) -> bool {
+        let lost = self.after(setting, Step::LostFetch(follower)).replicas;
+        lost != self.replicas && lost != self.after(setting, Step::Fetch(follower)).replicas
+    }
+
+    pub(super) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+        let (mut all, left) = (Labels::default(), &mut self.left);
+        let labels = &mut all;
+        match step {
+            Step::Write(key) => {
+                left.writes -= 1;
+                self.append(setting, Kind::Plain, [Some(key), None], labels);
+            }
+            Step::WritePair => {
+                left.pairs -= 1;
+                self.append(setting, Kind::Plain, [Some(0), Some(setting.bounds.keys - 1)], labels);
+            }
+            Step::WriteInTransaction => {
+                self.transaction_began = true;
+                self.append(setting, Kind::Transactional, [Some(TRANSACTIONAL), None], labels);
+            }
+            Step::Abort => self.append(setting, Kind::Abort, [None; 2], labels),
+            // Only a twin's path has the fetch of a follower that has failed.
+            Step::Fetch(follower) | Step::LostFetch(follower) if self.replicas[usize::from(follower)].failed => {}
+            Step::Fetch(follower) => {
+                let response = self.serve(setting, follower, labels);
+                self.replica_mut(follower).receive(setting, response, labels);
+            }
+            Step::LostFetch(follower) => {
+                left.lost_responses -= 1;
+                self.serve(setting, follower, labels);
+            }
+            Step::Elect(broker) => {
+                left.elections -= 1;
+                self.elect(setting, broker, labels);
+            }
+            Step::Shrink(follower) => {
+                left.shrinks -= 1;
+                self.leave_isr(setting, follower, labels);
+            }
+            Step::Clean(broker, bound) => {
+                left.cleanings -= 1;
+                self.replica_mut(broker).log.clean(bound, setting.rules, labels);
+            }
+            Step::Delete(offset) => {
+                left.deletions -= 1;
+                self.history.deleting = offset;
+                self.replica_mut(self.leader).log.advance_start(offset, labels);
+            }
+            Step::Expire(broker, offset) => {
+                left.retentions -= 1;
+                self.replica_mut(broker).log.delete_segments(offset, labels);
+            }
+            Step::Replace(follower) => {
+                left.new_replicas -= 1;
+                *self.replica_mut(follower) = Replica::new(false);
+                self.leave_isr(setting, follower, labels);
+            }
+            Step::Restart(broker) => {
+                left.restarts -= 1;
+                self.restart(setting, broker, true, labels);
+            }
+            Step::Crash(broker) => {
+                left.crashes -= 1;
+                self.restart(setting, broker, false, labels);
+            }
+        }
+        self.observe();
+        all
+    }
+
+    fn append(&mut self, setting: &Setting, kind: Kind, keys: [Option<Key>; 2], labels: &mut Labels) {
+        let (base, epoch) = (self.leader_log().end, self.epoch);
+        let batch = Batch { base, next: base + 1 + u8::from(keys[1].is_some()), epoch, kind, keys };
+        self.replica_mut(self.leader).log.append(batch, setting.rules);
+        self.raise_high_watermark(setting, labels);
+    }
+
+    fn elect(&mut self, setting: &Setting, leader: Broker, labels: &mut Labels) {
+        let is_unclean = !self.replica(leader).in_isr;
+        (self.leader, self.epoch, self.epoch_start) = (leader, self.epoch + 1, self.replica(leader).log.end);
+        self.history.had_unclean_election |= is_unclean;
+        self.history.deleting = 0;
+        for (broker, replica) in (0..).zip(&mut self.replicas) {
+            (replica.position, replica.failed, replica.checked) = (0, false, false);
+            replica.in_isr = broker == leader || replica.in_isr && !is_unclean;
+            if broker == leader {
+                replica.log.assign_epoch(self.epoch, self.epoch_start);
+            } else {
+                replica.follow(setting, labels);
+            }
+        }
+        self.raise_high_watermark(setting, labels);
+    }
+
+    fn restart(&mut self, setting: &Setting, broker: Broker, is_clean: bool, labels: &mut Labels) {
+        let is_leader = broker == self.leader;
+        let replica = self.replica_mut(broker);
+        if is_clean {
+            replica.checkpoint = replica.log.checkpoint();
+        } else if setting.rules.checkpoints_log_start {
+            replica.checkpoint.0 = replica.log.checkpoint().0;
+        }
+        replica.log.load(replica.checkpoint, is_clean, labels);
+        if is_leader {
+            return self.elect(setting, broker, labels);
+        }
+        (replica.failed, replica.checked) = (false, false);
+        replica.follow(setting, labels);
+        self.leave_isr(setting, broker, labels);
+    }
+
+    fn leave_isr(&mut self, setting: &Setting, follower: Broker, labels: &mut Labels) {
+        let replica = self.replica_mut(follower);
+        (replica.in_isr, replica.position) = (false, 0);
+        self.raise_high_watermark(setting, labels);
+    }
+
+    /// `Partition#maybeIncrementLeaderHW`.
+    pub(super) fn raise_high_watermark(&mut self, setting: &Setting, labels: &mut Labels) {
+        if self.isr_size() < usize::from(setting.bounds.min_isr) {
+            return;
+        }
+        let in_sync = self.followers().filter(|(_, replica)| replica.in_isr);
+        let replicated = in_sync.fold(self.leader_log().end, |lowest, (_, one)| lowest.min(one.position));
+        let log = &mut self.replica_mut(self.leader).log;
+        log.locate_high_watermark(setting.rules, labels);
+        log.high_watermark = log.high_watermark.max(replicated);
+    }
+
+    /// Records what the leader can now tell its clients.
+    fn observe(&mut self) {
+        let (log, history) = (&self.replicas[usize::from(self.leader)].log, &mut self.history);
+        if !history.had_unclean_election {
+            let end = history.end();
+            let committed = log.batches.iter().filter(|batch| end <= batch.base && batch.next <= log.high_watermark);
+            history.committed.extend(committed.copied());
+        }
+        // `DeleteRecords` waits only for the brokers that are not fenced (`Partition#lowWatermarkIfLeader`).
+        if self.replicas.iter().all(|replica| !replica.in_isr || replica.log.start >= history.deleting) {
+            history.deleted = history.deleted.max(std::mem::take(&mut history.deleting));
+        }
+    }
+}

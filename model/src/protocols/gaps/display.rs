@@ -1,0 +1,194 @@
+//! States, steps and violations as text and pictures.
+
+use std::fmt;
+
+use super::Gaps;
+use super::checker::step_of;
+use super::cluster::{Broker, Cluster, Replica, Step};
+use super::fetch::Response;
+use super::labels::{Label, Labels};
+use super::log::{Batch, Key, Kind, Log, Record};
+use super::setting::Setting;
+use super::violations;
+use crate::engine::protocol::Walk;
+use crate::engine::scene::{Harm, Row, Scene, last_step};
+
+const COMMITTED: &str = "committed";
+
+/// What a label means for a reader of the path.
+const EFFECTS: &[(Label, &str)] = &[
+    (Label::EpochUnknown, "the leader's cache starts after the follower's last epoch"),
+    (Label::Joins, "the follower joins the ISR"),
+    (Label::RestartsAtBatch, "the follower restarts its empty log at the batch's base offset"),
+    (Label::EpochAfterGap, "the epoch's first batch in the copy follows a gap"),
+    (Label::FailsAtOverlap, "the batch overlaps the follower's log, so its fetcher drops the partition"),
+    (Label::FailsAtLogStart, "the log start is above the high watermark, so the fetcher drops the partition"),
+    (Label::EpochStartCleaned, "an epoch's first batch loses its records"),
+    (Label::StartInsideBatch, "the log start is inside a batch"),
+    (Label::WatermarkBelowStart, "the leader's high watermark is at the base of the batch around its log start"),
+    (Label::StartForgotten, "the log start falls back to its checkpoint"),
+];
+
+pub(super) fn broker(broker: Broker) -> String {
+    char::from(b'A' + broker).to_string()
+}
+
+pub(super) fn key(key: Key) -> &'static str {
+    ["x", "y", "t"][usize::from(key)]
+}
+
+fn record(record: Record) -> String {
+    format!("{} at offset {} (epoch {})", key(record.key), record.offset, record.epoch)
+}
+
+pub(super) fn action(step: Step) -> String {
+    let what = match step {
+        Step::Write(written) => format!("appends key {}", key(written)),
+        Step::WritePair => "appends a batch of two records".to_owned(),
+        Step::WriteInTransaction => "appends key t in a transaction".to_owned(),
+        Step::Abort => "appends the transaction's ABORT marker".to_owned(),
+        Step::Fetch(_) => "fetches".to_owned(),
+        Step::LostFetch(_) => "fetches, but the response is lost".to_owned(),
+        Step::Elect(_) => "is elected".to_owned(),
+        Step::Shrink(_) => "is fenced, and leaves the ISR".to_owned(),
+        Step::Clean(_, bound) => format!("cleans its log below offset {bound}"),
+        Step::Delete(offset) => format!("receives DeleteRecords for offset {offset}"),
+        Step::Expire(_, offset) => format!("deletes its segments below offset {offset}"),
+        Step::Replace(_) => "is replaced by a new replica with an empty log".to_owned(),
+        Step::Restart(_) => "restarts cleanly".to_owned(),
+        Step::Crash(_) => "crashes and restarts".to_owned(),
+    };
+    format!("{} {what}", step.broker().map_or_else(|| "the leader".to_owned(), broker))
+}
+
+/// The leader's response in a step, and the effects that the state alone does not explain.
+pub(super) fn outcome(setting: &Setting, before: &Cluster, step: Step) -> Vec<String> {
+    let mut notes = Vec::new();
+    if let Step::Fetch(follower) | Step::LostFetch(follower) = step {
+        notes.push(match before.clone().serve(setting, follower, &mut Labels::default()) {
+            Response::OutOfRange { start, end } => format!("OFFSET_OUT_OF_RANGE: the leader has {start} to {end}"),
+            Response::Diverging { epoch, end } => format!("the logs diverge: epoch {epoch} ends at {end}"),
+            Response::Records { batch: Some(batch), .. } => format!("the leader sends the batch at {}", batch.base),
+            Response::Records { batch: None, .. } => "the leader finds no divergence, and sends no batch".to_owned(),
+        });
+    }
+    let labels = before.clone().take(setting, step);
+    notes.extend(EFFECTS.iter().filter(|(label, _)| labels.has(*label)).map(|(_, text)| (*text).to_owned()));
+    notes
+}
+
+/// Each offset of a batch, with what it holds.
+fn cells(batch: Batch) -> impl Iterator<Item = (u8, &'static str)> {
+    let empty = if batch.kind == Kind::Abort { "ABORT" } else { "empty" };
+    (batch.base..batch.next).zip(batch.keys).map(move |(offset, held)| (offset, held.map_or(empty, key)))
+}
+
+fn epochs(log: &Log) -> String {
+    let entries: Vec<_> = log.epochs.iter().map(|(epoch, start)| format!("e{epoch}@{start}")).collect();
+    if entries.is_empty() { "none".to_owned() } else { entries.join(" ") }
+}
+
+fn role(cluster: &Cluster, id: Broker) -> String {
+    match cluster.replica(id) {
+        _ if id == cluster.leader => format!("leader in epoch {}", cluster.epoch),
+        Replica { failed: true, .. } => "failed follower".to_owned(),
+        Replica { in_isr: true, .. } => "follower in the ISR".to_owned(),
+        Replica { in_isr: false, .. } => "follower outside the ISR".to_owned(),
+    }
+}
+
+pub(super) fn state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+    for (id, Replica { log, .. }) in cluster.numbered() {
+        write!(formatter, "{}: {}, log [", broker(id), role(cluster, id))?;
+        for batch in &log.batches {
+            cells(*batch).try_for_each(|(offset, text)| write!(formatter, " {offset}:{text}/e{}", batch.epoch))?;
+        }
+        let Log { start, high_watermark, end, .. } = log;
+        write!(formatter, " ], start {start}, high watermark {high_watermark}, end {end}, epochs {}", epochs(log))?;
+        log.open.iter().try_for_each(|first| write!(formatter, ", transaction open since {first}"))?;
+        writeln!(formatter)?;
+    }
+    Ok(())
+}
+
+fn add_batches(row: &mut Row, batches: &[Batch], start: u8) {
+    for batch in batches {
+        for (offset, text) in cells(*batch).filter(|(offset, _)| *offset >= start) {
+            let pair = (batch.next - batch.base > 1).then(|| format!("batch {}-{}", batch.base, batch.base + 1));
+            row.add_cell(offset, batch.epoch, text, std::iter::once(format!("e{}", batch.epoch)).chain(pair).collect());
+        }
+    }
+}
+
+pub(super) fn scene(setting: &Setting, walk: &Walk<Gaps>) -> Scene {
+    let cluster = &walk[walk.len() - 1].0.actors;
+    let ends = walk.iter().flat_map(|(state, _)| &state.actors.replicas).map(|replica| replica.log.end);
+    let mut scene = Scene::of_offsets(ends.max().unwrap_or(0));
+    for (id, Replica { log, .. }) in cluster.numbered() {
+        let row = scene.add_row(broker(id));
+        row.fact("role", role(cluster, id)).fact("epoch cache", epochs(log));
+        row.fact_if(log.open.is_some(), "open transaction", format!("since offset {}", log.open.unwrap_or(0)));
+        row.removal = Some("removed");
+        row.pointers.extend([("log start", log.start), ("high watermark", log.high_watermark)]);
+        add_batches(row, &log.batches, log.start);
+    }
+    let row = scene.add_row(COMMITTED);
+    row.fact_if(cluster.history.deleted > 0, "DeleteRecords succeeded for offset", cluster.history.deleted);
+    add_batches(row, &cluster.history.committed, 0);
+    if let Some((before, action, _)) = last_step(walk) {
+        outcome(setting, &before.actors, step_of(action)).into_iter().for_each(|note| scene.note(note));
+    }
+    scene
+}
+
+pub(super) fn harm(setting: &Setting, cluster: &Cluster, property: &str) -> Option<Harm> {
+    let leader = broker(cluster.leader);
+    Some(match property {
+        "G1" => {
+            let (id, value) = violations::lost_value(cluster)?;
+            let text =
+                format!("{} is in the ISR, but its latest value is not the committed {}.", broker(id), record(value));
+            Harm::new(text).mark(COMMITTED, value.offset, "lost")
+        }
+        "G2" => {
+            let (id, value) = violations::different_value(cluster)?;
+            let on_leader = cluster.leader_log().served().any(|other| other == value);
+            let (one, other) = if on_leader { (leader, broker(id)) } else { (broker(id), leader) };
+            let text =
+                format!("{one} serves {} as the latest value. {other} has caught up, but does not.", record(value));
+            Harm::new(text).mark(one, value.offset, "only here")
+        }
+        "G3" => {
+            let (id, served) = violations::uncommitted_record(cluster)?;
+            let text = format!("{} serves {}, which was never committed.", broker(id), record(served));
+            Harm::new(text).mark(broker(id), served.offset, "never committed")
+        }
+        "G4" => {
+            let (id, first) = violations::hanging_transaction(cluster)?;
+            Harm::new(format!(
+                "{} keeps the transaction from offset {first} open, but it is not open in the committed log. \
+                 read_committed consumers stall there.",
+                broker(id)
+            ))
+        }
+        "G5" => {
+            let id = violations::stuck_follower(cluster, setting)?;
+            let (end, why) = (cluster.replica(id).log.end, role(cluster, id));
+            Harm::new(format!("{} stays at offset {end} as a {why}, and no fetch changes that.", broker(id)))
+        }
+        "G6" => {
+            let id = violations::watermark_outside_log(cluster)?;
+            let Log { start, high_watermark, end, .. } = cluster.replica(id).log;
+            Harm::new(format!(
+                "{} has the high watermark {high_watermark}, but its log is {start} to {end}.",
+                broker(id)
+            ))
+        }
+        _ => {
+            let (served, deleted) = (violations::undeleted_record(cluster)?, cluster.history.deleted);
+            let text =
+                format!("Leader {leader} serves {}, although DeleteRecords succeeded for {deleted}.", record(served));
+            Harm::new(text).mark(leader, served.offset, "was deleted")
+        }
+    })
+}

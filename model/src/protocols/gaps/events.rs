@@ -1,0 +1,52 @@
+//! The faults of a log with gaps.
+
+use super::Gaps;
+use super::checker::step_of;
+use super::cluster::{Cluster, Step};
+use super::labels::Label;
+use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::world::ActionOf;
+use crate::protocols::tunable::faults_of;
+
+#[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+pub(crate) enum Event {
+    Committed,
+    Election,
+    UncleanElection,
+    Shrink,
+    Cleaning,
+    Deletion,
+    Retention,
+    NewReplica,
+    Restart,
+    Crash,
+    LostResponse,
+}
+
+impl Eventful for Gaps {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] = &[(Event::Committed, "No record was committed")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    fn in_step(&self, before: &Cluster, action: &ActionOf<Self>, after: &Cluster, marks: &mut Marks<Event>) {
+        marks.add_if(after.history.end() > 0, Event::Committed);
+        marks.add(match step_of(action) {
+            Step::Elect(broker) if before.replica(broker).in_isr => Event::Election,
+            Step::Elect(_) => Event::UncleanElection,
+            Step::Shrink(_) => Event::Shrink,
+            Step::Clean(..) => Event::Cleaning,
+            Step::Delete(_) => Event::Deletion,
+            Step::Expire(..) => Event::Retention,
+            Step::Replace(_) => Event::NewReplica,
+            Step::Restart(_) => Event::Restart,
+            Step::Crash(_) => Event::Crash,
+            Step::LostFetch(_) => Event::LostResponse,
+            Step::Write(_) | Step::WritePair | Step::WriteInTransaction | Step::Abort | Step::Fetch(_) => return,
+        });
+    }
+}

@@ -1,0 +1,57 @@
+//! Exports paths as replication traces of format version 1.
+
+mod goals;
+mod steps;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::{self, BatchCut, TruncationRule};
+
+pub(super) use self::goals::goals;
+use super::Gaps;
+use super::checker::step_of;
+use super::cluster::Step;
+use super::configurations::{FIXED, KAFKA};
+use super::labels::Label;
+use super::setting::{Mutant, Rules, Setting};
+use super::violations::stuck_follower;
+use crate::engine::protocol::{Exported, Walk};
+use crate::engine::world::World;
+
+/// The variant of replication that has the fixes of this model.
+const FIXED_IN_TRACES: &str = "proposal-kept";
+
+impl Exported for Gaps {
+    fn errors() -> &'static [fencepost_fixtures::KafkaError] {
+        &[]
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((FIXED, Self::new(FIXED, Setting { rules: Rules::FIXED, mutant: Mutant::None, ..*self.setting() })))
+    }
+
+    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        let mut path: Vec<_> = walk.iter().filter_map(|(_, action)| action.as_ref().map(step_of)).collect();
+        // A fetch that changes nothing is no step of the model, but it is what shows that a follower is stuck.
+        path.extend(stuck_follower(&walk.last()?.0.actors, world.protocol.setting()).map(Step::Fetch));
+        let fixed = world.protocol.fixed().filter(|_| matches!(header.origin, Origin::Twin { .. }));
+        let model = fixed.as_ref().map_or(&world.protocol, |(_, model)| model);
+        let setting = model.setting();
+        let path = steps::enabled(setting, &path);
+        let written = steps::write(setting, &path);
+        let passes = |variant: &&variants::Variant| {
+            let variants::Rules::Replication(rules) = variant.rules else { return false };
+            let gaps = ReferenceRules::of(Protocol::Replication, variant.name).gaps;
+            let theirs = &Setting { rules: gaps, mutant: Mutant::None, ..*setting };
+            rules.truncation == TruncationRule::OnFetch
+                && (rules.batch_cut == BatchCut::Target || !written.labels.has(Label::TruncatesInsideBatch))
+                && steps::write(theirs, &steps::enabled(theirs, &path)).behaviour == written.behaviour
+        };
+        header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
+        if model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
+        header.mutant = (setting.mutant != Mutant::None).then(|| setting.mutant.to_string());
+        header.decisive = Some(written.behaviour.steps.len());
+        Some(Document::Replication(Trace { header, body: Body::Behaviour(written.behaviour) }))
+    }
+}

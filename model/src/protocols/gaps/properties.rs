@@ -1,0 +1,86 @@
+//! The properties of a log with gaps. [`violations`](super::violations) decides each of them.
+
+use super::Gaps;
+use super::cluster::Cluster;
+use super::log::Kind;
+use super::violations::{
+    caught_up, different_value, hanging_transaction, lost_value, stuck_follower, uncommitted_record, undeleted_record,
+    watermark_outside_log,
+};
+use crate::engine::condition::Condition;
+use crate::engine::protocol::Claim;
+
+pub(super) const NAMES: &[(&str, &str)] = &[
+    ("G1", "committed-value-kept"),
+    ("G2", "replicas-serve-same-values"),
+    ("G3", "only-committed-records-served"),
+    ("G4", "no-phantom-transaction"),
+    ("G5", "replicas-rejoin-isr"),
+    ("G6", "watermark-within-log"),
+    ("G7", "deleted-records-stay-deleted"),
+];
+
+const CLEAN: &str = "clean elections";
+const UNCLEAN: Condition<Gaps> = Condition::new("after an unclean election", &["G1", "G3", "G4", "G7"], |_, state| {
+    state.actors.history.had_unclean_election
+});
+
+pub(super) static CONDITIONS: &[Condition<Gaps>] = &[UNCLEAN];
+
+pub(super) static CLAIMS: &[Claim<Gaps>] = &[
+    Claim {
+        id: "G1",
+        statement: "each ISR member has each key's latest committed value, unless it is below that member's log start",
+        assumption: CLEAN,
+        holds: |world, state| UNCLEAN.excuses(world, state) || lost_value(&state.actors).is_none(),
+        applies: |world, state| !UNCLEAN.excuses(world, state) && has_committed(&state.actors, Kind::Plain),
+    },
+    Claim {
+        id: "G2",
+        statement: "a follower that has caught up serves the same latest values as the leader",
+        assumption: "",
+        holds: |_, state| different_value(&state.actors).is_none(),
+        applies: |_, state| state.actors.leader_log().end > 0 && caught_up(&state.actors).next().is_some(),
+    },
+    Claim {
+        id: "G3",
+        statement: "every record that a replica serves was committed",
+        assumption: CLEAN,
+        holds: |world, state| UNCLEAN.excuses(world, state) || uncommitted_record(&state.actors).is_none(),
+        applies: |world, state| !UNCLEAN.excuses(world, state) && state.actors.history.end() > 0,
+    },
+    Claim {
+        id: "G4",
+        statement: "a transaction that is open at an ISR member's high watermark is open there in the committed log",
+        assumption: CLEAN,
+        holds: |world, state| UNCLEAN.excuses(world, state) || hanging_transaction(&state.actors).is_none(),
+        applies: |world, state| {
+            !UNCLEAN.excuses(world, state) && state.actors.replicas.iter().any(|replica| replica.log.open.is_some())
+        },
+    },
+    Claim {
+        id: "G5",
+        statement: "once faults end, every replica catches up and joins the ISR",
+        assumption: "",
+        holds: |world, state| stuck_follower(&state.actors, world.protocol.setting()).is_none(),
+        applies: |_, state| state.actors.leader_log().end > 0,
+    },
+    Claim {
+        id: "G6",
+        statement: "the high watermark is between the log start offset and the log end offset",
+        assumption: "",
+        holds: |_, state| watermark_outside_log(&state.actors).is_none(),
+        applies: |_, state| state.actors.replicas.iter().any(|replica| replica.log.start > 0),
+    },
+    Claim {
+        id: "G7",
+        statement: "after DeleteRecords has succeeded, no leader serves the deleted records",
+        assumption: CLEAN,
+        holds: |world, state| UNCLEAN.excuses(world, state) || undeleted_record(&state.actors).is_none(),
+        applies: |world, state| !UNCLEAN.excuses(world, state) && state.actors.history.deleted > 0,
+    },
+];
+
+fn has_committed(cluster: &Cluster, kind: Kind) -> bool {
+    cluster.history.committed.iter().any(|batch| batch.kind == kind)
+}

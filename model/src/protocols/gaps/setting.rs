@@ -1,0 +1,100 @@
+//! The parameters of a run: rules, mutant and bounds.
+
+pub(super) use fencepost_fixtures::variants::added::GapRules as Rules;
+use serde::{Deserialize, Serialize};
+use strum::{Display, EnumMessage, VariantArray};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Setting {
+    pub(super) rules: Rules,
+    pub(super) mutant: Mutant,
+    pub(super) bounds: Bounds,
+}
+
+/// A planted bug. Each comment is also its summary. The reference has a mutant of each name.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Display, EnumMessage, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Mutant {
+    /// No bug.
+    #[default]
+    None,
+    /// The leader compares only offsets, and ignores that it lacks the follower's last epoch.
+    DivergenceByOffsetAlone,
+    /// A truncation that removes no record leaves an empty epoch in the cache (KAFKA-10706).
+    EmptyEpochKept,
+    /// A follower joins the ISR at the high watermark, even below the start of the leader's epoch (KAFKA-7128).
+    JoinsBelowEpochStart,
+    /// A follower that restarts its log at the leader's log start offset keeps its high watermark (KAFKA-9491).
+    FullTruncationKeepsHighWatermark,
+    /// An empty follower rejects the batch around the leader's log start offset (KAFKA-6975).
+    BatchAroundStartRejected,
+    /// A follower ignores the leader's log start offset.
+    LogStartIgnored,
+}
+
+/// The size of the cluster and the budget for each kind of event. `keys` in `configurations.rs` describes the fields.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
+pub(crate) struct Bounds {
+    pub(super) brokers: u8,
+    pub(super) outside: u8,
+    pub(super) min_isr: u8,
+    pub(super) keys: u8,
+    pub(super) committed: bool,
+    pub(super) unclean: bool,
+    pub(super) in_turn: bool,
+    pub(super) epoch_records: [u8; 4],
+    pub(super) transaction: bool,
+    pub(super) budget: Budget,
+}
+
+/// How often each kind of event can still happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Budget {
+    pub(super) writes: u8,
+    pub(super) pairs: u8,
+    pub(super) elections: u8,
+    pub(super) shrinks: u8,
+    pub(super) cleanings: u8,
+    pub(super) deletions: u8,
+    pub(super) retentions: u8,
+    pub(super) new_replicas: u8,
+    pub(super) restarts: u8,
+    pub(super) crashes: u8,
+    pub(super) lost_responses: u8,
+}
+
+impl Budget {
+    pub(super) const NONE: Self = Self {
+        writes: 0,
+        pairs: 0,
+        elections: 0,
+        shrinks: 0,
+        cleanings: 0,
+        deletions: 0,
+        retentions: 0,
+        new_replicas: 0,
+        restarts: 0,
+        crashes: 0,
+        lost_responses: 0,
+    };
+}
+
+impl Bounds {
+    /// More than all budgets together allow.
+    pub(super) const MOST_RECORDS: u8 = 20;
+
+    /// Two brokers, and no work or fault.
+    pub(super) const IDLE: Self = Self {
+        brokers: 2,
+        outside: 0,
+        min_isr: 1,
+        keys: 1,
+        committed: false,
+        unclean: false,
+        in_turn: false,
+        epoch_records: [Self::MOST_RECORDS; 4],
+        transaction: false,
+        budget: Budget::NONE,
+    };
+}

@@ -1,0 +1,77 @@
+//! What each property forbids. Each function returns the first violation in a state.
+
+use super::cluster::{Broker, Cluster, Replica};
+use super::log::{Log, Offset, Record, TRANSACTIONAL};
+use super::setting::Setting;
+
+/// The followers in the ISR that serve up to the leader's log end offset, if the leader does. Below it, a high watermark that
+/// fell in an election can hide the record that superseded a cleaned one.
+pub(super) fn caught_up(cluster: &Cluster) -> impl Iterator<Item = (Broker, &Replica)> {
+    let leader = cluster.leader_log();
+    let is_complete = move |log: &Log| log.end == leader.end && log.high_watermark == leader.end;
+    cluster.followers().filter(move |(_, one)| one.in_isr && is_complete(&one.log) && is_complete(leader))
+}
+
+/// The served records from `start` on that no later one supersedes. An aborted record is not served to everyone.
+fn latest_values(log: &Log, start: Offset) -> impl Iterator<Item = Record> {
+    let is_latest = |one: &Record| log.served().all(|other| other.key != one.key || other.offset <= one.offset);
+    log.served().filter(move |record| record.offset >= start && record.key != TRANSACTIONAL).filter(is_latest)
+}
+
+/// A follower that has caught up, and a latest value that only it or only the leader serves.
+pub(super) fn different_value(cluster: &Cluster) -> Option<(Broker, Record)> {
+    let leader = cluster.leader_log();
+    caught_up(cluster).find_map(|(broker, Replica { log, .. })| {
+        let start = log.start.max(leader.start);
+        let only_in =
+            |one, other| latest_values(one, start).find(|value| latest_values(other, start).all(|v| v != *value));
+        Some((broker, only_in(log, leader).or_else(|| only_in(leader, log))?))
+    })
+}
+
+fn committed(cluster: &Cluster) -> impl Iterator<Item = Record> {
+    cluster.history.committed.iter().flat_map(|batch| batch.records())
+}
+
+/// A replica that serves a record that was never committed. Any replica can serve consumers (KIP-392).
+pub(super) fn uncommitted_record(cluster: &Cluster) -> Option<(Broker, Record)> {
+    let is_unknown = |record: &Record| committed(cluster).all(|other| other != *record);
+    cluster.numbered().find_map(|(broker, replica)| Some((broker, replica.log.served().find(is_unknown)?)))
+}
+
+/// An ISR member, and a key's latest committed record that it lacks or has superseded with an uncommitted one.
+pub(super) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
+    let is_latest = |one: &Record| committed(cluster).all(|other| other.key != one.key || other.offset <= one.offset);
+    let end = cluster.history.end();
+    committed(cluster).filter(|record| record.key != TRANSACTIONAL).filter(is_latest).find_map(|value| {
+        let latest = |log: &Log| log.records().filter(|record| record.key == value.key && record.offset < end).last();
+        let lacks = |one: &Replica| one.in_isr && one.log.start <= value.offset && latest(&one.log) != Some(value);
+        cluster.numbered().find(|(_, replica)| lacks(replica)).map(|(broker, _)| (broker, value))
+    })
+}
+
+/// An ISR member, and the first offset of a transaction that is open at its high watermark, but not in the committed log.
+pub(super) fn hanging_transaction(cluster: &Cluster) -> Option<(Broker, Offset)> {
+    cluster.numbered().filter(|(_, replica)| replica.in_isr).find_map(|(broker, Replica { log, .. })| {
+        let first = log.open_at(log.high_watermark)?;
+        let below = cluster.history.committed.iter().filter(|batch| batch.next <= log.high_watermark);
+        below.fold(None, |open, batch| batch.leaves_open(open)).is_none().then_some((broker, first))
+    })
+}
+
+/// A follower that stays behind or outside the ISR, because no fetch changes anything.
+pub(super) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Option<Broker> {
+    let is_behind = |one: &Replica| one.failed || !one.in_isr || one.log.end != cluster.leader_log().end;
+    let (stuck, _) = cluster.followers().find(|(_, replica)| is_behind(replica))?;
+    cluster.followers().all(|(broker, _)| !cluster.can_fetch(setting, broker)).then_some(stuck)
+}
+
+pub(super) fn watermark_outside_log(cluster: &Cluster) -> Option<Broker> {
+    let is_outside = |log: &Log| log.high_watermark < log.start || log.high_watermark > log.end;
+    cluster.numbered().find(|(_, replica)| is_outside(&replica.log)).map(|(broker, _)| broker)
+}
+
+/// A record that the leader has, although its deletion was acknowledged.
+pub(super) fn undeleted_record(cluster: &Cluster) -> Option<Record> {
+    cluster.leader_log().served().find(|record| record.offset < cluster.history.deleted)
+}
