@@ -130,6 +130,7 @@ gate_kafka() {
   build_release
   for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script" 4.4.0; done
   "$drivers/kafka/finding" lost-ack
+  python3 -B "$drivers/kafka/test_origins.py"
   bash .ci/lint/run.sh java
 }
 
@@ -276,6 +277,21 @@ gate_fixes() {
   needs_java || return 0
   build_release
   "$drivers/kafka/check-fixes"
+}
+
+gate_kafkas-tests() {
+  needs_java || return 0
+  "$drivers/kafka/check-fixes" --junit-only --kafka-tests all
+}
+
+# Runs the cluster scenarios, except those that the `findings` gate has run.
+gate_scenarios() {
+  needs_java || return 0
+  local file name
+  for file in "$drivers"/kafka-broker/scenarios/*.java; do
+    name=$(basename "$file" .java | sed -E 's/(.)([A-Z])/\1-\2/g' | tr '[:upper:]' '[:lower:]')
+    grep -q "\"scenario\", *\"$name\"" model/findings/*.json || "$drivers/kafka-broker/demo" "$name"
+  done
 }
 
 # Covers the drivers that earlier gates have built.

@@ -39,6 +39,13 @@ read_kafka_classpath() {
   done <<<"${KAFKA_CLASSPATH:-}:"
 }
 
+# report_origins FOLDER: says once which classes of the release's jars in FOLDER are replaced, and stops if none is.
+report_origins() {
+  [[ -n $own_classes && -z ${has_reported_origins:-} ]] || return 0
+  python3 -B "$drivers/kafka/origins.py" "$own_classes" "$(printf '%s:' "$1"/*.jar)" || exit 2
+  has_reported_origins=true
+}
+
 # build MODULE VERSION JAR [MAVEN_OPTION...]
 build() {
   mvn -q -B -f "$drivers/$1" package -Dkafka.version="$2" "${@:4}" >&2 && touch "$3"
@@ -62,6 +69,7 @@ use_class_driver() {
   if [[ $own_classes =~ /kafka-clients-([0-9]+\.[0-9]+)\. && $version != "${BASH_REMATCH[1]}".* ]]; then
     echo "warning: KAFKA_CLASSPATH holds Kafka ${BASH_REMATCH[1]}, but the driver is built for $version" >&2
   fi
+  report_origins "${jar%/*}/lib"
   export CLASSPATH=$own_classes$jar
   # shellcheck disable=SC2034 # The calling script reads it.
   target="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 fencepost.kafka.Main"
@@ -83,6 +91,7 @@ use_release_jars() {
       -DincludeScope=runtime -DoutputDirectory="$folder" >&2 || fail "could not download Kafka $version"
     touch "$folder/complete"
   fi
+  report_origins "$folder"
   release_jars=$(printf '%s:' "$folder"/*.jar)
   release_jars=${release_jars%:}
 }

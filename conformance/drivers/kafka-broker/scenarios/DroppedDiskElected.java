@@ -1,7 +1,6 @@
 import harness.Cluster;
 import harness.Scenario;
 import harness.Topic;
-import java.nio.file.Files;
 import java.util.Map;
 
 /** A broker that restarts without its failed disk stays eligible. See docs/findings/dropped-disk-elected.md. */
@@ -32,7 +31,7 @@ public final class DroppedDiskElected extends Scenario {
         cluster.node(1).useDisks("a");
         cluster.node(2).replaceDisk("b");
         cluster.node(3).useDisks("a");
-        Files.delete(cluster.node(3).disk("a").resolve(".kafka_cleanshutdown"));
+        cluster.node(3).forgetCleanShutdown();
         cluster.start(1, 2, 3);
         bug.awaitDisk(1, "a");
         workaround.awaitDisk(3, "a");

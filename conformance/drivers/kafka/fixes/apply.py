@@ -6,9 +6,9 @@ A fix is an edit script in this folder. It holds only our own lines, and edits f
   test ARTIFACT PATH SHA256   selects a file of Kafka's tests; a new file has `new` as its checksum, and only a line 0
   after N                     inserts the following lines, which start with `+`
   delete FIRST LAST           removes lines
-  outdent FIRST LAST          removes two leading spaces from lines
   also CLASS                  names one more of Kafka's test classes that covers the change (see unit_tests.py)
 
+A fix that consists of separate changes has a script NAME.PART.edits for each.
 A fix adds at least one test, which compiles against the release and fails there.
 Line numbers refer to the released file, so scripts can be combined. A finding's data file names its fix as `patch`.
 """
@@ -78,21 +78,20 @@ class Edits:
 
     inserted: dict[int, list[str]] = field(default_factory=dict)
     deleted: set[int] = field(default_factory=set)
-    outdented: set[int] = field(default_factory=set)
     test_classes: set[str] = field(default_factory=set)
 
     def apply(self, old: list[str]) -> list[str]:
         new = list(self.inserted.get(0, []))
         for number, line in enumerate(old, 1):
             if number not in self.deleted:
-                new.append(line.removeprefix("  ") if number in self.outdented else line)
+                new.append(line)
             new += self.inserted.get(number, [])
         return new
 
 
 def findings_by_fix() -> dict[str, list[str]]:
     """Return the names of the fixes, each with the findings that it fixes."""
-    fixes: dict[str, list[str]] = {script.stem: [] for script in HERE.glob("*.edits")}
+    fixes: dict[str, list[str]] = {script.name.split(".")[0]: [] for script in HERE.glob("*.edits")}
     for name, finding in findings().items():
         if "patch" in finding:
             fixes.setdefault(finding["patch"], []).append(name)
@@ -105,6 +104,8 @@ def select(names: list[str]) -> list[str]:
     selected = set()
     for name in names:
         matching = [fix for fix, fixed in fixes.items() if name in ("all", fix, *fixed)]
+        if absent := [fix for fix in matching if not any(HERE.glob(f"{fix}.*edits"))]:
+            raise FixError(f"a finding names the fix {absent[0]}, but {HERE} has no such edit script")
         if not matching:
             raise FixError(f"there is no fix for {name}; the fixes are {', '.join(fixes)}")
         selected.update(matching)
@@ -129,9 +130,11 @@ def read_script(script: Path, files: dict[Source, Edits]) -> None:
                 edits.test_classes.add(test_class)
             case ["after", position] if edits and position.isdigit():
                 inserted = edits.inserted.setdefault(int(position), [])
-            case ["delete" | "outdent" as command, first, last] if edits and (first + last).isdigit():
-                lines = edits.deleted if command == "delete" else edits.outdented
-                lines.update(range(int(first), int(last) + 1))
+            case ["delete", first, last] if edits and (first + last).isdigit():
+                lines = range(int(first), int(last) + 1)
+                if edits.deleted.intersection(lines):
+                    raise FixError(f"{script}:{number}: another of the selected fixes changes these lines too")
+                edits.deleted.update(lines)
             case _:
                 raise FixError(f"{script}:{number}: not a valid command: {line}")
 
@@ -200,8 +203,11 @@ def compile_language(language: str, texts: dict[str, str], changed: list[str]) -
 
 def changes(names: list[str]) -> dict[Source, Edits]:
     files: dict[Source, Edits] = {}
-    for fix in select(names):
-        read_script(HERE / f"{fix}.edits", files)
+    parts = {name for name in names if "." in name and (HERE / f"{name}.edits").exists()}
+    fixes = select([name for name in names if name not in parts])
+    for script in sorted(HERE.glob("*.edits")):
+        if script.stem in parts or script.name.split(".")[0] in fixes:
+            read_script(script, files)
     return files
 
 
@@ -231,7 +237,7 @@ def main() -> int:
         description=f"Print fixes for Kafka {KAFKA_VERSION} and their tests as a diff for `git apply`.",
         epilog=f"The fixes are {', '.join(findings_by_fix())}.",
     )
-    parser.add_argument("names", nargs="+", metavar="NAME", help="a fix, the name of a finding's page, or `all`")
+    parser.add_argument("names", nargs="+", metavar="NAME", help="a fix, a part of one, a finding, or `all`")
     parser.add_argument("--compile", action="store_true", help="compile them, and print a value for KAFKA_CLASSPATH")
     parser.add_argument("--kafka-version", action="version", version=KAFKA_VERSION, help="print the Kafka version")
     options = parser.parse_args()

@@ -2,7 +2,7 @@
 
 A fix's JUnit tests must pass with it, and one must fail without it. The release must have each bug, and the fix must
 remove it. No other trace may break, `fuzz` must agree with the variant that has the same fix, and the demo must be
-clean. With all fixes together, Kafka's own unit tests of the changed classes run too.
+clean.
 """
 
 import argparse
@@ -105,8 +105,8 @@ def check(fixes: list[str], options: argparse.Namespace) -> bool:
     """Apply these fixes together and test them."""
     print(f"{', '.join(fixes)} on Kafka {KAFKA_VERSION}", flush=True)
     classes, alone = compile_fixes(fixes), len(fixes) == 1
-    results = [report(*added_tests(fixes[0]))] if alone else []
-    if options.kafka_tests or not alone:
+    results = [report(*result) for result in added_tests(fixes)]
+    if options.kafka_tests:
         results.append(report(*kafkas_tests(fixes)))
     if options.junit_only:
         return all(results)
@@ -134,7 +134,7 @@ def main() -> int:
     parser.add_argument("--fuzz", type=int, default=200, metavar="N", help="sequences per fix (default: 200)")
     parser.add_argument("--no-demos", action="store_true", help="skip the demos, which start brokers")
     parser.add_argument("--junit-only", action="store_true", help="run only the JUnit tests")
-    parser.add_argument("--kafka-tests", action="store_true", help="run Kafka's own unit tests for a single fix too")
+    parser.add_argument("--kafka-tests", action="store_true", help="also run Kafka's own tests of the changed classes")
     options = parser.parse_args()
     try:
         groups = [select([name]) for name in options.names or [*findings_by_fix(), "all"]]

@@ -25,6 +25,7 @@ class Case:
     """One run of a test method. A parameterized test has several."""
 
     unique_id: str
+    owner: str
     name: str
     failure: str | None
 
@@ -52,7 +53,7 @@ def read_case(element: ElementTree.Element) -> Case:
     unique_id = element.findtext("system-out", "").partition("unique-id: ")[2].partition("\n")[0]
     name = f"{element.get('classname', '').rpartition('.')[2]}.{element.get('name', '').partition('(')[0]}"
     failure = next((child.text or child.tag for child in element if child.tag in ("failure", "error")), None)
-    return Case(unique_id, name, failure)
+    return Case(unique_id, element.get("classname", ""), name, failure)
 
 
 def failed(cases: list[Case]) -> list[Case]:
@@ -67,24 +68,38 @@ def test_methods(lines: list[str]) -> set[str]:
     return set(TEST_METHOD.findall("".join(lines)))
 
 
-def added_tests(fix: str) -> tuple[str, bool, str]:
-    """All tests that the fix adds must pass with it, and at least one must fail without it."""
-    selectors, patterns = [], []
+def added_methods(fix: str) -> list[tuple[str, str]]:
+    """Return the class and the name of each test method that the fix adds."""
+    added = []
     for source, edits in changes([fix]).items():
-        old = source.lines()
-        methods = test_methods(edits.apply(old)) - test_methods(old)
-        if source.is_test and methods:
-            selectors.append(f"--select-class={source.class_name()}")
-            patterns += [f"{source.class_name()}#{method}" for method in methods]
-    if not selectors:
-        return "the fix has a JUnit test", False, f"{fix}.edits adds no test method"
-    selectors.append(f"--include-methodname={'|'.join(patterns)}")
-    tests = compile_fixes([fix], tests=True)
-    after, before = junit([compile_fixes([fix]), tests], selectors), junit([tests], selectors)
-    if absent := {pattern.rpartition("#")[2] for pattern in patterns} - {case.name.split(".")[1] for case in after}:
-        return "the added JUnit tests run", False, f"JUnit did not run {', '.join(absent)}"
+        if source.is_test:
+            old = source.lines()
+            added += [(source.class_name(), name) for name in test_methods(edits.apply(old)) - test_methods(old)]
+    return added
+
+
+def added_tests(fixes: list[str]) -> list[tuple[str, bool, str]]:
+    """The tests that a fix adds must pass with these fixes, and one must fail without them. Return a result per fix."""
+    added = {fix: added_methods(fix) for fix in fixes}
+    if untested := [fix for fix in fixes if not added[fix]]:
+        return [("each fix has a JUnit test", False, f"these add no test method: {', '.join(untested)}")]
+    methods = [method for fix in fixes for method in added[fix]]
+    selectors = [f"--select-class={name}" for name in sorted({name for name, _ in methods})]
+    selectors.append(f"--include-methodname={'|'.join(map('#'.join, methods))}")
+    tests = compile_fixes(fixes, tests=True)
+    after, before = junit([compile_fixes(fixes), tests], selectors), junit([tests], selectors)
+    results = []
+    for fix in fixes:
+        names = {f"{owner.rpartition('.')[2]}.{name}" for owner, name in added[fix]}
+        results.append(judge(fix, names, *([case for case in run if case.name in names] for run in (after, before))))
+    return results
+
+
+def judge(fix: str, names: set[str], after: list[Case], before: list[Case]) -> tuple[str, bool, str]:
+    if absent := names - {case.name for case in after}:
+        return f"the JUnit tests of {fix} run", False, f"JUnit did not run {', '.join(absent)}"
     caught = [case for case in failed(before) if not LINKAGE_ERROR.search(case.failure or "")]
-    title = f"{len(after)} added JUnit tests: {len(failed(after))} fail with the fix, {len(caught)} without it"
+    title = f"{len(after)} JUnit tests of {fix}: {len(failed(after))} fail with the fix, {len(caught)} without it"
     title += "".join(dict.fromkeys(f"\n{'':12}{case.name}: {first_line(case)}" for case in caught))
     return title, bool(caught) and not failed(after), describe(failed(after) or before)
 
@@ -111,23 +126,29 @@ def kafkas_tests(fixes: list[str]) -> tuple[str, bool, str]:
     classes = covering_classes(fixes)
     fixed = [compile_fixes(fixes), compile_fixes(fixes, tests=True)]
     cases = junit(fixed, [f"--select-class={name}" for name in classes])
-    # One failure can spoil later tests, so a test must fail again when it runs apart from the others.
-    failures = failed(junit(fixed, by_id(failed(cases)))) if failed(cases) else []
-    excused = [case for case in failures if fails_on_the_release(case)]
-    broken = [case for case in failures if case not in excused]
+    if idle := set(classes) - {case.owner for case in cases}:
+        return "each of Kafka's test classes runs", False, f"JUnit ran no test of {', '.join(sorted(idle))}"
+    broken: list[Case] = []
+    excused: list[Case] = []
+    for owner in sorted({case.owner for case in failed(cases)}):
+        # One class's failure can spoil later tests, so a test must fail again when it runs apart from other classes.
+        failures = failed(junit(fixed, by_id([case for case in failed(cases) if case.owner == owner])))
+        before = failing_on_the_release(failures)
+        for case in failures:
+            (excused if case.unique_id in before else broken).append(case)
     title = f"{len(cases)} unit tests in {len(classes)} of Kafka's classes: {len(broken)} break"
     if excused:
         title += f"; these fail without the fixes too: {', '.join(sorted({case.name for case in excused}))}"
-    return title, len(cases) > len(failures) and not broken, describe(broken)
+    return title, not broken, describe(broken)
 
 
 def by_id(cases: list[Case]) -> list[str]:
     return [f"--select-unique-id={case.unique_id}" for case in cases]
 
 
-def fails_on_the_release(case: Case) -> bool:
-    """JUnit writes no report, or an empty one, for a test that the release does not have."""
+def failing_on_the_release(cases: list[Case]) -> set[str]:
+    """JUnit writes no report if the release lacks a selected test."""
     try:
-        return bool(failed(junit([], by_id([case]))))
+        return {case.unique_id for case in failed(junit([], by_id(cases)))} if cases else set()
     except FixError:
-        return False
+        return set()

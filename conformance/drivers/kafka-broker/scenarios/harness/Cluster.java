@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -175,15 +176,20 @@ public final class Cluster {
 
     private void awaitMetadata(int id) throws Exception {
         var raft = node(CONTROLLER).shared().raftManager().client();
-        Wait.until("the controller's election", () -> raft.highWatermark().isPresent());
-        long committed = raft.highWatermark().getAsLong();
-        Wait.until("the metadata of node " + id, () -> node(id).shared().loader().lastAppliedOffset() >= committed - 1);
+        AtomicLong committed = new AtomicLong();
+        Wait.until("the controller's election", () -> committed.updateAndGet(last -> raft.highWatermark().orElse(0)) > 0);
+        Wait.until("the metadata of node " + id, () -> node(id).shared().loader().lastAppliedOffset() >= committed.get() - 1);
     }
 
     /** What the controller has committed. */
     public MetadataImage metadata() throws Exception {
         awaitMetadata(CONTROLLER);
         return node(CONTROLLER).controller().metadataCache().currentImage();
+    }
+
+    /** It rises with every election of the controller. */
+    public int controllerEpoch() {
+        return node(CONTROLLER).shared().raftManager().client().leaderAndEpoch().epoch();
     }
 
     /** Creates a topic with one partition, whose first replica leads. */

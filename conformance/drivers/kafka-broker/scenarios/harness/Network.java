@@ -105,6 +105,14 @@ public final class Network {
         return hold(message -> matches.test(message) && seen.getAndIncrement() == 0);
     }
 
+    /** Closes the connection of every matching message from now on, until {@link Hold#drop}. */
+    public Hold lose(Predicate<Message> matches) {
+        Hold hold = new Hold(matches);
+        hold.isDelivered.complete(false);
+        holds.add(hold);
+        return hold;
+    }
+
     /** No follower can fetch from this broker until {@link #reconnect} or its next start. Clients still reach it. */
     public void cutOff(int broker) {
         cutOff.add(broker);

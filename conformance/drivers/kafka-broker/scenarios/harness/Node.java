@@ -81,6 +81,15 @@ public final class Node {
         }
     }
 
+    /** Makes its last shutdown count as unclean. The node must be down. */
+    public void forgetCleanShutdown() throws IOException {
+        for (String name : disks) {
+            if (Files.isDirectory(disk(name))) {
+                Files.deleteIfExists(disk(name).resolve(".kafka_cleanshutdown"));
+            }
+        }
+    }
+
     public boolean isRunning() {
         return !ports.isEmpty();
     }
@@ -149,11 +158,7 @@ public final class Node {
         ports = Map.of();
         broker().shutdown(Duration.ZERO);
         server = null;
-        for (String name : disks) {
-            if (Files.isDirectory(disk(name))) {
-                Files.deleteIfExists(disk(name).resolve(".kafka_cleanshutdown"));
-            }
-        }
+        forgetCleanShutdown();
     }
 
     private boolean isController() {

@@ -68,6 +68,12 @@ public abstract class Scenario {
         workaround(lost == 0, losses(topic, lost));
     }
 
+    /** Reports whether the topics get a leader. Call it when all their replicas run, because unfencing triggers the election. */
+    protected final void reportLeaders(Topic bug, Topic control) throws Exception {
+        bug(!Wait.within(5, () -> bug.state().leader() >= 0), "topic " + bug.name() + " has " + bug.state());
+        control(control.state().leader() >= 0, "topic " + control.name() + " has " + control.state());
+    }
+
     /** The first warning or error in Kafka's log that contains this text. */
     protected final Optional<String> logged(String text) throws IOException {
         try (var lines = Files.lines(Path.of(System.getProperty("org.slf4j.simpleLogger.logFile")))) {

@@ -116,6 +116,17 @@ public final class Topic {
         cluster.awaitMetadata();
     }
 
+    /** Does nothing if the partition has a leader. */
+    public void electUncleanly() throws Exception {
+        cluster.admin().electLeaders(ElectionType.UNCLEAN, Set.of(partition)).partitions().get();
+        await("a leader", state -> state.leader >= 0);
+    }
+
+    public void delete() throws Exception {
+        cluster.admin().deleteTopics(List.of(name())).all().get();
+        cluster.awaitMetadata();
+    }
+
     /** Moves a broker's replica to one of its disks, and waits until the controller knows that. */
     public void moveToDisk(int broker, String disk) throws Exception {
         Path target = cluster.node(broker).disk(disk);
@@ -158,6 +169,18 @@ public final class Topic {
         synchronized (acknowledged) {
             acknowledged.addAll(written);
         }
+    }
+
+    /** Starts {@link #write(int)}, and returns when the leader has appended the records. The producer retries until it succeeds. */
+    public Future<?> startWrite(int count) throws Exception {
+        int leader = state().leader;
+        long end = log(leader).orElseThrow().endOffset + count;
+        Future<?> write = Wait.inBackground(() -> {
+            write(count);
+            return null;
+        });
+        Wait.until("the append to " + name(), () -> log(leader).orElseThrow().endOffset >= end);
+        return write;
     }
 
     /** Writes one record with acks=all, and returns its offset. The value null is a tombstone. */

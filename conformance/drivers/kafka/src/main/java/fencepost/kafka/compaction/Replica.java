@@ -22,6 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.storage.internals.log.Cleaner;
+import org.apache.kafka.storage.internals.log.CleanerConfig;
+import org.apache.kafka.storage.internals.log.LogCleaner;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogCleaningAbortedException;
 import org.apache.kafka.storage.internals.log.LogConfig;
@@ -294,7 +296,16 @@ final class Replica {
             throw new UncheckedIOException(problem);
         }
         logs.put(PARTITION, log);
+        startCleaner();
         manager = new LogCleanerManager(List.of(parent.toFile()), logs, new LogDirFailureChannel(1));
+    }
+
+    /** A broker starts its cleaner after it has loaded its logs. This one has no threads, because the trace runs the rounds. */
+    private void startCleaner() {
+        LogCleaner cleaner = new LogCleaner(new CleanerConfig(0, 1024, 0.9, 1024, 1024, Double.MAX_VALUE, 1000, true),
+                List.of(parent.toFile()), logs, new LogDirFailureChannel(1), clock);
+        cleaner.startup();
+        cleaner.shutdown();
     }
 
     private void forgetLog() {

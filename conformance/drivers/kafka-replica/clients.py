@@ -1,0 +1,93 @@
+"""The requests of producers, consumers and followers, and their responses as a trace writes them."""
+
+from dataclasses import dataclass
+
+import records
+from broker import FOREVER_MS, Broker
+from vocabulary import TIMESTAMPS, error_name
+from wire import Client, Json
+
+CLIENT = -1
+# ListOffsets lets this replica id see a follower's log, and the offsets above the high watermark.
+DEBUGGING_REPLICA = -2
+ACKS = {"all": -1, "leader": 1, "none": 0}
+
+
+@dataclass
+class Pending:
+    """A request that the broker has handled, and may not yet have answered."""
+
+    connection: Client
+    kind: str
+    fields: Json
+    sender: str | None = None
+
+
+class Clients:
+    def __init__(self, broker: Broker, topic: str, topic_id: bytes) -> None:
+        self.broker, self.topic, self.topic_id = broker, topic, topic_id
+
+    def send(self, kind: str, fields: Json, replica: int = CLIENT) -> Pending:
+        """`kind` is an operation or a message of the trace format. A `produce` also needs `first_timestamp`."""
+        part: Json = {"CurrentLeaderEpoch": fields.get("current_leader_epoch", -1)}
+        topics = [{"Name": self.topic, "Topic": self.topic, "TopicId": self.topic_id, "Partitions": [part]}]
+        body: Json = {"ReplicaId": replica, "Topics": topics}
+        if kind == "produce":
+            batch = records.batch(0, -1, [value.encode() for value in fields["records"]], fields["first_timestamp"])
+            data = [{"Name": self.topic, "PartitionData": [{"Records": batch}]}]
+            api, version = "Produce", 9
+            body = {"Acks": ACKS[fields["acks"]], "TimeoutMs": FOREVER_MS, "TopicData": data}
+        elif kind == "fetch":
+            api, version = "Fetch", 15
+            part |= {"FetchOffset": fields["offset"], "LastFetchedEpoch": fields["last_fetched_epoch"]}
+            part |= {"LogStartOffset": 0, "PartitionMaxBytes": 1 << 20}
+            body["ReplicaState"] = {"ReplicaId": replica, "ReplicaEpoch": fields.get("broker_epoch", 1)}
+            body |= {"MinBytes": 1, "MaxWaitMs": fields.get("max_wait_ms", FOREVER_MS)}
+        elif kind == "consume":
+            # From version 11 on, a follower serves the request too.
+            api, version = "Fetch", 12 if fields.get("from_follower") else 10
+            part |= {"FetchOffset": fields["offset"], "PartitionMaxBytes": 1 << 20}
+        elif kind == "list_offsets":
+            api, version = "ListOffsets", 7
+            part["Timestamp"] = TIMESTAMPS.get(fields["timestamp"], fields["timestamp"])
+        elif kind == "offset_for_leader_epoch":
+            api, version = "OffsetForLeaderEpoch", 4
+            part["LeaderEpoch"] = fields["epoch"]
+        else:
+            assert kind == "delete_records", kind
+            api, version = "DeleteRecords", 2
+            part["Offset"] = fields["offset"]
+        connection = self.broker.connect()
+        connection.send(api, version, body)
+        return Pending(connection, kind, fields)
+
+    def call(self, kind: str, fields: Json, replica: int = CLIENT) -> Json:
+        return self.result(self.send(kind, fields, replica))
+
+    def result(self, pending: Pending) -> Json:
+        """Wait for the response."""
+        body = pending.connection.response()
+        self.broker.idle_connections.append(pending.connection)
+        [topic] = body.get("Responses") or body["Topics"]
+        [part] = topic.get("Partitions") or topic["PartitionResponses"]
+        if part["ErrorCode"]:
+            return {"error": error_name(part["ErrorCode"])}
+        if pending.kind == "produce":
+            return {"offset": part["BaseOffset"]}
+        if pending.kind == "list_offsets":
+            return {"offset": part["Offset"]} | ({"epoch": part["LeaderEpoch"]} if part["LeaderEpoch"] >= 0 else {})
+        if pending.kind == "offset_for_leader_epoch":
+            return {"epoch": part["LeaderEpoch"], "end_offset": part["EndOffset"]}
+        if pending.kind == "delete_records":
+            return {}
+        reply = {"high_watermark": part["HighWatermark"]}
+        if diverging := part.get("DivergingEpoch"):
+            return reply | {"diverging": {"epoch": diverging["Epoch"], "end_offset": diverging["EndOffset"]}}
+        found = records.read_records(part["Records"])
+        if pending.kind == "consume":
+            return reply | {"records": [record for record in found if record.offset >= pending.fields["offset"]]}
+        return reply | {"records": found, "log_start": part["LogStartOffset"]}
+
+    def offset(self, timestamp: str) -> int | None:
+        """Return where the log starts or ends, or None if the broker has no such log."""
+        return self.call("list_offsets", {"timestamp": timestamp}, DEBUGGING_REPLICA).get("offset")
