@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps"]
+PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"]
 MISSED_MUTANTS = 6
 MISSED_FINDINGS = 2
 LOST_RECORDS = ["lost-ack", "proposal-dropped"]

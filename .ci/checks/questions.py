@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps"]
+PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"]
 COMPARED_STATES = 20_000
 # The questions on which the engines agreed.
 COMPARED: list[str] = []

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
+use clap::builder::PossibleValue;
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::{Protocol, variants};
-use fencepost_reference::{coordinator, storage};
+use fencepost_reference::{coordinator, replica, storage};
 use indicatif::ProgressBar;
 
 use super::output::{cannot_write, fail, finish, print};
@@ -16,11 +17,12 @@ use crate::exit::Exit;
 use crate::fuzz::{Campaign, Difference, Fuzzer, PROTOCOLS};
 use crate::replay::replayer::Verdict;
 use crate::report::{printable_lines, printable_path, terminal};
+use crate::targets::Feature;
 
 /// Compare a target with the reference on random operations
 ///
-/// Runs sequences of fencing and compaction operations on both. The first difference in each protocol is
-/// shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
+/// Runs sequences of operations on both: for fencing, for compaction, and for replication's controller. The first
+/// difference in each protocol is shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
 ///
 /// Example:
 ///   fencepost-conformance fuzz --target reference --variant kafka-4.4 --seed 1 --count 10
@@ -35,7 +37,7 @@ pub(super) struct FuzzArgs {
     #[arg(long, value_name = "VARIANT", default_value = "kafka-4.4")]
     variant: String,
     /// Test only this protocol [default: those that the target and the variant have]
-    #[arg(long, value_name = "NAME", value_parser = PROTOCOLS.map(Protocol::name))]
+    #[arg(long, value_name = "NAME", value_parser = PROTOCOLS.map(protocol_value))]
     protocol: Option<String>,
     /// The seed of the first sequence; each further sequence uses the next number
     #[arg(long, value_name = "N", default_value_t = 0)]
@@ -51,6 +53,11 @@ pub(super) struct FuzzArgs {
     out: PathBuf,
 }
 
+/// Only the controller of replication is tested, so its name selects that protocol too.
+fn protocol_value(protocol: Protocol) -> PossibleValue {
+    PossibleValue::new(protocol.name()).aliases((protocol == Protocol::Replication).then_some("controller"))
+}
+
 pub(super) fn run(arguments: &FuzzArgs) -> Exit {
     let result = fuzz(arguments);
     let was_interrupted = interruption_flag().load(Ordering::Relaxed);
@@ -60,7 +67,9 @@ pub(super) fn run(arguments: &FuzzArgs) -> Exit {
 
 fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
     let mut protocols = Vec::from(PROTOCOLS);
-    protocols.retain(|protocol| arguments.protocol.as_ref().is_none_or(|name| name == protocol.name()));
+    protocols.retain(|protocol| {
+        arguments.protocol.as_ref().is_none_or(|name| protocol_value(*protocol).matches(name, false))
+    });
     let variant_of = |protocol| variants::resolve(protocol, &arguments.variant).map(|variant| variant.name);
     let unknown = |kind, name: &str, known: BTreeSet<&str>| {
         format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
@@ -96,6 +105,15 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
     for protocol in protocols.extract_if(.., |protocol| !hello.protocols.contains(protocol)) {
         notes.push(format!("{protocol}: not tested, because the target does not have it"));
     }
+    let has_controller =
+        [Feature::Controller, Feature::ControllerRequests].iter().all(|one| hello.features.contains(one));
+    if protocols.pop_if(|protocol| *protocol == Protocol::Replication && !has_controller).is_some() {
+        let note = "replication: not tested, because the target lacks the feature controller or controller_requests";
+        if protocols.is_empty() {
+            return Err(note.to_owned());
+        }
+        notes.push(note.to_owned());
+    }
     if protocols.is_empty() {
         return Err(format!("{} does not have {wanted}", hello.title()));
     }
@@ -119,6 +137,7 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
 fn mutants(protocol: Protocol) -> Vec<&'static str> {
     match protocol {
         Protocol::Fencing => coordinator::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
+        Protocol::Replication => replica::slip::Slip::ALL.iter().map(|mutant| mutant.name()).collect(),
         _ => storage::mutation::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
     }
 }

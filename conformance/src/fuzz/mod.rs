@@ -6,6 +6,7 @@
 
 mod admission;
 mod compaction;
+mod controller;
 mod dice;
 mod fencing;
 mod round;
@@ -27,7 +28,7 @@ use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings};
 
-pub(crate) const PROTOCOLS: [Protocol; 2] = [Protocol::Fencing, Protocol::Compaction];
+pub(crate) const PROTOCOLS: [Protocol; 3] = [Protocol::Fencing, Protocol::Compaction, Protocol::Replication];
 /// The length of a sequence in rolls (arrays of random bytes). The first chooses the configuration, and the others
 /// choose operations.
 const ROLLS: std::ops::RangeInclusive<usize> = 1..=60;
@@ -115,6 +116,7 @@ impl Fuzzer<'_> {
         let mut limits = Limits::default();
         let trace = match header.protocol {
             Protocol::Fencing => record::<fencing::Group>(&recording, &mut limits).map(Document::Fencing),
+            Protocol::Replication => record::<controller::Requests>(&recording, &mut limits).map(Document::Replication),
             _ => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;

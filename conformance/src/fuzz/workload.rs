@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::Trace;
+use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Terms;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use serde_json::Value;
@@ -17,6 +18,10 @@ pub(super) type StateOf<W> = <<W as Workload>::Protocol as Terms>::State;
 /// Chooses the inputs of one protocol. It writes them as in a trace file.
 pub(super) trait Workload: Sized {
     type Protocol: Playable;
+
+    /// The node that receives every operation, if the protocol has several.
+    const PLACE: Option<&'static str> = None;
+    const COMPARES_STATE: bool = true;
 
     fn reference(reference: &mut Reference) -> &mut dyn Target<Self::Protocol>;
     /// Returns the workload and its configuration, for a target with these features.
@@ -57,8 +62,16 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
         Ready::Ok(prepared) => prepared.first_epoch.unwrap_or(1),
         Ready::Skipped(reason) => return Err(Fault::broken(reason)),
     };
+    let at: Option<BrokerName> = W::PLACE.map(|place| place.parse().expect("a valid name"));
     let mut send = |action: Action<'_, W::Protocol>| {
-        target.step(&Input { trace: &header.id, at: Place::START, broker: None, action, message: None, observe: true })
+        target.step(&Input {
+            trace: &header.id,
+            at: Place::START,
+            broker: at.as_ref(),
+            action,
+            message: None,
+            observe: true,
+        })
     };
     let mut state = send(Action::Observe)?.state.expect("the reference shows its state");
     let start = workload.expected(state.clone());
@@ -83,9 +96,9 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             };
             workload.record(&operation, answer.as_ref(), &state);
             state = reply.state.expect("the reference shows its state");
-            let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
+            let is_compared = W::COMPARES_STATE && (roll.is_none() || (steps.len() + 1) % state_interval == 0);
             steps.push(Step {
-                at: None,
+                at: at.clone(),
                 operation,
                 answer,
                 error,

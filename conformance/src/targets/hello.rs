@@ -30,6 +30,8 @@ released::extend_feature! {
     EarlyLagCheck,
     /// The function `controller_event` shows the controller's eligible leader replicas.
     ControllerEvents,
+    /// The controller handles reassignments, settings, log directories, sessions and topic deletion.
+    ControllerRequests,
     /// A lookup by timestamp can have an isolation level.
     IsolatedLookUp,
     /// A lookup can ask for the record with the largest timestamp.

@@ -9,10 +9,11 @@ use super::trigger::Trigger;
 use super::{Case, Repair};
 use crate::engine::keys::text;
 
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
     ("fencing", include_str!("../../causes/fencing.yaml")),
     ("compaction", include_str!("../../causes/compaction.yaml")),
     ("replication", include_str!("../../causes/replication.yaml")),
+    ("controller", include_str!("../../causes/controller.yaml")),
     ("consumer", include_str!("../../causes/consumer.yaml")),
     ("classic", include_str!("../../causes/classic.yaml")),
     ("gaps", include_str!("../../causes/gaps.yaml")),

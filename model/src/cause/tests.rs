@@ -8,6 +8,7 @@ use crate::findings::FINDINGS;
 use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
+use crate::protocols::controller::Controller;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::Replication;
@@ -51,6 +52,7 @@ fn every_name_exists_and_each_finding_has_its_trigger_on_its_path() {
     all_names_exist::<Fencing>();
     all_names_exist::<Compaction>();
     all_names_exist::<Replication>();
+    all_names_exist::<Controller>();
     all_names_exist::<Consumer>();
     all_names_exist::<Classic>();
     all_names_exist::<Gaps>();

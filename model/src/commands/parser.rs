@@ -17,6 +17,7 @@ const OVERVIEW: &str = "\
 Protocols:
   replication  leader epochs, the ISR and the high watermark
   gaps         leader epochs on a log that is compacted or loses its start
+  controller   reassignments, eligible leader replicas, settings and disks
   consumer     how a consumer detects a truncated log
   compaction   the log cleaner, tombstones and transaction markers
   fencing      offset commits in consumer groups (KIP-848)

@@ -108,6 +108,7 @@ impl Plan {
             "fencing" => include_str!("../../hunt/fencing.yaml"),
             "compaction" => include_str!("../../hunt/compaction.yaml"),
             "replication" => include_str!("../../hunt/replication.yaml"),
+            "controller" => include_str!("../../hunt/controller.yaml"),
             "consumer" => include_str!("../../hunt/consumer.yaml"),
             "classic" => include_str!("../../hunt/classic.yaml"),
             "gaps" => include_str!("../../hunt/gaps.yaml"),
@@ -161,7 +162,7 @@ mod tests {
     #[test]
     fn each_plan_covers_every_key_and_each_fault_fits_a_size() {
         let registry = Registry::shipped();
-        for protocol in ["fencing", "compaction", "replication", "consumer", "classic", "gaps"] {
+        for protocol in ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"] {
             let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
             let build = |change: Change| {
                 registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })

@@ -15,6 +15,7 @@
 pub(crate) mod classic;
 pub mod compaction;
 pub mod consumer;
+pub(crate) mod controller;
 mod exporter;
 pub mod fencing;
 pub(crate) mod gaps;

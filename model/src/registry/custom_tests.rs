@@ -18,6 +18,7 @@ use crate::engine::protocol::{Configuration, Walks};
 use crate::engine::survey::StateSpace;
 use crate::engine::walks;
 use crate::protocols::classic::Classic;
+use crate::protocols::controller::Controller;
 use crate::protocols::gaps::Gaps;
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::Tunable;
@@ -39,6 +40,7 @@ static CHECKS: LazyLock<Vec<Check>> = LazyLock::new(|| {
         checks::<Tla<AsyncIsr>>(StateSpace::single),
         checks::<Classic>(StateSpace::cached),
         checks::<Gaps>(StateSpace::single),
+        checks::<Controller>(StateSpace::unshared),
     ];
     protocols.into_iter().flatten().collect()
 });

@@ -7,6 +7,7 @@ use crate::engine::survey::StateSpace;
 use crate::protocols::classic::Classic;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::consumer::Consumer;
+use crate::protocols::controller::Controller;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::{Replication, SplitFetch};
@@ -59,6 +60,7 @@ pub(crate) const SHIPPED: &[Shipped] = &[
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
     shipped!("classic", Classic, StateSpace::cached),
     shipped!("gaps", Gaps, StateSpace::single),
+    shipped!("controller", Controller, StateSpace::unshared),
 ];
 
 impl Shipped {

@@ -1,13 +1,14 @@
 //! The controller's handling of one partition: broker events, elections and ISR changes (docs/replication.md 4.7;
-//! Kafka's `ReplicationControlManager`, `PartitionChangeBuilder` and `BrokerHeartbeatManager`).
+//! Kafka's `ReplicationControlManager`, `ClusterControlManager` and `BrokerHeartbeatManager`).
 
+use super::administration::Books;
 use super::alter_partition::validate_alter_partition;
-use super::election::{ElectedFrom, ElectionKind, PartitionState, elect, target_elr};
+use super::election::{ElectionKind, PartitionState};
 use super::error::ErrorCode;
-use super::high_watermark::effective_min_isr;
 use super::message::{AlterPartitionRequest, AlteredPartition, Content, Message};
-use super::metadata::{BrokerRecord, MetadataRecord, PartitionRecord, Registrations};
+use super::metadata::{BrokerRecord, MetadataRecord, Registrations};
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, PartitionEpoch};
+use super::partition_change::Change;
 use super::slip::Slip;
 
 /// The controller's settings.
@@ -66,17 +67,10 @@ pub struct ControllerEffects {
 /// The controller of one partition and its brokers.
 #[derive(Debug, Clone)]
 pub struct Controller {
-    setup: ControllerSetup,
-    state: PartitionState,
-    brokers: Registrations,
-}
-
-/// A requested change to the partition. `isr: None` keeps the current ISR.
-#[derive(Debug, Clone, Default)]
-struct Change {
-    isr: Option<Vec<BrokerId>>,
-    lost_disk: Vec<BrokerId>,
-    recovered: bool,
+    pub(super) setup: ControllerSetup,
+    pub(super) state: PartitionState,
+    pub(super) brokers: Registrations,
+    pub(super) books: Books,
 }
 
 impl Controller {
@@ -95,7 +89,7 @@ impl Controller {
             recovering: false,
         };
         let brokers = Registrations::first(&setup.replicas);
-        Self { setup, state, brokers }
+        Self { setup, state, brokers, books: Books::default() }
     }
 
     /// Returns the partition's current state.
@@ -123,180 +117,134 @@ impl Controller {
     /// Handles one event, and returns the resulting records and responses.
     pub fn handle(&mut self, input: ControllerInput) -> ControllerEffects {
         let mut effects = ControllerEffects::default();
-        match input {
-            ControllerInput::Elect(kind) => {
-                let change = Change { isr: Some(self.state.isr.clone()), ..Change::default() };
-                self.change(&change, kind, &mut effects.records);
+        let has = |broker, wanted: fn(&BrokerRecord) -> bool| self.brokers.get(broker).is_some_and(wanted);
+        let records = match input {
+            ControllerInput::Elect(kind) => self.commit(&[Change { election: Some(kind), ..Change::default() }]),
+            ControllerInput::Fence(broker) if has(broker, |known| !known.fenced) => {
+                self.leave(broker, |known| known.fenced = true)
             }
-            ControllerInput::Fence(broker) => self.leave(broker, |known| known.fenced = true, &mut effects.records),
-            ControllerInput::ShutDown(broker) => {
-                self.leave(broker, |known| known.shutting_down = true, &mut effects.records);
+            ControllerInput::ShutDown(broker) if has(broker, |known| !known.shutting_down) => {
+                self.leave(broker, |known| known.shutting_down = true)
             }
-            ControllerInput::Unfence(broker) => {
-                self.register_change(broker, |known| known.fenced = false, &mut effects.records);
-                if !effects.records.is_empty() && self.state.leader.is_none() {
-                    self.change(&Change::default(), self.kind(), &mut effects.records);
-                }
-            }
-            ControllerInput::Register { broker, broker_epoch, unclean } => {
-                self.register(broker, broker_epoch, unclean, &mut effects);
-            }
-            ControllerInput::Deliver(message) => self.deliver(&message, &mut effects),
+            ControllerInput::Unfence(broker) if has(broker, |known| known.fenced) => self.unfence(broker),
+            ControllerInput::Fence(_) | ControllerInput::ShutDown(_) | ControllerInput::Unfence(_) => Ok(Vec::new()),
+            ControllerInput::Register { broker, broker_epoch, unclean } => self.register(broker, broker_epoch, unclean),
+            ControllerInput::Deliver(message) => Ok(self.deliver(&message, &mut effects.sends)),
+        };
+        match records {
+            Ok(records) => effects.records = records,
+            Err(error) => effects.refused = Some(error),
         }
         effects
     }
 
-    const fn kind(&self) -> ElectionKind {
-        if self.setup.unclean_election { ElectionKind::Unclean } else { ElectionKind::Any }
+    /// The change that takes a broker out of the ISR, if it is a member.
+    fn removal(&self, broker: BrokerId) -> Option<Change> {
+        self.state.isr.contains(&broker).then(|| Change { leaving: Some(broker), ..Change::default() })
     }
 
     /// Marks a broker as fenced or shutting down, and removes it from the ISR. As in Kafka, fencing appends the
     /// partition's record before the broker's, and a shutdown appends them in the other order.
-    fn leave(&mut self, broker: BrokerId, mark: impl Fn(&mut BrokerRecord), records: &mut Vec<MetadataRecord>) {
-        let mut registration = Vec::new();
-        self.register_change(broker, mark, &mut registration);
-        let stops = registration.iter().any(|record| matches!(record, MetadataRecord::Broker(b) if b.shutting_down));
-        if registration.is_empty() {
-            return;
-        }
-        let mut partition = Vec::new();
-        if self.state.isr.contains(&broker) {
-            let isr = self.state.isr.iter().copied().filter(|member| *member != broker).collect();
-            self.change(&Change { isr: Some(isr), ..Change::default() }, self.kind(), &mut partition);
-        }
-        let (first, second) = if stops { (registration, partition) } else { (partition, registration) };
-        records.extend(first);
-        records.extend(second);
-    }
-
-    /// Applies `mark` to a broker's registration, and appends a record if that changed it.
-    fn register_change(
+    pub(super) fn leave(
         &mut self,
         broker: BrokerId,
         mark: impl Fn(&mut BrokerRecord),
-        records: &mut Vec<MetadataRecord>,
-    ) {
-        let Some(mut record) = self.brokers.get(broker).copied() else { return };
-        let before = record;
-        mark(&mut record);
-        if record != before {
-            self.brokers.apply(record);
-            records.push(MetadataRecord::Broker(record));
+    ) -> Result<Vec<MetadataRecord>, ErrorCode> {
+        let mut records = self.commit(self.removal(broker).as_slice())?;
+        if let Some(registration) = self.register_change(broker, mark) {
+            records.insert(
+                if registration.shutting_down { 0 } else { records.len() },
+                MetadataRecord::Broker(registration),
+            );
         }
+        Ok(records)
     }
 
-    fn register(
+    fn unfence(&mut self, broker: BrokerId) -> Result<Vec<MetadataRecord>, ErrorCode> {
+        let registration = self.register_change(broker, |known| known.fenced = false).map(MetadataRecord::Broker);
+        self.books.lapsed.remove(&broker);
+        let election = self.state.leader.is_none().then(Change::default);
+        Ok(registration.into_iter().chain(self.commit(election.as_slice())?).collect())
+    }
+
+    /// Applies `mark` to a broker's registration, and returns that if it has changed.
+    pub(super) fn register_change(
+        &mut self,
+        broker: BrokerId,
+        mark: impl Fn(&mut BrokerRecord),
+    ) -> Option<BrokerRecord> {
+        let before = *self.brokers.get(broker)?;
+        let mut record = before;
+        mark(&mut record);
+        self.brokers.apply(record);
+        (record != before).then_some(record)
+    }
+
+    /// `ClusterControlManager#registerBroker` and `ReplicationControlManager#handleBrokerShutdown`.
+    pub(super) fn register(
         &mut self,
         broker: BrokerId,
         broker_epoch: BrokerEpoch,
         unclean: bool,
-        effects: &mut ControllerEffects,
-    ) {
-        let known = self.brokers.get(broker).copied();
-        // The old process may still be running. Fencing it first also takes it out of the ISR.
-        // Mutant: `RegistersUnfenced` accepts the registration anyway.
-        if known.is_some_and(|known| !known.fenced && !known.shutting_down)
-            && self.setup.slip != Some(Slip::RegistersUnfenced)
-        {
-            effects.refused = Some(ErrorCode::DuplicateBrokerRegistration);
-            return;
+    ) -> Result<Vec<MetadataRecord>, ErrorCode> {
+        // The old process may run as long as its session lasts. Afterwards the controller need not have fenced it.
+        // Mutant: `RegistersUnfenced` accepts the registration anyway, and leaves the ISR alone.
+        let is_checked = self.setup.slip != Some(Slip::RegistersUnfenced);
+        if is_checked && self.brokers.is_active(broker) && !self.books.lapsed.contains(&broker) {
+            return Err(ErrorCode::DuplicateBrokerRegistration);
         }
+        let fixes = self.books.fixes;
+        let is_unplaced = self.state.replicas.contains(&broker) && !self.books.directories.contains_key(&broker);
+        let may_have_lost = unclean || fixes.lost_disk_leaves_elr && is_unplaced;
+        let changes = if may_have_lost && (self.setup.elr || fixes.elr_drains) {
+            // The broker may lack committed records, so it leaves the ISR and the ELR. Kafka finds the partition through
+            // its indexes, and writes a record for each entry.
+            let outdated = self.books.outdated_elr_entries.iter().filter(|entry| **entry == broker).count();
+            if outdated > 0 && self.books.is_deleted && unclean {
+                return Err(ErrorCode::UnknownServerError);
+            }
+            let current = self.state.isr.iter().chain(&self.state.elr).filter(|member| **member == broker).count();
+            vec![Change { leaving: Some(broker), lost_disk: Some(broker), ..Change::default() }; outdated + current]
+        } else {
+            Vec::from_iter(self.removal(broker).filter(|_| is_checked))
+        };
+        let mut records = self.commit(&changes)?;
         let record = BrokerRecord { broker, broker_epoch, fenced: true, shutting_down: false };
         self.brokers.apply(record);
-        if self.setup.elr && unclean {
-            // After an unclean shutdown the broker may lack committed records, so it leaves the ISR and the ELR.
-            let isr = self.state.isr.iter().copied().filter(|member| *member != broker).collect();
-            let change = Change { isr: Some(isr), lost_disk: vec![broker], ..Change::default() };
-            self.change(&change, self.kind(), &mut effects.records);
+        records.push(MetadataRecord::Broker(record));
+        Ok(records)
+    }
+
+    fn deliver(&mut self, message: &Message, sends: &mut Vec<Message>) -> Vec<MetadataRecord> {
+        let mut records = Vec::new();
+        if let (Content::AlterPartition(request), Node::Broker(requester)) = (&message.content, message.from) {
+            let answer = self.alter_partition(requester, request, &mut records);
+            sends.push(message.reply(Content::AlterPartitionReply(answer)));
         }
-        effects.records.push(MetadataRecord::Broker(record));
+        records
     }
 
-    fn deliver(&mut self, message: &Message, effects: &mut ControllerEffects) {
-        let (Content::AlterPartition(request), Node::Broker(requester)) = (&message.content, message.from) else {
-            return;
-        };
-        let answer = self.alter_partition(requester, request, &mut effects.records);
-        effects.sends.push(message.reply(Content::AlterPartitionReply(answer)));
-    }
-
-    fn alter_partition(
+    pub(super) fn alter_partition(
         &mut self,
         requester: BrokerId,
         request: &AlterPartitionRequest,
         records: &mut Vec<MetadataRecord>,
     ) -> Result<AlteredPartition, ErrorCode> {
         validate_alter_partition(&self.state, &self.brokers, requester, request, self.setup.slip)?;
-        let isr = self.in_replica_order(request.isr.keys().copied());
-        let change = Change { isr: Some(isr), recovered: request.recovered, ..Change::default() };
-        self.change(&change, self.kind(), records);
+        let mut isr: Vec<_> = request.isr.keys().copied().collect();
+        isr.sort_by_key(|member| {
+            self.setup.replicas.iter().position(|replica| replica == member).unwrap_or(usize::MAX)
+        });
+        *records = self.commit(&[Change { isr: Some(isr), recovered: request.recovered, ..Change::default() }])?;
+        // The change has completed a reassignment that removes the leader, or the leader's directory is offline.
+        if self.state.leader != Some(requester) {
+            return Err(ErrorCode::NewLeaderElected);
+        }
         Ok(AlteredPartition {
             leader: self.state.leader,
             leader_epoch: self.state.leader_epoch,
             isr: self.state.isr.clone(),
             partition_epoch: self.state.partition_epoch,
         })
-    }
-
-    fn in_replica_order(&self, members: impl Iterator<Item = BrokerId>) -> Vec<BrokerId> {
-        let members: Vec<_> = members.collect();
-        self.setup.replicas.iter().copied().filter(|replica| members.contains(replica)).collect()
-    }
-
-    /// Applies a change and holds an election. Appends a partition record if the state changed.
-    fn change(&mut self, change: &Change, kind: ElectionKind, records: &mut Vec<MetadataRecord>) {
-        let before = &self.state;
-        let mut target = before.clone();
-        if let Some(isr) = &change.isr {
-            target.isr.clone_from(isr);
-        }
-        target.recovering = before.recovering && !change.recovered;
-        if self.setup.elr {
-            let min_isr = effective_min_isr(self.setup.min_isr, before.replicas.len());
-            target.elr = target_elr(before, &target.isr, min_isr, &change.lost_disk);
-        }
-        let elected = elect(&target, kind, &self.brokers, self.setup.elr, self.setup.slip);
-        target.leader = elected.leader;
-        if let Some(leader) = elected.leader {
-            match elected.from {
-                ElectedFrom::Isr | ElectedFrom::Nowhere => {}
-                // The ISR was empty, so the new leader moves from the ELR into it.
-                ElectedFrom::Elr => {
-                    target.isr = vec![leader];
-                    target.elr.retain(|member| *member != leader);
-                }
-                // The new leader's log is now the authority, and no other replica is known to match it.
-                ElectedFrom::Unclean => {
-                    target.isr = vec![leader];
-                    target.elr.clear();
-                    target.recovering = true;
-                }
-            }
-            target.last_known = None;
-        } else if !self.setup.elr && target.isr.is_empty() {
-            // Without ELR, the last member stays in the ISR, so that a clean election is possible when it returns.
-            target.isr.clone_from(&before.isr);
-        } else if self.setup.elr && before.leader.is_some() && target.isr.is_empty() {
-            // Remember the last leader, which can be elected as a last resort if there is no eligible leader replica
-            // (ELR) either.
-            target.last_known = before.leader;
-        }
-        if target == *before {
-            return;
-        }
-        // An ISR change alone keeps the leader epoch, so it does not interrupt followers and clients (KAFKA-15021).
-        if target.leader != before.leader {
-            target.leader_epoch = LeaderEpoch(before.leader_epoch.0.saturating_add(1));
-        }
-        target.partition_epoch = before.partition_epoch.next();
-        records.push(MetadataRecord::Partition(PartitionRecord {
-            leader: target.leader,
-            leader_epoch: target.leader_epoch,
-            isr: target.isr.clone(),
-            partition_epoch: Some(target.partition_epoch),
-            elr: target.elr.clone(),
-            recovering: target.recovering,
-        }));
-        self.state = target;
     }
 }

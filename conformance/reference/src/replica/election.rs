@@ -76,8 +76,9 @@ pub fn elect(
 ) -> Elected {
     let acceptable = |broker: BrokerId| brokers.is_active(broker);
     // Only the ISR and ELR are known to have every committed record. The ELR is used once the ISR is empty.
-    let member =
-        |broker: &BrokerId| target.isr.contains(broker) || (target.isr.is_empty() && target.elr.contains(broker));
+    // Mutant: `ElrNotElected` never uses it.
+    let uses_elr = target.isr.is_empty() && slip != Some(Slip::ElrNotElected);
+    let member = |broker: &BrokerId| target.isr.contains(broker) || (uses_elr && target.elr.contains(broker));
     let valid = |broker: &BrokerId| member(broker) && acceptable(*broker);
     let first_valid = target.replicas.iter().copied().find(&valid);
     // Keeping a valid leader avoids a needless leader change.

@@ -57,6 +57,10 @@ pub enum ErrorCode {
     IneligibleReplica,
     /// The ISR change was applied, and it caused a leader change.
     NewLeaderElected,
+    /// The replica list is invalid, or a cancellation would need an unclean election.
+    InvalidReplicaAssignment,
+    /// There is no reassignment to cancel.
+    NoReassignmentInProgress,
 }
 
 impl ErrorCode {
@@ -81,6 +85,7 @@ impl ErrorCode {
             Self::NotEnoughReplicas => 19,
             Self::NotEnoughReplicasAfterAppend => 20,
             Self::UnsupportedVersion => 35,
+            Self::InvalidReplicaAssignment => 39,
             Self::NotController => 41,
             Self::InvalidRequest => 42,
             Self::OperationNotAttempted => 55,
@@ -90,6 +95,7 @@ impl ErrorCode {
             Self::StaleBrokerEpoch => 77,
             Self::OffsetNotAvailable => 78,
             Self::ElectionNotNeeded => 84,
+            Self::NoReassignmentInProgress => 85,
             Self::InvalidUpdateVersion => 95,
             Self::UnknownTopicId => 100,
             Self::DuplicateBrokerRegistration => 101,

@@ -23,7 +23,7 @@
 //! | 4.3 high watermark | [`high_watermark`] |
 //! | 4.5 ISR | [`isr`] |
 //! | 4.6 produce | [`produce`] |
-//! | 4.7 controller | [`election`], [`alter_partition`], [`controller`] |
+//! | 4.7 controller | [`election`], [`alter_partition`], [`controller`], `partition_change`, `administration` |
 //!
 //! [`broker`] owns the files, and starts and stops the process. `process` holds a running broker's state, and
 //! `role_change`, `leading`, `serving`, `following` and `future` handle its inputs. [`effects`] defines those inputs
@@ -32,6 +32,8 @@
 //! There is no clock, randomness or thread here. [`rules`] holds the differences between variants, and [`slip`] lists
 //! the mutants.
 
+#[doc(hidden)]
+pub mod administration;
 pub mod alter_partition;
 pub mod broker;
 pub mod controller;
@@ -56,6 +58,7 @@ pub mod metadata;
 pub mod names;
 pub mod observe;
 pub mod out_of_range;
+mod partition_change;
 mod process;
 pub mod produce;
 pub mod records;

@@ -123,7 +123,7 @@ pub enum Slip {
     /// Swapping in a future replica loses an epoch that has no records yet (KAFKA-15608).
     SwapLosesEmptyEpoch,
     // Broker registration (docs/replication.md 4.7).
-    /// The controller lets a restarted broker register while its previous process is still unfenced.
+    /// A broker can register while its previous process is unfenced, and then stays in the ISR (KAFKA-18106).
     RegistersUnfenced,
     // The lag check (docs/replication.md 4.2).
     /// A new leader epoch does not restart the followers' lag time (Fluss issue 3698).
@@ -142,6 +142,17 @@ pub enum Slip {
     BatchAroundStartRejected,
     /// A follower ignores the leader's log start offset.
     LogStartIgnored,
+    // Settings, reassignment and deletion (docs/controller.md 2 and 3).
+    /// A change of `min.insync.replicas` keeps the ELR (KAFKA-16540).
+    MinimumKeepsElr,
+    /// A reassignment completes only when every replica of the target is in the ISR (KAFKA-19975).
+    CompletionNeedsAll,
+    /// A cancelled reassignment keeps the replicas that it added.
+    CancelKeepsAdded,
+    /// An election ignores the ELR.
+    ElrNotElected,
+    /// Deleting a topic leaves its ELR in the controller's index.
+    DeletionKeepsElrIndex,
 }
 
 impl Slip {

@@ -1,6 +1,7 @@
 //! Tests of the reference's replication (docs/replication.md): its decision tables, the scenarios that broke each
 //! earlier protocol, and random schedules with faults.
 
+mod administration;
 mod cache;
 mod cluster;
 mod disk;

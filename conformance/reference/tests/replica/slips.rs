@@ -7,7 +7,7 @@ use fencepost_reference::replica::rules::ReplicationRules::{
 use fencepost_reference::replica::rules::Rules;
 use fencepost_reference::replica::slip::Slip;
 
-use crate::{following, future, isr, leading, serving, truncating};
+use crate::{administration, following, future, isr, leading, serving, truncating};
 
 type Claim = fn(Rules) -> bool;
 
@@ -75,6 +75,11 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::WatermarkAtLogEnd => oracle(following::a_fetched_record_is_not_yet_committed),
         Slip::AppendKeepsLastEpoch => oracle(following::a_new_leader_writes_in_its_own_epoch),
         Slip::OldMetadataApplied => oracle(isr::metadata_overtaken_by_a_response_is_dropped),
+        Slip::MinimumKeepsElr => oracle(administration::a_new_minimum_clears_the_elr),
+        Slip::CompletionNeedsAll => oracle(administration::an_untouched_replica_does_not_block_a_reassignment),
+        Slip::CancelKeepsAdded => oracle(administration::a_cancellation_restores_the_replicas),
+        Slip::ElrNotElected => oracle(administration::an_eligible_replica_is_elected),
+        Slip::DeletionKeepsElrIndex => oracle(administration::a_member_of_a_deleted_elr_can_register),
         // `Slip` is non-exhaustive. The test fails for a mutant without a claim.
         _ => None,
     }

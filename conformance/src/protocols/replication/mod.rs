@@ -21,6 +21,7 @@ impl Playable for Replication {
         let needs = [
             (!configure.rules.is_empty(), Feature::MixedVersions),
             (!configure.old_message_format.is_empty(), Feature::OldMessageFormats),
+            (!configure.spare_brokers.is_empty() || configure.log_directories.is_some(), Feature::ControllerRequests),
         ];
         first_lacking(&needs, has)
     }
@@ -41,6 +42,7 @@ impl Playable for Replication {
                 (start.epoch_checkpoint.is_some(), Feature::CheckpointDamage),
                 (start.rules.is_some(), Feature::MixedVersions),
             ],
+            Operation::Control(_) => &[(true, Feature::ControllerRequests)],
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
             Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],
             Operation::Gaps(_) => &[(true, Feature::LogGaps)],

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::control::{Control, Metadata};
 use fencepost_fixtures::open::gaps::GapOperation;
 use fencepost_fixtures::open::replication::functions::Remote;
 use fencepost_fixtures::open::replication::messages::PartitionState;
@@ -135,6 +136,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::Elect(election) => {
             format!("leader election: {}{}", word(&election.kind), option(" ", election.leader.as_ref()))
         }
+        Operation::Control(request) => control(request),
         Operation::Fence(broker) => format!("fences {broker}"),
         Operation::Unfence(broker) => format!("unfences {broker}"),
         Operation::ShutDown(broker) => format!("{broker} requests a controlled shutdown"),
@@ -143,6 +145,58 @@ pub(crate) fn operation(operation: &Operation) -> String {
             format!("{} registers with broker epoch {}{unclean}", registers.broker, registers.broker_epoch)
         }
     }
+}
+
+fn control(request: &Control) -> String {
+    match request {
+        Control::AlterIsr(change) => format!(
+            "{} proposes the ISR {}, leader epoch {}, partition epoch {}",
+            change.from,
+            map(&change.isr),
+            change.leader_epoch,
+            change.partition_epoch
+        ),
+        Control::Heartbeat(beat) => {
+            format!("heartbeat from {}{}", beat.broker, option(", failed directory ", beat.failed_directory))
+        }
+        Control::AssignDirectory(placement) => {
+            format!("{} reports its replica in directory {}", placement.broker, placement.directory)
+        }
+        Control::ExpireSession(broker) => format!("the session of {broker} expires"),
+        Control::Fence(broker) => format!("the session of {broker} expires, and it is fenced"),
+        Control::Stop(broker) => format!("{broker} completes a controlled shutdown"),
+        Control::Register(restart) => {
+            let unclean = if restart.unclean { ", after an unclean shutdown" } else { "" };
+            let directories = Some(list(&restart.directories)).filter(|_| !restart.directories.is_empty());
+            format!("{} registers{}{unclean}", restart.broker, option(" with the directories ", directories))
+        }
+        Control::ElectPreferred(_) => "preferred election".to_owned(),
+        Control::ElectUnclean(_) => "unclean election".to_owned(),
+        Control::Reassign(target) => format!("reassignment to [{}]", list(target)),
+        Control::CancelReassignment(_) => "cancels the reassignment".to_owned(),
+        Control::SetMinIsr(min_isr) => format!("sets min.insync.replicas to {min_isr}"),
+        Control::SetDefaultMinIsr(min_isr) => format!("sets the cluster's default min.insync.replicas to {min_isr}"),
+        Control::SetElr(enabled) => format!("switches ELR {}", if *enabled { "on" } else { "off" }),
+        Control::DeleteTopic(_) => "deletes the topic".to_owned(),
+    }
+}
+
+fn controller_metadata(metadata: &Metadata) -> String {
+    let Metadata { partition, last_known_leader, replicas, adding, removing, directories, fenced } = metadata;
+    let named = |name, brokers: &BTreeSet<_>| (!brokers.is_empty()).then(|| format!("{name} {}", set(brokers)));
+    let parts = [
+        Some(partition.as_ref().map_or_else(|| "no partition".to_owned(), controller)),
+        last_known_leader.as_ref().map(|leader| format!("last known leader {leader}")),
+        (!replicas.is_empty()).then(|| format!("replicas [{}]", list(replicas))),
+        named("adding", adding),
+        named("removing", removing),
+        named("fenced", fenced),
+    ];
+    let directories = directories.iter().map(|(broker, directory)| match directory {
+        Some(directory) => format!("{broker} in directory {directory}"),
+        None => format!("{broker} in an unknown directory"),
+    });
+    list(parts.into_iter().flatten().chain(directories))
 }
 
 /// Formats a setup operation, as in `replicate to B, C from A until caught up`.
@@ -157,8 +211,16 @@ pub(crate) fn setup(setup: &Setup) -> String {
 
 /// Formats the immediate result of an operation, as in `offset 3, epoch 1`.
 pub(crate) fn answer(answer: &Answer) -> String {
-    let Answer { offset, epoch, end_offset, records: read, high_watermark, appended, truncated_below_high_watermark } =
-        answer;
+    let Answer {
+        offset,
+        epoch,
+        end_offset,
+        records: read,
+        high_watermark,
+        appended,
+        truncated_below_high_watermark,
+        metadata,
+    } = answer;
     let below = truncated_below_high_watermark.as_deref().map(|cuts| {
         let cuts = cuts.iter().map(|TruncatedBelow { to, high_watermark }| format!("to {to} below {high_watermark}"));
         list(cuts)
@@ -170,6 +232,7 @@ pub(crate) fn answer(answer: &Answer) -> String {
         read.as_deref().map(|read| format!("records {}", log(read))),
         high_watermark.map(|high_watermark| format!("high watermark {high_watermark}")),
         appended.as_deref().map(|appended| format!("appends {}", records(appended))),
+        metadata.as_ref().map(controller_metadata),
         below.map(|below| format!("truncated below the high watermark: {below}")),
     ];
     list(parts.into_iter().flatten())

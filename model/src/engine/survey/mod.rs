@@ -90,6 +90,11 @@ impl StateSpace {
         }
     }
 
+    /// Like [`Self::uncached`], with the symbolic search. It suits actors whose states rarely repeat.
+    pub(crate) fn unshared<P: Reads>(protocol: &P) -> Self {
+        Self { symbolic: Symbolic::new(protocol), ..Self::uncached(protocol) }
+    }
+
     /// For a configuration with one actor, no messages and no step violations.
     pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
         assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");

@@ -98,6 +98,7 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("group.consumer.assignment.interval.ms", Broker, Number, &[("4.3", "1000")]),
         // An upgraded cluster keeps its level, so files of settings never imply this default.
         setting("transaction.version", Feature, Number, &[("4.0", "2")]),
+        setting("eligible.leader.replicas.version", Feature, Number, &[("4.0", "0"), ("4.1", "1")]),
         setting("group.protocol", Consumer, Word(&["classic", "consumer", "streams"]), &[("3.7", "classic")]),
         setting("enable.auto.commit", Consumer, Flag, &[("0.9", "true")]),
         setting(

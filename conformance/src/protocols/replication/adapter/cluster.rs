@@ -54,8 +54,9 @@ pub(crate) struct Cluster {
 
 impl Adapter<Replication> for Cluster {
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
-        let names = Brokers::new(configure.brokers.clone());
-        let replicas: Vec<_> = names.ids().collect();
+        let names = Brokers::new([&configure.brokers[..], &configure.spare_brokers].concat());
+        let mut replicas: Vec<_> = names.ids().collect();
+        let spare = replicas.split_off(configure.brokers.len());
         let mut brokers = BTreeMap::new();
         let mut controller_slip = None;
         for name in &configure.brokers {
@@ -70,13 +71,15 @@ impl Adapter<Replication> for Cluster {
             broker.start(&Process::default()).map_err(|error| broken(&error))?;
             brokers.insert(id, broker);
         }
-        let controller = Controller::new(ControllerSetup {
+        let mut controller = Controller::new(ControllerSetup {
             replicas,
             min_isr: usize::from(configure.min_isr),
             elr: configure.elr,
             unclean_election: configure.unclean_election,
             slip: controller_slip,
         });
+        let directories = configure.log_directories.map_or(1, u8::from);
+        controller.extend(&spare, directories, rules::of_controller(settings.variant)?);
         let cluster = Self {
             names,
             brokers,
@@ -119,8 +122,9 @@ impl Adapter<Replication> for Cluster {
     }
 
     fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
+        let controller = Some(self.names.told_controller(self.controller.state())?);
         let mut state =
-            State { controller: Some(self.names.told_controller(self.controller.state())?), ..State::default() };
+            State { controller: controller.filter(|_| !self.controller.books().is_deleted), ..State::default() };
         for (id, broker) in &self.brokers {
             let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
             let told = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;
@@ -279,7 +283,8 @@ impl Cluster {
             Operation::Stop(_) => return done(self.broker(id)?.stop()),
             Operation::Crash(_) => return done(self.broker(id)?.crash()),
             Operation::Start(start) => return done(self.started(id, start)?),
-            Operation::Elect(_)
+            Operation::Control(_)
+            | Operation::Elect(_)
             | Operation::Fence(_)
             | Operation::Unfence(_)
             | Operation::ShutDown(_)
@@ -386,6 +391,9 @@ impl Cluster {
         delivery: Option<&Delivery<'_, Replication>>,
     ) -> Result<Reply<Replication>, Fault> {
         let input = match operation {
+            Operation::Control(request) => {
+                return super::control::apply(&mut self.controller, &self.names, request).map(Reply::new);
+            }
             Operation::Elect(election) => ControllerInput::Elect(match &election.leader {
                 Some(leader) => election::ElectionKind::Of(self.names.id(leader)?),
                 None => kind(election.kind),

@@ -1,6 +1,7 @@
 //! Runs replication traces on the reference's brokers and controller.
 
 mod cluster;
+mod control;
 mod controller;
 mod convert;
 mod functions;

@@ -4,10 +4,12 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::added::{
     self, AllRules, FutureMark, GapRules, MovedEpoch, ReferenceRules, WatermarkCheck,
 };
+use fencepost_fixtures::variants::controller::ControllerRules;
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
 };
+use fencepost_reference::replica::administration::ControllerFixes;
 use fencepost_reference::replica::broker::Broker;
 use fencepost_reference::replica::gaps::GapFixes;
 use fencepost_reference::replica::message::EpochRequestVersion;
@@ -19,18 +21,15 @@ use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
-type Added = AllRules<added::ReplicationRules, GapRules>;
+type Added = AllRules<added::ReplicationRules, AllRules<GapRules, ControllerRules>>;
 
 fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, Added>, Unavailable> {
-    changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
-        variants::Rules::Replication(released) => {
-            let gaps = ReferenceRules::of(Protocol::Replication, variant.name).gaps;
-            Some(AllRules {
-                released,
-                added: AllRules { released: added::ReplicationRules::of(variant.name), added: gaps },
-            })
-        }
-        _ => None,
+    changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| {
+        let variants::Rules::Replication(released) = variant.rules else { return None };
+        let own = ReferenceRules::of(Protocol::Replication, variant.name);
+        let private = AllRules { released: own.gaps, added: own.controller };
+        let added = AllRules { released: added::ReplicationRules::of(variant.name), added: private };
+        Some(AllRules { released, added })
     })
 }
 
@@ -42,7 +41,7 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
 
 /// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
 pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
-    let AllRules { released: rules, added: gaps } = find(variant)?.added;
+    let AllRules { released: rules, added: AllRules { released: gaps, .. } } = find(variant)?.added;
     broker.set_gap_fixes(GapFixes {
         keeps_epoch_starts: gaps.keeps_epoch_starts,
         discards_unchecked_log: gaps.discards_unchecked_log,
@@ -58,6 +57,24 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
     });
     broker.set_watermark_recheck(watermark_check == WatermarkCheck::AtOnce);
     Ok(())
+}
+
+/// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
+pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
+    let rules = find(variant)?.added.added.added;
+    Ok(ControllerFixes {
+        removed_leaves_elr: rules.removed_leaves_elr,
+        lost_disk_leaves_elr: rules.lost_disk_leaves_elr,
+        elr_drains: rules.elr_drains,
+        minimum_raises_epoch: rules.minimum_raises_epoch,
+        clearing_keeps_last_leader: rules.clearing_keeps_last_leader,
+        last_member_is_remembered: rules.last_member_is_remembered,
+        clearing_updates_index: rules.clearing_updates_index,
+        deletion_updates_index: rules.deletion_updates_index,
+        reassigns_from_original: rules.reassigns_from_original,
+        election_completes_reassignment: rules.election_completes_reassignment,
+        disk_failure_delays_unfencing: rules.disk_failure_delays_unfencing,
+    })
 }
 
 fn of_broker(rules: &ReplicationRules, own: ReferenceRules) -> reference::Rules {

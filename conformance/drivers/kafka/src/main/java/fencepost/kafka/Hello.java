@@ -28,6 +28,7 @@ final class Hello {
             "offsets_retention", "future_replica").forEach(features::add);
         List.of("max_message_bytes", "marker_epochs", "transaction_verification", "recovery_state").forEach(features::add);
         List.of("transactional_logs", "early_lag_check", "controller_events", "isolated_look_up").forEach(features::add);
+        List.of("controller", "controller_requests").forEach(features::add);
         features.add("max_timestamp_look_up");
         features.add("classic_groups");
         features.add("log_gaps");

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.controller.ControllerSteps;
 
 /**
  * One trace of the protocol {@code replication} on Kafka's brokers: what each operation does.
@@ -23,7 +24,10 @@ public final class ReplicationTrace implements Trace {
     private static final int A_CLIENT = -1;
     private static final String CONTROLLER = "controller";
 
+    private final JsonNode configure;
+    private final Path logs;
     private final BrokerNames names;
+    private final ControllerSteps controller;
     private final Map<String, Place> places = new LinkedHashMap<>();
     private final Mailbox mailbox = new Mailbox();
 
@@ -36,17 +40,27 @@ public final class ReplicationTrace implements Trace {
         if (configure.has("rules") || configure.has("old_message_format")) {
             throw new Skipped("brokers of another release, or formats before 0.11");
         }
+        this.configure = configure;
+        this.logs = logs;
         names = new BrokerNames(configure.path("brokers"));
-        int minIsr = configure.path("min_isr").asInt();
-        for (String name : names.all()) {
-            Broker broker = new Broker(names.id(name), logs.resolve("broker-" + name), names, minIsr);
+        controller = new ControllerSteps(configure);
+    }
+
+    /** Brokers take time to start, and a trace about the controller needs none. */
+    private void startBrokers() {
+        for (String name : places.isEmpty() ? names.all() : List.<String>of()) {
+            Broker broker = new Broker(names.id(name), logs.resolve("broker-" + name), names, configure.path("min_isr").asInt());
             places.put(name, new Place(name, broker, new ServedRequests(broker)));
         }
     }
 
     @Override
     public ObjectNode observe(String any) {
+        startBrokers();
         ObjectNode state = JsonNodeFactory.instance.objectNode();
+        if (controller.state() != null) {
+            state.set(CONTROLLER, controller.state());
+        }
         places.forEach((name, place) ->
             state.set(name, place.broker().isUp() ? ReplicaView.of(place.broker(), names) : null));
         return state;
@@ -64,6 +78,10 @@ public final class ReplicationTrace implements Trace {
 
     @Override
     public Outcome step(JsonNode operation, String broker, JsonNode message) {
+        if (CONTROLLER.equals(broker) && !operation.has("at")) {
+            return control(operation, message);
+        }
+        startBrokers();
         if (operation.has("replicate")) {
             replicate(operation.get("replicate"));
             return Outcome.NOTHING;
@@ -81,13 +99,21 @@ public final class ReplicationTrace implements Trace {
         return outcome(place, reply);
     }
 
+    private Outcome control(JsonNode operation, JsonNode message) {
+        Reply reply = controller.step(operation, message, (to, body) -> mailbox.reply(to, "alter_partition_reply", body, null));
+        return new Outcome(reply, Map.of(), mailbox.takeReplies());
+    }
+
     /** An input to each of the places; what is sent is lost. */
     private Outcome setUp(JsonNode setup) {
         JsonNode at = setup.get("at");
         Iterable<JsonNode> where = at.isArray() ? at : List.of(at);
         for (JsonNode name : where) {
             if (name.asText().equals(CONTROLLER)) {
-                // It is not driven; what it sent comes as messages and records.
+                Outcome outcome = control(setup.get("do"), null);
+                if (outcome.reply().error() != null) {
+                    return outcome;
+                }
                 continue;
             }
             Place place = place(name.asText());

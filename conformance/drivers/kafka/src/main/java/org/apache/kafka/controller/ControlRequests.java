@@ -1,0 +1,198 @@
+package org.apache.kafka.controller;
+
+import static org.apache.kafka.controller.ControlManagers.TOPIC;
+import static org.apache.kafka.controller.ControlManagers.TOPIC_ID;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import fencepost.kafka.Skipped;
+import fencepost.kafka.replication.BrokerNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.metadata.BrokerHeartbeatReply;
+import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
+
+/** Sends the requests of the operation {@code control} to Kafka's control managers. Each method returns the error. */
+final class ControlRequests {
+    private static final Set<Errors> NO_ELECTION = Set.of(
+        Errors.ELECTION_NOT_NEEDED, Errors.PREFERRED_LEADER_NOT_AVAILABLE, Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+
+    private final ControlManagers managers;
+    private final ReplicationControlManager replication;
+    private final BrokerNames names;
+
+    ControlRequests(ControlManagers managers, BrokerNames names) {
+        this.managers = managers;
+        this.replication = managers.replication;
+        this.names = names;
+    }
+
+    /** The low half is the directory's number. The high half is not 0, so the id is not reserved. */
+    static Uuid directory(int broker, int number) {
+        return new Uuid(broker, number);
+    }
+
+    Errors send(String kind, JsonNode body) {
+        switch (kind) {
+            case "alter_isr" -> {
+                int from = id(body.get("from"));
+                return Errors.forCode(alterPartition(from, epoch(from), body).errorCode());
+            }
+            case "heartbeat" -> heartbeat(id(body.get("broker")), body.get("failed_directory"), false);
+            case "assign_directory" -> {
+                return assignDirectory(id(body.get("broker")), body.get("directory").asInt());
+            }
+            case "expire_session" -> managers.expireSession(id(body));
+            case "fence" -> managers.fence(id(body));
+            case "stop" -> stop(id(body));
+            case "register" -> {
+                int broker = id(body.get("broker"));
+                register(broker, epoch(broker) + 1, body);
+            }
+            case "elect_preferred", "elect_unclean" -> {
+                return elect(kind.equals("elect_unclean") ? ElectionType.UNCLEAN : ElectionType.PREFERRED);
+            }
+            case "reassign", "cancel_reassignment" -> {
+                return reassign(body.isArray() ? ids(body) : null);
+            }
+            case "set_min_isr", "set_default_min_isr" -> {
+                var resource = kind.equals("set_min_isr")
+                    ? new ConfigResource(ConfigResource.Type.TOPIC, TOPIC) : ConfigurationControlManager.DEFAULT_NODE;
+                return configure(resource, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, body.asText());
+            }
+            case "set_elr" -> {
+                return setElr(body.asBoolean());
+            }
+            case "delete_topic" -> {
+                var context = context(ApiKeys.DELETE_TOPICS);
+                return managers.commit(replication.deleteTopics(context, List.of(TOPIC_ID))).get(TOPIC_ID).error();
+            }
+            default -> throw new Skipped("this driver has no request `" + kind + "`");
+        }
+        return Errors.NONE;
+    }
+
+    private int id(JsonNode name) {
+        return names.id(name.asText());
+    }
+
+    private List<Integer> ids(JsonNode written) {
+        List<Integer> ids = new ArrayList<>();
+        written.forEach(name -> ids.add(id(name)));
+        return ids;
+    }
+
+    long epoch(int broker) {
+        return managers.cluster.registration(broker).epoch();
+    }
+
+    private static ControllerRequestContext context(ApiKeys api) {
+        var header = new RequestHeaderData().setRequestApiVersion(api.latestVersion());
+        return new ControllerRequestContext(header, KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
+    }
+
+    AlterPartitionResponseData.PartitionData alterPartition(int from, long brokerEpoch, JsonNode body) {
+        var partition = new AlterPartitionRequestData.PartitionData()
+            .setLeaderEpoch(body.path("leader_epoch").asInt())
+            .setPartitionEpoch(body.path("partition_epoch").asInt());
+        body.path("isr").properties().forEach(member -> partition.newIsrWithEpochs().add(
+            new AlterPartitionRequestData.BrokerState()
+                .setBrokerId(names.id(member.getKey())).setBrokerEpoch(member.getValue().asLong())));
+        // Kafka compares ISRs as lists, and a trace's ISR is a set.
+        partition.newIsrWithEpochs().sort(Comparator.comparing(AlterPartitionRequestData.BrokerState::brokerId));
+        var request = new AlterPartitionRequestData().setBrokerId(from).setBrokerEpoch(brokerEpoch).setTopics(List.of(
+            new AlterPartitionRequestData.TopicData().setTopicId(TOPIC_ID).setPartitions(List.of(partition))));
+        var response = managers.commit(replication.alterPartition(context(ApiKeys.ALTER_PARTITION), request));
+        return response.topics().get(0).partitions().get(0);
+    }
+
+    BrokerHeartbeatReply heartbeat(int broker, JsonNode failed, boolean wantsShutdown) {
+        var request = new BrokerHeartbeatRequestData()
+            .setBrokerId(broker)
+            .setBrokerEpoch(epoch(broker))
+            .setCurrentMetadataOffset(managers.offset())
+            .setWantShutDown(wantsShutdown)
+            .setOfflineLogDirs(failed == null ? List.of() : List.of(directory(broker, failed.asInt())));
+        managers.renewSession(broker);
+        long registered = managers.cluster.registerBrokerRecordOffset(broker).orElseThrow();
+        return managers.commit(replication.processBrokerHeartbeat(request, registered));
+    }
+
+    /** A leader may stop once all active brokers have seen its leadership move. */
+    private void stop(int broker) {
+        if (!heartbeat(broker, null, true).shouldShutDown()) {
+            BrokerHeartbeatManager heartbeats = managers.cluster.heartbeatManager();
+            heartbeats.maybeUpdateControlledShutdownOffset(broker, managers.offset());
+            managers.cluster.brokerRegistrations().values()
+                .forEach(other -> heartbeats.touch(other.id(), other.fenced(), managers.offset()));
+            if (!heartbeat(broker, null, true).shouldShutDown()) {
+                throw new IllegalStateException("the controller does not let broker " + broker + " stop");
+            }
+        }
+        managers.expireSession(broker);
+    }
+
+    void register(int broker, long epoch, JsonNode body) {
+        List<Uuid> directories = new ArrayList<>();
+        body.path("directories").forEach(number -> directories.add(directory(broker, number.asInt())));
+        if (directories.isEmpty()) {
+            directories.addAll(managers.cluster.registration(broker).directories());
+        }
+        managers.register(broker, epoch, !body.path("unclean").asBoolean(), directories);
+    }
+
+    private Errors assignDirectory(int broker, int number) {
+        var topic = new AssignReplicasToDirsRequestData.TopicData().setTopicId(TOPIC_ID)
+            .setPartitions(List.of(new AssignReplicasToDirsRequestData.PartitionData()));
+        var request = new AssignReplicasToDirsRequestData().setBrokerId(broker).setBrokerEpoch(epoch(broker)).setDirectories(
+            List.of(new AssignReplicasToDirsRequestData.DirectoryData().setId(directory(broker, number)).setTopics(List.of(topic))));
+        var response = managers.commit(replication.handleAssignReplicasToDirs(request));
+        return Errors.forCode(response.directories().get(0).topics().get(0).partitions().get(0).errorCode());
+    }
+
+    Errors elect(ElectionType type) {
+        var request = new ElectLeadersRequestData().setElectionType(type.value);
+        request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0)));
+        var response = managers.commit(replication.electLeaders(request));
+        Errors error = Errors.forCode(response.replicaElectionResults().get(0).partitionResult().get(0).errorCode());
+        return NO_ELECTION.contains(error) ? Errors.NONE : error;
+    }
+
+    /** Null cancels the reassignment. */
+    private Errors reassign(List<Integer> target) {
+        var partition = new AlterPartitionReassignmentsRequestData.ReassignablePartition().setReplicas(target);
+        var request = new AlterPartitionReassignmentsRequestData().setTopics(List.of(
+            new AlterPartitionReassignmentsRequestData.ReassignableTopic().setName(TOPIC).setPartitions(List.of(partition))));
+        var response = managers.commit(replication.alterPartitionReassignments(request));
+        return Errors.forCode(response.responses().get(0).partitions().get(0).errorCode());
+    }
+
+    Errors configure(ConfigResource resource, String key, String value) {
+        return ((ApiError) managers.commit(managers.configure(resource, key, value))).error();
+    }
+
+    Errors setElr(boolean isOn) {
+        String feature = EligibleLeaderReplicasVersion.FEATURE_NAME;
+        Map<String, UpgradeType> type = Map.of(feature, isOn ? UpgradeType.UPGRADE : UpgradeType.SAFE_DOWNGRADE);
+        return managers.commit(managers.configuration.updateFeatures(Map.of(feature, (short) (isOn ? 1 : 0)), type, false, 0)).error();
+    }
+}

@@ -1,0 +1,243 @@
+//! Builds and replays the controller's change records (docs/controller.md 2; Kafka's `PartitionChangeBuilder` and
+//! `PartitionRegistration#merge`).
+
+use std::collections::BTreeMap;
+
+use super::controller::Controller;
+use super::election::{ElectedFrom, ElectionKind, PartitionState, elect, target_elr};
+use super::error::ErrorCode;
+use super::high_watermark::effective_min_isr;
+use super::metadata::{BrokerRecord, MetadataRecord, PartitionRecord, Registrations};
+use super::names::{BrokerId, LeaderEpoch};
+use super::slip::Slip;
+
+/// The replica list with the reassignment in progress, if there is one.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct Assignment {
+    pub(super) replicas: Vec<BrokerId>,
+    pub(super) adding: Vec<BrokerId>,
+    pub(super) removing: Vec<BrokerId>,
+}
+
+/// A requested change. A field that is `None` keeps its value.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Change {
+    pub(super) isr: Option<Vec<BrokerId>>,
+    pub(super) assignment: Option<Assignment>,
+    pub(super) directory: Option<(BrokerId, u8)>,
+    /// The default depends on `unclean.leader.election.enable`.
+    pub(super) election: Option<ElectionKind>,
+    /// A broker that leaves the ISR, and cannot be elected.
+    pub(super) leaving: Option<BrokerId>,
+    /// A broker that can be elected although its registration does not show that yet.
+    pub(super) returning: Option<BrokerId>,
+    /// A broker that may have lost records.
+    pub(super) lost_disk: Option<BrokerId>,
+    pub(super) recovered: bool,
+}
+
+/// The fields that a change sets. Several records of one request are all built from the state before that request.
+#[derive(Debug, Clone, Default, PartialEq)]
+#[expect(clippy::option_option, reason = "a record can leave a field alone, or set it to nobody")]
+pub(super) struct ChangeRecord {
+    /// If it is set, the leader epoch rises, even for the same leader.
+    leader: Option<Option<BrokerId>>,
+    isr: Option<Vec<BrokerId>>,
+    elr: Option<Vec<BrokerId>>,
+    last_known: Option<LastKnown>,
+    recovering: Option<bool>,
+    assignment: Option<Assignment>,
+    directories: Option<BTreeMap<BrokerId, u8>>,
+}
+
+/// `LastKnownElr`. The inner `None` is a list with the id -1, which blocks a later update like any other entry.
+type LastKnown = Option<Option<BrokerId>>;
+
+impl ChangeRecord {
+    /// The record that a `ClearElrRecord` stands for. `kept` stays electable.
+    pub(super) fn clearing(elr: &[BrokerId], kept: Option<BrokerId>) -> Self {
+        let elr = elr.iter().copied().filter(|member| Some(*member) == kept).collect();
+        Self { elr: Some(elr), last_known: Some(kept.map(Some)), ..Self::default() }
+    }
+}
+
+pub(super) fn without(brokers: &[BrokerId], removed: &[BrokerId]) -> Vec<BrokerId> {
+    brokers.iter().copied().filter(|broker| !removed.contains(broker)).collect()
+}
+
+fn changed<T: PartialEq>(new: T, old: &T) -> Option<T> {
+    (new != *old).then_some(new)
+}
+
+impl Controller {
+    pub(super) fn assignment(&self) -> Assignment {
+        let (adding, removing) = (self.books.adding.clone(), self.books.removing.clone());
+        Assignment { replicas: self.state.replicas.clone(), adding, removing }
+    }
+
+    pub(super) fn last_known(&self) -> LastKnown {
+        self.state.last_known.map(Some).or(self.books.last_known_is_nobody.then_some(None))
+    }
+
+    /// Applies a change and holds an election. Returns `None` if that has no effect.
+    pub(super) fn build(&self, change: &Change) -> Result<Option<ChangeRecord>, ErrorCode> {
+        let (before, fixes) = (&self.state, &self.books.fixes);
+        let has_elr = self.setup.elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
+        let mut assignment = change.assignment.clone().unwrap_or_else(|| self.assignment());
+        let mut isr = without(change.isr.as_ref().unwrap_or(&before.isr), change.leaving.as_slice());
+        self.complete(&mut assignment, &mut isr);
+        let mut target = PartitionState { replicas: assignment.replicas.clone(), isr, ..before.clone() };
+        target.recovering &= !change.recovered;
+        if has_elr {
+            target.elr = self.next_elr(&target, change);
+        }
+        self.hold_election(&mut target, change, has_elr)?;
+        if fixes.election_completes_reassignment && target.leader.is_some_and(|new| !assignment.removing.contains(&new))
+        {
+            let removing = assignment.removing.clone();
+            if self.complete(&mut assignment, &mut target.isr) {
+                target.elr = without(&target.elr, &removing);
+            }
+        }
+        if !has_elr {
+            target.elr.clear();
+            // Without ELR, the last member stays in the ISR, so that a clean election is possible when it returns.
+            if target.isr.is_empty() {
+                target.isr.clone_from(&before.isr);
+            }
+        }
+        // An ISR change alone keeps the leader epoch, so it does not interrupt followers and clients (KAFKA-15021).
+        let drops_replica = !without(&before.replicas, &assignment.replicas).is_empty();
+        let leader = Some(target.leader).filter(|leader| *leader != before.leader || drops_replica);
+        let record = ChangeRecord {
+            last_known: changed(self.next_last_known(leader, &target.isr), &self.last_known()).filter(|_| has_elr),
+            leader,
+            isr: changed(target.isr, &before.isr),
+            elr: changed(target.elr, &before.elr),
+            recovering: changed(target.recovering, &before.recovering),
+            directories: changed(self.next_directories(&assignment, change), &self.books.directories),
+            assignment: changed(assignment, &self.assignment()),
+        };
+        Ok(changed(record, &ChangeRecord::default()))
+    }
+
+    /// Ends the reassignment if `isr` allows that (`PartitionReassignmentReplicas#maybeCompleteReassignment`).
+    fn complete(&self, assignment: &mut Assignment, isr: &mut Vec<BrokerId>) -> bool {
+        let Assignment { replicas, adding, removing } = &*assignment;
+        let (target, remaining) = (without(replicas, removing), without(isr, removing));
+        let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
+        // Mutant: `CompletionNeedsAll` also waits for a replica that the reassignment does not touch (KAFKA-19975).
+        let needs_all = removing.len() > adding.len() || self.setup.slip == Some(Slip::CompletionNeedsAll);
+        let is_in_sync = |brokers: &[BrokerId]| without(brokers, &remaining).is_empty();
+        let is_complete = adding.len() + removing.len() > 0
+            && !remaining.is_empty()
+            && is_in_sync(added)
+            && (!needs_all || is_in_sync(&target));
+        if is_complete {
+            (*assignment, *isr) = (Assignment { replicas: target, ..Assignment::default() }, remaining);
+        }
+        is_complete
+    }
+
+    fn next_elr(&self, target: &PartitionState, change: &Change) -> Vec<BrokerId> {
+        // Kafka limits the minimum by the replica list from before this change, and never looks at the list again.
+        let min_isr = effective_min_isr(self.setup.min_isr, self.state.replicas.len());
+        let everyone = PartitionState { replicas: self.brokers.all().keys().copied().collect(), ..self.state.clone() };
+        let mut elr = target_elr(&everyone, &target.isr, min_isr, change.lost_disk.as_slice());
+        elr.retain(|member| target.replicas.contains(member) || !self.books.fixes.removed_leaves_elr);
+        elr
+    }
+
+    fn hold_election(&self, target: &mut PartitionState, change: &Change, has_elr: bool) -> Result<(), ErrorCode> {
+        let mut acceptable = Registrations::default();
+        for (&broker, known) in self.brokers.all() {
+            let is_barred = change.leaving == Some(broker) || !self.is_online(broker);
+            let (fenced, shutting_down) =
+                if change.returning == Some(broker) { (false, false) } else { (known.fenced, known.shutting_down) };
+            acceptable.apply(BrokerRecord { fenced: fenced || is_barred, shutting_down, ..*known });
+        }
+        let default = if self.setup.unclean_election { ElectionKind::Unclean } else { ElectionKind::Any };
+        let elected = elect(target, change.election.unwrap_or(default), &acceptable, has_elr, self.setup.slip);
+        target.leader = elected.leader;
+        let Some(leader) = elected.leader.filter(|leader| Some(*leader) != self.state.leader) else { return Ok(()) };
+        // Kafka looks up a candidate's directory in the old replica list, and throws if it is not there.
+        if !self.state.replicas.contains(&leader) {
+            return Err(ErrorCode::UnknownServerError);
+        }
+        match elected.from {
+            ElectedFrom::Isr | ElectedFrom::Nowhere => {}
+            // The ISR was empty, so the new leader moves from the ELR into it.
+            ElectedFrom::Elr => (target.isr, target.elr) = (vec![leader], without(&target.elr, &[leader])),
+            // The new leader's log is now the authority, and no other replica is known to match it.
+            ElectedFrom::Unclean => (target.isr, target.elr, target.recovering) = (vec![leader], Vec::new(), true),
+        }
+        Ok(())
+    }
+
+    /// True unless the broker's replica is in a directory that is known to be offline.
+    pub(super) fn is_online(&self, broker: BrokerId) -> bool {
+        let directory = self.books.directories.get(&broker);
+        directory.is_none_or(|directory| self.books.online.get(&broker).is_none_or(|all| all.contains(directory)))
+    }
+
+    /// The last leader can be elected as a last resort. `leader` is the record's field.
+    #[expect(clippy::option_option, reason = "as in the record")]
+    fn next_last_known(&self, leader: Option<Option<BrokerId>>, isr: &[BrokerId]) -> LastKnown {
+        let before = &self.state;
+        match (leader, before.isr.first()) {
+            (_, Some(member))
+                if self.books.fixes.last_member_is_remembered && before.leader.is_none() && isr.is_empty() =>
+            {
+                Some(Some(*member))
+            }
+            (Some(Some(_)), _) => None,
+            (Some(None), _) => self.last_known().or(Some(before.leader)),
+            (None, _) => self.last_known(),
+        }
+    }
+
+    /// A new replica is in its broker's only directory. If there are several, the broker reports it later.
+    fn next_directories(&self, assignment: &Assignment, change: &Change) -> BTreeMap<BrokerId, u8> {
+        let mut directories = self.books.directories.clone();
+        directories.extend(change.directory);
+        directories.retain(|broker, _| assignment.replicas.contains(broker));
+        for broker in without(&assignment.replicas, &self.state.replicas) {
+            let online = self.books.online.get(&broker).filter(|online| online.len() == 1);
+            directories.extend(online.into_iter().flatten().map(|only| (broker, *only)));
+        }
+        directories
+    }
+
+    /// Builds each change from the current state, and then replays the records. An error leaves the state as it was.
+    pub(super) fn commit(&mut self, changes: &[Change]) -> Result<Vec<MetadataRecord>, ErrorCode> {
+        let records =
+            changes.iter().filter(|_| !self.books.is_deleted).filter_map(|change| self.build(change).transpose());
+        Ok(records.collect::<Result<Vec<_>, _>>()?.into_iter().map(|record| self.replay(record)).collect())
+    }
+
+    pub(super) fn replay(&mut self, record: ChangeRecord) -> MetadataRecord {
+        let (state, books) = (&mut self.state, &mut self.books);
+        if let Some(leader) = record.leader {
+            (state.leader, state.leader_epoch) = (leader, LeaderEpoch(state.leader_epoch.0.saturating_add(1)));
+        }
+        if let Some(last_known) = record.last_known {
+            (state.last_known, books.last_known_is_nobody) = (last_known.flatten(), last_known == Some(None));
+        }
+        if let Some(assignment) = record.assignment {
+            Assignment { replicas: state.replicas, adding: books.adding, removing: books.removing } = assignment;
+        }
+        state.isr = record.isr.unwrap_or_else(|| state.isr.clone());
+        state.elr = record.elr.unwrap_or_else(|| state.elr.clone());
+        state.recovering = record.recovering.unwrap_or(state.recovering);
+        books.directories = record.directories.unwrap_or_else(|| books.directories.clone());
+        state.partition_epoch = state.partition_epoch.next();
+        MetadataRecord::Partition(PartitionRecord {
+            leader: state.leader,
+            leader_epoch: state.leader_epoch,
+            isr: state.isr.clone(),
+            partition_epoch: Some(state.partition_epoch),
+            elr: state.elr.clone(),
+            recovering: state.recovering,
+        })
+    }
+}

@@ -1,0 +1,35 @@
+# An outage makes the eligible leader replicas matter, so most sizes start in one.
+sizes:
+- down=B,C:writes=1
+- down=A,B,C
+- down=C:writes=1
+- writes=1
+- replicas=2:min_isr=1:writes=1
+- elr=false:down=B,C:writes=1
+large:
+- brokers=5:writes=2
+- brokers=5:down=B,C:writes=2
+- min_isr=1:records=2:writes=2
+- min_isr=3:writes=2
+- elr=false:writes=2
+sized_by: [brokers, replicas, min_isr, elr]
+faults:
+  reassignments: [reassignments=1, reassignments=2, reassignments=3]
+  cancellations: ["reassignments=1:cancellations=1", "reassignments=2:cancellations=1"]
+  changes of the replication factor: ["reassignments=1:resizes=true"]
+  changes of the minimum ISR: [settings=1, settings=2]
+  switches of ELR: [switches=1, switches=2]
+  late metadata: [late=A, "late=A,B,C,D,E"]
+  controlled shutdowns: [stops=1, stops=2, stops=3]
+  fencing: [fences=1, fences=2]
+  crashes: [crashes=1, "crashes=1:lossy=true", "crashes=2:lossy=true"]
+  disk failures: [disk_failures=1, disk_failures=2]
+  ISR shrinks: [shrinks=1, shrinks=2]
+  preferred elections: [elections=1]
+  DeleteRecords: [deletions=1, deletions=2]
+  topic deletion: [topic_deletion=true]
+permits:
+  lossy:
+    when: after the last electable replica loses records
+    property: leader-has-acked
+    with: ["crashes=1:stops=2", "crashes=2:stops=2"]

@@ -1,0 +1,159 @@
+//! Computes one change of the partition (`docs/controller.md` 2; Kafka's `PartitionChangeBuilder`).
+
+use super::labels::{Label, Labels};
+use super::message::Error;
+use super::metadata::{Image, LastLeader, Partition, Set};
+use super::setting::{Mutant, Setting};
+
+/// Kafka builds every change of one request from the state before that request, which is `image`.
+#[derive(Clone, Copy)]
+pub(super) struct Change<'a> {
+    setting: &'a Setting,
+    image: &'a Image,
+    old: &'a Partition,
+    /// The partition with the fields that the request sets.
+    pub(super) new: Partition,
+    pub(super) preferred: bool,
+    /// The brokers that are unfenced once the request is handled.
+    pub(super) active: Set,
+    /// The brokers that may have lost records.
+    pub(super) unclean: Set,
+}
+
+impl<'a> Change<'a> {
+    pub(super) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
+        let active = Set::first(setting.bounds.brokers).filter(|broker| !image.broker(broker).fenced);
+        Self { setting, image, old, new: *old, preferred: false, active, unclean: Set::EMPTY }
+    }
+
+    /// Takes a broker out of the ISR and out of the election.
+    pub(super) fn without(mut self, broker: u8) -> Self {
+        (self.new.isr, self.active) = (self.new.isr - Set::one(broker), self.active - Set::one(broker));
+        self
+    }
+
+    /// Returns the partition after the change. Its epochs rise only if something has changed.
+    pub(super) fn build(mut self, labels: &mut Labels) -> Result<Partition, Error> {
+        let (old, rules) = (self.old, &self.setting.rules);
+        let tracks_elr = self.image.elr || rules.elr_drains && (!old.elr.is_empty() || old.isr.is_empty());
+        self.new = self.completed(self.new, labels);
+        if tracks_elr {
+            self.populate_elr(labels);
+        }
+        let (leader, is_unclean) = self.elect(tracks_elr)?;
+        let mut new = Partition { leader, ..self.new };
+        match leader.filter(|_| leader != old.leader) {
+            Some(leader) if is_unclean => {
+                labels.add(Label::LastLeaderElected);
+                (new.isr, new.recovering) = (Set::one(leader), true);
+            }
+            Some(leader) if new.elr.has(leader) => {
+                labels.add(Label::ElectedFromElr);
+                (new.isr, new.elr) = (Set::one(leader), new.elr - Set::one(leader));
+            }
+            Some(_) => labels.add(Label::ElectedFromIsr),
+            None => labels.add_if(leader != old.leader, Label::LeaderLost),
+        }
+        if rules.election_completes_reassignment && leader.is_some_and(|leader| !new.removing.has(leader)) {
+            let completed = self.completed(new, labels);
+            new = Partition { elr: new.elr - (new.replicas.set() - completed.replicas.set()), ..completed };
+        }
+        // The new epoch stops the fetches of a removed replica.
+        let has_new_epoch = leader != old.leader || !new.replicas.set().covers(old.replicas.set());
+        if tracks_elr {
+            new.last_leader = self.last_leader(&new, has_new_epoch);
+        } else {
+            // Without an ELR, the last member stays in the ISR, so that it can be elected when it returns.
+            (new.isr, new.elr) = (if new.isr.is_empty() { old.isr } else { new.isr }, Set::EMPTY);
+        }
+        labels.add_if(!old.elr.is_empty() && new.elr.is_empty(), Label::ElrEmptied);
+        for (broker, disk) in (0..).zip(&mut new.disks) {
+            let is_added = !old.replicas.set().has(broker);
+            let current = if is_added { self.image.broker(broker).default_disk() } else { *disk };
+            *disk = current.filter(|_| new.replicas.set().has(broker));
+        }
+        new.leader_epoch += u8::from(has_new_epoch);
+        new.partition_epoch += u8::from(new != *old);
+        Ok(new)
+    }
+
+    /// `PartitionReassignmentReplicas#maybeCompleteReassignment`.
+    fn completed(&self, partition: Partition, labels: &mut Labels) -> Partition {
+        let Partition { replicas, isr, adding, removing, .. } = partition;
+        let (replicas, isr) = (replicas.without(removing), isr - removing);
+        // A smaller replica list waits for all its members, so that completing it does not shrink the ISR needlessly.
+        let awaited = if adding.len() < removing.len() || self.setting.mutant == Mutant::CompletionNeedsAll {
+            replicas.set() | adding
+        } else {
+            adding
+        };
+        let awaited = if self.setting.rules.reassigns_from_original { awaited - removing } else { awaited };
+        if !partition.is_reassigning() || isr.is_empty() || !isr.covers(awaited) {
+            return partition;
+        }
+        labels.add(Label::ReassignmentCompletes);
+        Partition { replicas, isr, adding: Set::EMPTY, removing: Set::EMPTY, ..partition }
+    }
+
+    /// Below the minimum ISR the high watermark stops, so a replica that leaves the ISR then has every committed record.
+    fn populate_elr(&mut self, labels: &mut Labels) {
+        let (old, new) = (self.old, &mut self.new);
+        let is_below = new.isr.len() < self.image.min_isr.min(old.replicas.set().len());
+        let candidates = if is_below { (old.elr | old.isr) - new.isr } else { Set::EMPTY };
+        new.elr = candidates - self.unclean;
+        labels.add_if(new.elr != candidates, Label::UncleanLeavesElr);
+        labels.add_if(!new.replicas.set().covers(new.elr), Label::RemovedWhileEligible);
+        if self.setting.rules.removed_leaves_elr {
+            new.elr = new.elr & new.replicas.set();
+        }
+        labels.add_if(!old.elr.covers(new.elr), Label::ElrGrows);
+    }
+
+    /// Returns the leader, and true if it may lack committed records.
+    fn elect(&self, tracks_elr: bool) -> Result<(Option<u8>, bool), Error> {
+        let (old, new) = (self.old, &self.new);
+        let uses_elr = new.isr.is_empty() && self.setting.mutant != Mutant::ElrNotElected;
+        let members = if uses_elr { new.elr } else { new.isr };
+        let preferred = new.replicas.iter().next().filter(|_| self.preferred);
+        let clean = preferred.into_iter().chain(old.leader).chain(new.replicas.iter()).filter(|one| members.has(*one));
+        // With both sets empty, the last leader probably has the most records.
+        let last = old.last_leader.broker().filter(|_| tracks_elr && (new.isr | new.elr).is_empty());
+        for broker in clean.chain(last).filter(|broker| self.active.has(*broker)) {
+            // `PartitionRegistration#directory` throws for a broker that was no replica before this change.
+            if !old.replicas.set().has(broker) {
+                return Err(Error::UnknownServerError);
+            }
+            if self.image.broker(broker).is_online(old.disk(broker)) {
+                return Ok((Some(broker), !members.has(broker)));
+            }
+        }
+        Ok((None, false))
+    }
+
+    /// `PartitionChangeBuilder#maybeUpdateLastKnownLeader`.
+    fn last_leader(&self, new: &Partition, has_new_epoch: bool) -> LastLeader {
+        let old = self.old;
+        let last = match (new.leader, old.last_leader) {
+            (Some(_), _) if has_new_epoch => LastLeader::Unset,
+            (None, LastLeader::Unset) if has_new_epoch => old.leader.map_or(LastLeader::Nobody, LastLeader::Broker),
+            (_, stored) => stored,
+        };
+        let remembers = self.setting.rules.last_member_is_remembered && old.leader.is_none() && new.isr.is_empty();
+        old.isr.iter().next().filter(|_| remembers).map_or(last, LastLeader::Broker)
+    }
+}
+
+/// Replays two records that were both built from `old`. A record holds only the fields that it changes.
+pub(super) fn merged(old: &Partition, first: &Partition, second: &Partition) -> Partition {
+    macro_rules! latest {
+        ($($field:ident),*) => {
+            Partition {
+                $($field: if second.$field == old.$field { first.$field } else { second.$field },)*
+                leader: if second.leader_epoch == old.leader_epoch { first.leader } else { second.leader },
+                leader_epoch: first.leader_epoch + second.leader_epoch - old.leader_epoch,
+                partition_epoch: first.partition_epoch + second.partition_epoch - old.partition_epoch,
+            }
+        };
+    }
+    latest!(replicas, adding, removing, disks, isr, elr, last_leader, recovering)
+}

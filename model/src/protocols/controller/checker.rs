@@ -1,0 +1,152 @@
+//! Connects the controller and the brokers to the checker.
+
+use std::fmt;
+
+use strum::VariantNames;
+
+use super::brokers::Brokers;
+use super::enabled::{broker_steps, controller_steps};
+use super::labels::{Label, Labels};
+use super::message::{Step, Update};
+use super::properties::{self, cluster};
+use super::quorum::Quorum;
+use super::setting::Setting;
+use super::{BROKERS, Controller, Node, QUORUM, State, display};
+use crate::engine::condition::Condition;
+use crate::engine::events::Events;
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::survey::{Reads, Scope, ones};
+use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+
+impl Protocol for Controller {
+    type Msg = Update;
+    type Timer = Step;
+    type ActorState = State;
+    type Actor = Node;
+    type Actors = (Quorum, Brokers);
+
+    const NAME: &'static str = "controller";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+
+    fn actors(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    fn pack(&self, states: Vec<State>) -> Self::Actors {
+        let [State::Quorum(quorum), State::Brokers(brokers)] = states[..] else { unreachable!("there are two actors") };
+        (quorum, brokers)
+    }
+
+    fn actor_state(&self, actors: &Self::Actors, id: u8) -> State {
+        if id == QUORUM { State::Quorum(actors.0) } else { State::Brokers(actors.1) }
+    }
+
+    fn set_actor_state(&self, actors: &mut Self::Actors, _: u8, state: State) {
+        match state {
+            State::Quorum(quorum) => actors.0 = quorum,
+            State::Brokers(brokers) => actors.1 = brokers,
+        }
+    }
+
+    fn timers(&self, (quorum, brokers): &Self::Actors, id: u8, each: &mut dyn FnMut(Step)) {
+        if id == QUORUM {
+            controller_steps(&self.setting, quorum, brokers, each);
+        } else {
+            broker_steps(&self.setting, brokers, each);
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.is_unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { is_unconditional: true, ..Self::new(self.setting) }
+    }
+
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
+    }
+
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        cluster(&world.protocol, state).is_at_rest()
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        Label::VARIANTS
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        let labels = labels_of(&self.setting, &before.actors, action);
+        ones(labels.0).filter_map(|label| label.try_into().ok()).collect()
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::action(action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        let outcome = display::outcome(before, action, after).map(|outcome| format!("; {outcome}"));
+        display::action(action) + &outcome.unwrap_or_default()
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        if id == QUORUM { "controller" } else { "brokers" }.to_owned()
+    }
+
+    fn describe_message(&self, update: &Update) -> String {
+        display::update(update)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm(self, walk, property)
+    }
+}
+
+fn labels_of(
+    setting: &Setting,
+    &(mut quorum, mut brokers): &(Quorum, Brokers),
+    action: &ActionOf<Controller>,
+) -> Labels {
+    let mut labels = Labels::default();
+    match action {
+        Action::Timeout(QUORUM, step) => drop(quorum.handle(setting, *step, &mut labels)),
+        Action::Timeout(_, step) => brokers.act(setting, *step, &mut labels),
+        Action::Deliver(sent) | Action::Drop(sent) => brokers.receive(setting, &sent.msg, &mut labels),
+    }
+    labels
+}
+
+impl Reads for Controller {
+    /// The properties read both actors in full. Of the network, they read only whether it is empty.
+    type View = bool;
+
+    fn timers_read(&self, id: u8) -> Option<u8> {
+        (id == QUORUM).then_some(BROKERS)
+    }
+
+    fn step_reads(&self, _: &ActionOf<Self>) -> Scope {
+        Scope::Own
+    }
+
+    fn actor_view(&self, _: &State) -> Option<bool> {
+        None
+    }
+
+    fn network_view(&self, network: &[Envelope<Update>]) -> Option<bool> {
+        Some(network.is_empty())
+    }
+}

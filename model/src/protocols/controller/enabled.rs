@@ -1,0 +1,152 @@
+//! The steps that are possible in a state, in ascending order. Every fault and request is possible whenever its budget
+//! lasts and its subject exists.
+
+use super::brokers::{Broker, Brokers, Process};
+use super::labels::Labels;
+use super::message::Step;
+use super::metadata::Set;
+use super::quorum::Quorum;
+use super::setting::{Mutant, Setting};
+
+/// The largest `min.insync.replicas`.
+pub(super) const MOST_MINIMUM: u8 = 3;
+
+/// The controller takes a broker's request from that broker's state, at any later time. It waits until its last update
+/// has arrived, which loses no behaviour, because a `late` broker applies that update whenever it likes.
+pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+    let image = &quorum.image;
+    if brokers.latest != *image || quorum.told.exception {
+        return;
+    }
+    let all = || (0..setting.bounds.brokers).zip(&brokers.all);
+    let running = || all().filter(|(_, broker)| broker.process == Process::Running);
+    let leaders = all().filter_map(|(_, broker)| broker.leader).filter(|leader| !leader.is_rejected);
+    leaders.filter_map(|leader| leader.proposal).for_each(|proposal| each(Step::AlterPartition(proposal)));
+    for (id, broker) in running() {
+        let failed = failed_disk(broker).filter(|disk| image.broker(id).disks.has(*disk));
+        if failed.is_some() || image.broker(id).fenced {
+            each(Step::Heartbeat { broker: id, failed });
+        }
+    }
+    for (id, log) in running().filter_map(|(id, broker)| Some((id, broker.log.filter(|_| broker.reports_disk)?))) {
+        each(Step::AssignDisk { broker: id, disk: log.disk });
+    }
+    let down = || all().filter(|(_, broker)| broker.process != Process::Running);
+    down().filter(|(id, _)| !image.broker(*id).fenced).for_each(|(id, _)| each(Step::Expire(id)));
+    let has_leader = image.partition.map(|partition| partition.leader.is_some());
+    let elects = || {
+        let mut after = *quorum;
+        after.handle(setting, Step::ElectMissing, &mut Labels::default());
+        after.image.partition != image.partition || after.told.exception
+    };
+    if has_leader == Some(false) && elects() {
+        each(Step::ElectMissing);
+    }
+    for (id, broker) in down() {
+        let working = broker.disks - failed_disk(broker).map_or(Set::EMPTY, Set::one);
+        // A new disk has no clean shutdown marker. Without the failed disk, every remaining one has its marker.
+        let replaced = broker.disks.iter().last().filter(|_| broker.failed).map(|last| working | Set::one(last + 1));
+        let mut choices = [Some((broker.process == Process::Stopped, working)), replaced.map(|disks| (false, disks))];
+        choices.sort_unstable();
+        choices.into_iter().flatten().for_each(|(clean, disks)| each(Step::Register { broker: id, clean, disks }));
+    }
+    let left = quorum.left;
+    for (id, broker) in running().filter(|(_, broker)| broker.failed || left.stops > 0) {
+        each(Step::Stop { broker: id, repairs: broker.failed });
+    }
+    running().filter(|(id, _)| left.fences > 0 && !image.broker(*id).fenced).for_each(|(id, _)| each(Step::Fence(id)));
+    if left.elections > 0 && has_leader == Some(true) && elects() {
+        each(Step::ElectPreferred);
+    }
+    admin_steps(setting, quorum, each);
+}
+
+fn failed_disk(broker: &Broker) -> Option<u8> {
+    broker.log.filter(|_| broker.failed).map(|log| log.disk)
+}
+
+fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {
+    let (bounds, left) = (&setting.bounds, quorum.left);
+    let Some(partition) = quorum.image.partition else { return };
+    if left.reassignments > 0 {
+        let fits = |target: &Set| if bounds.resizes { !target.is_empty() } else { target.len() == bounds.replicas };
+        let is_news = |target: &Set| partition.is_reassigning() || *target != partition.replicas.set();
+        Set::first(bounds.brokers)
+            .subsets()
+            .filter(fits)
+            .filter(is_news)
+            .for_each(|target| each(Step::Reassign(target)));
+    }
+    if left.cancellations > 0 && partition.is_reassigning() {
+        each(Step::Cancel);
+    }
+    if left.settings > 0 {
+        (1..=MOST_MINIMUM).filter(|new| *new != quorum.image.min_isr).for_each(|new| each(Step::SetMinimum(new)));
+        each(Step::SetDefaultMinimum);
+    }
+    if left.switches > 0 {
+        each(Step::SwitchElr);
+    }
+    if bounds.topic_deletion {
+        each(Step::DeleteTopic);
+    }
+}
+
+impl Quorum {
+    /// Takes a step's cost from its budget.
+    pub(super) fn spend(&mut self, step: Step) {
+        let left = &mut self.left;
+        *match step {
+            Step::Stop { repairs: false, .. } => &mut left.stops,
+            Step::Fence(_) => &mut left.fences,
+            Step::ElectPreferred => &mut left.elections,
+            Step::Reassign(_) => &mut left.reassignments,
+            Step::Cancel => &mut left.cancellations,
+            Step::SetMinimum(_) | Step::SetDefaultMinimum => &mut left.settings,
+            Step::SwitchElr => &mut left.switches,
+            _ => return,
+        } -= 1;
+    }
+}
+
+pub(super) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+    let (bounds, left) = (&setting.bounds, brokers.left);
+    let all = || (0..bounds.brokers).zip(&brokers.all);
+    let running = || all().filter(|(_, broker)| broker.process == Process::Running);
+    let has_effect = |step: &Step| {
+        let mut after = *brokers;
+        after.act(setting, *step, &mut Labels::default());
+        after != *brokers
+    };
+    let applies = running().filter(|(id, _)| bounds.late.has(*id)).map(|(id, _)| Step::Apply(id));
+    let fetches = running().filter(|(id, _)| brokers.leader_of(*id).is_some()).map(|(id, _)| Step::Fetch(id));
+    applies.chain(fetches).filter(has_effect).for_each(&mut *each);
+    // A response that has not arrived matters only if it would raise the follower's log start offset.
+    for (id, log) in
+        all().filter(|_| !setting.rules.joining_needs_log_start).filter_map(|(id, one)| Some((id, one.log?)))
+    {
+        let theirs = brokers.can_join(id).and_then(|(leader, _)| brokers.broker(leader).log);
+        if theirs.is_some_and(|theirs| theirs.records == log.records && theirs.start > log.start) {
+            each(Step::FetchWaits(id));
+        }
+    }
+    let leaders = || all().filter_map(|(id, broker)| Some((id, broker, broker.leader?)));
+    let accepts = |broker: &Broker| !broker.is_below_minimum() || setting.mutant == Mutant::WatermarkBelowMinimum;
+    leaders().filter(|(_, broker, _)| left.writes > 0 && accepts(broker)).for_each(|(id, ..)| each(Step::Write(id)));
+    for (id, _, leader) in leaders().filter(|(.., leader)| left.shrinks > 0 && leader.proposal.is_none()) {
+        let smaller = leader.isr.subsets().filter(|isr| isr.has(id) && *isr != leader.isr);
+        smaller.for_each(|isr| each(Step::Shrink { leader: id, isr }));
+    }
+    for (id, broker, _) in leaders().filter(|(.., leader)| left.deletions > 0 && leader.deletion.is_none()) {
+        let offsets = 1..=broker.log.map_or(0, |log| log.high_watermark);
+        offsets.for_each(|offset| each(Step::DeleteRecords { leader: id, offset }));
+    }
+    for (id, broker) in running().filter(|_| left.crashes > 0) {
+        each(Step::Crash { broker: id, lossy: false });
+        if bounds.lossy && !broker.records().is_empty() {
+            each(Step::Crash { broker: id, lossy: true });
+        }
+    }
+    let can_fail = |broker: &Broker| broker.log.is_some() && !broker.failed && broker.disks.len() > 1;
+    all().filter(|(_, broker)| left.disk_failures > 0 && can_fail(broker)).for_each(|(id, _)| each(Step::FailDisk(id)));
+}

@@ -1,0 +1,82 @@
+//! The faults and the requests of the controller model.
+
+use super::labels::Label;
+use super::message::Step;
+use super::{Controller, State};
+use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::protocol::Walk;
+use crate::engine::world::{Action, ActionOf};
+use crate::protocols::tunable::faults_of;
+
+#[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+pub(crate) enum Event {
+    RecordAcknowledged,
+    LateMetadata,
+    Stop,
+    Fence,
+    Crash,
+    LossyCrash,
+    DiskFailure,
+    Shrink,
+    Election,
+    Reassign,
+    Resize,
+    Cancel,
+    SetMinimum,
+    SwitchOff,
+    SwitchOn,
+    Switch,
+    DeleteRecords,
+    DeleteTopic,
+    /// In a trigger: the step makes the controller use a higher minimum.
+    MinimumRaised,
+}
+
+impl Eventful for Controller {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] = &[(Event::RecordAcknowledged, "No record was acknowledged")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    fn in_step(&self, before: &State, action: &ActionOf<Self>, after: &State, marks: &mut Marks<Event>) {
+        match (before, after) {
+            (_, State::Brokers(new)) => marks.add_if(!new.history.acknowledged.is_empty(), Event::RecordAcknowledged),
+            (State::Quorum(old), State::Quorum(new)) if old.image.elr != new.image.elr => {
+                marks.add(if new.image.elr { Event::SwitchOn } else { Event::SwitchOff });
+            }
+            _ => {}
+        }
+        let Action::Timeout(_, step) = action else { return };
+        marks.add_if(matches!(step, Step::Crash { lossy: true, .. }), Event::LossyCrash);
+        marks.add_if(
+            matches!(step, Step::Reassign(target) if target.len() != self.setting.bounds.replicas),
+            Event::Resize,
+        );
+        marks.add(match step {
+            Step::Apply(_) => Event::LateMetadata,
+            Step::Stop { repairs: false, .. } => Event::Stop,
+            Step::Fence(_) => Event::Fence,
+            Step::Crash { .. } => Event::Crash,
+            Step::FailDisk(_) => Event::DiskFailure,
+            Step::Shrink { .. } => Event::Shrink,
+            Step::ElectPreferred => Event::Election,
+            Step::Reassign(_) => Event::Reassign,
+            Step::Cancel => Event::Cancel,
+            Step::SetMinimum(_) | Step::SetDefaultMinimum => Event::SetMinimum,
+            Step::SwitchElr => Event::Switch,
+            Step::DeleteRecords { .. } => Event::DeleteRecords,
+            Step::DeleteTopic => Event::DeleteTopic,
+            _ => return,
+        });
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        if let [.., (before, _), (after, _)] = walk {
+            marks.add_if(after.actors.0.image.min_isr > before.actors.0.image.min_isr, Event::MinimumRaised);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Exports paths as replication traces of format version 1. Each step of the controller becomes a `control` request.
+
+mod goals;
+mod steps;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_fixtures::variants::{self};
+
+pub(super) use self::goals::goals;
+use super::configurations::{FIXED, KAFKA};
+use super::message::Step;
+use super::setting::{Mutant, Setting};
+use super::{Controller, QUORUM};
+use crate::engine::protocol::{Exported, Walk};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{Action, ActionOf, World};
+use crate::registry::names::Name;
+
+/// The replication variant that has the rules of the fixed variant.
+const FIXED_IN_TRACES: &str = "proposal-kept";
+
+/// The reference's name for a mutant of the controller.
+fn name_in_traces(mutant: Mutant) -> Option<String> {
+    let brokers = [Mutant::WatermarkBelowMinimum, Mutant::DeletionAnsweredAtOnce, Mutant::RejectedProposalKept];
+    (mutant != Mutant::None && !brokers.contains(&mutant)).then(|| mutant.to_string())
+}
+
+impl Exported for Controller {
+    fn errors() -> &'static [fencepost_fixtures::KafkaError] {
+        &[]
+    }
+
+    fn unreached(label: &str) -> Option<&'static str> {
+        let of_brokers = [
+            "acknowledged",
+            "under-old-minimum",
+            "deletion-answered",
+            "fenced-replica-skipped",
+            "joins-with-old-start",
+            "log-deleted",
+        ];
+        of_brokers.contains(&label).then_some("the traces have only the controller's steps")
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((FIXED, Self::new(Setting { rules: ControllerRules::FIXED, mutant: Mutant::None, ..self.setting })))
+    }
+
+    /// A proposal's epochs depend on the rules.
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(_, Step::AlterPartition(one)), Action::Timeout(_, Step::AlterPartition(other))) => {
+                one.leader == other.leader
+            }
+            // A broker has one disk in bounds without disk failures.
+            (
+                Action::Timeout(_, Step::Register { broker, clean, disks }),
+                Action::Timeout(_, Step::Register { broker: other, clean: other_clean, disks: other_disks }),
+            ) => (broker, clean) == (other, other_clean) && disks.has(0) && other_disks.has(0),
+            _ => same_kind(one, other),
+        }
+    }
+
+    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        let requests = walk.iter().filter_map(|(_, action)| match action {
+            Some(Action::Timeout(QUORUM, step)) => Some(*step),
+            _ => None,
+        });
+        let (requests, own): (Vec<_>, _) = (requests.collect(), world.protocol.setting);
+        let correct = |rules| Setting { rules, mutant: Mutant::None, ..own };
+        let (setting, is_fixed) = match &header.origin {
+            Origin::Twin { .. } => (correct(ControllerRules::FIXED), true),
+            Origin::Counterexample { configuration, .. }
+            | Origin::Coverage { configuration, .. }
+            | Origin::Simulation { configuration, .. } => (own, Name::of(configuration).variant == FIXED),
+            _ => unreachable!("a model exports no other trace"),
+        };
+        let behaviour = steps::behaviour(&setting, &requests);
+        let agrees = |name: &str| {
+            steps::behaviour(&correct(ReferenceRules::of(Protocol::Replication, name).controller), &requests)
+                == behaviour
+        };
+        let names = variants::of(Protocol::Replication).map(|variant| variant.name);
+        header.holds_for = names.filter(|name| agrees(name)).map(str::to_owned).collect();
+        header.variant = String::from(if is_fixed { FIXED_IN_TRACES } else { KAFKA });
+        (header.mutant, header.decisive) = (name_in_traces(setting.mutant), Some(behaviour.steps.len()));
+        Some(Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }))
+    }
+}

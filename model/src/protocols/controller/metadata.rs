@@ -1,0 +1,183 @@
+//! The controller's metadata, as the brokers receive it (Kafka's `MetadataImage`).
+
+use std::ops::{BitAnd, BitOr, Sub};
+
+use serde::{Deserialize, Serialize};
+
+pub(super) const MOST_BROKERS: usize = 5;
+
+/// A set of brokers, of one broker's disks, or of records. Each is a number below 8.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) struct Set(pub(super) u8);
+
+impl Set {
+    pub(super) const EMPTY: Self = Self(0);
+
+    pub(super) fn one(member: u8) -> Self {
+        Self(1 << member)
+    }
+
+    pub(super) fn first(count: u8) -> Self {
+        Self((1 << count) - 1)
+    }
+
+    pub(super) fn has(self, member: u8) -> bool {
+        self.0 >> member & 1 == 1
+    }
+
+    pub(super) fn covers(self, other: Self) -> bool {
+        (other - self).is_empty()
+    }
+
+    pub(super) fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    pub(super) fn len(self) -> u8 {
+        self.iter().map(|_| 1).sum()
+    }
+
+    pub(super) fn iter(self) -> impl Iterator<Item = u8> {
+        (0..8).take_while(move |member| self.0 >> member != 0).filter(move |member| self.has(*member))
+    }
+
+    pub(super) fn filter(self, keep: impl Fn(u8) -> bool) -> Self {
+        Self(self.iter().filter(|member| keep(*member)).map(|member| 1 << member).sum())
+    }
+
+    pub(super) fn subsets(self) -> impl Iterator<Item = Self> {
+        (0..=self.0).map(Self).filter(move |subset| self.covers(*subset))
+    }
+}
+
+impl BitOr for Set {
+    type Output = Self;
+
+    fn bitor(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+}
+
+impl BitAnd for Set {
+    type Output = Self;
+
+    fn bitand(self, other: Self) -> Self {
+        Self(self.0 & other.0)
+    }
+}
+
+impl Sub for Set {
+    type Output = Self;
+
+    fn sub(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+}
+
+/// The replica list. The order decides between candidates in an election.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) struct Replicas([Option<u8>; MOST_BROKERS]);
+
+impl Replicas {
+    pub(super) fn of(brokers: impl Iterator<Item = u8>) -> Self {
+        let mut list = Self::default();
+        brokers.enumerate().for_each(|(place, broker)| list.0[place] = Some(broker));
+        list
+    }
+
+    pub(super) fn iter(self) -> impl Iterator<Item = u8> {
+        self.0.into_iter().flatten()
+    }
+
+    pub(super) fn set(self) -> Set {
+        Set(self.iter().map(|broker| 1 << broker).sum())
+    }
+
+    pub(super) fn without(self, brokers: Set) -> Self {
+        Self::of(self.iter().filter(|broker| !brokers.has(*broker)))
+    }
+}
+
+/// The field `LastKnownElr`, in which Kafka stores the last leader of a partition that has none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) enum LastLeader {
+    #[default]
+    Unset,
+    /// Kafka stores -1 if it raises the leader epoch of a partition that already had no leader.
+    Nobody,
+    Broker(u8),
+}
+
+impl LastLeader {
+    pub(super) fn broker(self) -> Option<u8> {
+        if let Self::Broker(broker) = self { Some(broker) } else { None }
+    }
+}
+
+/// Kafka's `PartitionRegistration`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[allow(clippy::struct_field_names, reason = "these are Kafka's names")]
+pub(crate) struct Partition {
+    pub(super) replicas: Replicas,
+    pub(super) adding: Set,
+    pub(super) removing: Set,
+    /// Each replica's log directory, if the controller knows it.
+    pub(super) disks: [Option<u8>; MOST_BROKERS],
+    pub(super) isr: Set,
+    pub(super) elr: Set,
+    pub(super) last_leader: LastLeader,
+    pub(super) leader: Option<u8>,
+    pub(super) recovering: bool,
+    pub(super) leader_epoch: u8,
+    pub(super) partition_epoch: u8,
+}
+
+impl Partition {
+    pub(super) fn is_reassigning(&self) -> bool {
+        !(self.adding | self.removing).is_empty()
+    }
+
+    pub(super) fn disk(&self, broker: u8) -> Option<u8> {
+        self.disks[usize::from(broker)]
+    }
+}
+
+/// Kafka's `BrokerRegistration`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) struct Registration {
+    pub(super) epoch: u8,
+    pub(super) fenced: bool,
+    /// The log directories that are online.
+    pub(super) disks: Set,
+}
+
+impl Registration {
+    /// A replica whose directory is unknown counts as online.
+    pub(super) fn is_online(self, disk: Option<u8>) -> bool {
+        disk.is_none_or(|disk| self.disks.has(disk))
+    }
+
+    /// The directory of a new replica. A broker that has several must report which one it chose.
+    pub(super) fn default_disk(self) -> Option<u8> {
+        self.disks.iter().next().filter(|_| self.disks.len() == 1)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(crate) struct Image {
+    /// `None` once the topic is deleted.
+    pub(super) partition: Option<Partition>,
+    pub(super) brokers: [Registration; MOST_BROKERS],
+    /// The topic's `min.insync.replicas`.
+    pub(super) min_isr: u8,
+    /// The feature `eligible.leader.replicas.version`.
+    pub(super) elr: bool,
+    /// Flips with each step of the controller that changes nothing else, so that every update differs from the one before.
+    pub(super) turn: bool,
+}
+
+impl Image {
+    pub(super) fn broker(&self, broker: u8) -> Registration {
+        self.brokers[usize::from(broker)]
+    }
+}

@@ -1,0 +1,100 @@
+//! The controller's record of one partition under reassignments, changed settings, restarts and failed disks
+//! (`docs/controller.md`).
+//!
+//! 1. **The ISR** has every acknowledged record. Below `min.insync.replicas` the leader acknowledges nothing more, so a
+//!    replica that leaves the ISR then stays complete. It becomes an *eligible leader replica* (ELR, KIP-966).
+//! 2. **An election** takes a member of the ISR, or of the ELR if the ISR is empty. That is safe only as long as nothing
+//!    deletes the member's log, and the leader uses the same minimum as the controller.
+//! 3. **Operators** move replicas, change the minimum, switch ELR off and on, and delete records and topics at any time.
+//!
+//! The rules follow Kafka's source, bugs included. A follower copies the leader's log in one step, because the model of
+//! replication covers leader epochs and truncation.
+//!
+//! Read [`metadata`], [`message`], [`change`], [`quorum`] and [`brokers`] first, then [`properties`].
+
+#![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
+
+mod brokers;
+mod change;
+mod checker;
+mod cluster;
+mod configurations;
+mod display;
+mod enabled;
+mod events;
+mod export;
+mod labels;
+mod message;
+mod metadata;
+mod properties;
+mod quorum;
+mod setting;
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use stateright::actor::{Actor, Id, Out};
+
+use self::brokers::Brokers;
+use self::labels::Labels;
+use self::message::{Step, Update};
+use self::quorum::Quorum;
+use self::setting::Setting;
+use crate::engine::events::Events;
+use crate::engine::world::{index_of, to};
+
+/// The actors' indices.
+const QUORUM: u8 = 0;
+const BROKERS: u8 = 1;
+
+/// The model of the controller for one configuration.
+#[derive(Clone, Debug)]
+pub(crate) struct Controller {
+    setting: Setting,
+    nodes: [Node; 2],
+    events: Events<Self>,
+    is_unconditional: bool,
+}
+
+impl Controller {
+    fn new(setting: Setting) -> Self {
+        Self { setting, nodes: [Node(setting); 2], events: Events::new(), is_unconditional: false }
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Node(Setting);
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) enum State {
+    Quorum(Quorum),
+    Brokers(Brokers),
+}
+
+impl Actor for Node {
+    type Msg = Update;
+    type Timer = Step;
+    type State = State;
+    type Random = ();
+    type Storage = ();
+
+    fn on_start(&self, id: Id, _: &Option<()>, _: &mut Out<Self>) -> State {
+        let (quorum, brokers) = cluster::first_state(&self.0);
+        if index_of(id) == QUORUM { State::Quorum(quorum) } else { State::Brokers(brokers) }
+    }
+
+    fn on_msg(&self, _: Id, state: &mut Cow<'_, State>, _: Id, update: Update, _: &mut Out<Self>) {
+        let State::Brokers(brokers) = state.to_mut() else { unreachable!("only the brokers receive updates") };
+        brokers.receive(&self.0, &update, &mut Labels::default());
+    }
+
+    fn on_timeout(&self, _: Id, state: &mut Cow<'_, State>, step: &Step, out: &mut Out<Self>) {
+        match state.to_mut() {
+            State::Quorum(quorum) => {
+                quorum.spend(*step);
+                out.send(to(BROKERS), quorum.handle(&self.0, *step, &mut Labels::default()));
+            }
+            State::Brokers(brokers) => brokers.act(&self.0, *step, &mut Labels::default()),
+        }
+    }
+}

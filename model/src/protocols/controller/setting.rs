@@ -1,0 +1,105 @@
+//! The parameters of a run: rules, mutant and bounds.
+
+use fencepost_fixtures::variants::controller::ControllerRules;
+use serde::{Deserialize, Serialize};
+
+use super::metadata::Set;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Setting {
+    pub(super) rules: ControllerRules,
+    pub(super) mutant: Mutant,
+    pub(super) bounds: Bounds,
+}
+
+/// A planted bug. Each comment is also its summary.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::Display, strum::EnumMessage, strum::VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Mutant {
+    /// No bug.
+    #[default]
+    None,
+    /// A change of min.insync.replicas keeps the ELR (KAFKA-16540).
+    MinimumKeepsElr,
+    /// A broker that registers before it is fenced stays in the ISR, and stays the leader (KAFKA-18106).
+    RegistersUnfenced,
+    /// A reassignment completes only when every replica of the target is in the ISR (KAFKA-19975).
+    CompletionNeedsAll,
+    /// The controller accepts an ISR change with an outdated partition epoch.
+    PartitionEpochIgnored,
+    /// A cancelled reassignment keeps the replicas that it added.
+    CancelKeepsAdded,
+    /// An election ignores the ELR.
+    ElrNotElected,
+    /// Deleting a topic leaves its ELR in the controller's index.
+    DeletionKeepsElrIndex,
+    /// The high watermark advances while the ISR is smaller than the minimum (KAFKA-15583).
+    WatermarkBelowMinimum,
+    /// The leader answers `DeleteRecords` without waiting for its followers.
+    DeletionAnsweredAtOnce,
+    /// The leader keeps waiting for a proposal that the controller has rejected as ineligible.
+    RejectedProposalKept,
+}
+
+/// The cluster, its first state and the budgets. `keys` in `configurations.rs` describes the fields.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a key of its own")]
+pub(crate) struct Bounds {
+    pub(super) brokers: u8,
+    pub(super) replicas: u8,
+    pub(super) min_isr: u8,
+    pub(super) elr: bool,
+    pub(super) records: u8,
+    pub(super) down: Set,
+    pub(super) late: Set,
+    pub(super) resizes: bool,
+    pub(super) topic_deletion: bool,
+    pub(super) lossy: bool,
+    pub(super) controller: ControllerBudget,
+    pub(super) cluster: ClusterBudget,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) struct ControllerBudget {
+    pub(super) stops: u8,
+    pub(super) fences: u8,
+    pub(super) elections: u8,
+    pub(super) reassignments: u8,
+    pub(super) cancellations: u8,
+    pub(super) settings: u8,
+    pub(super) switches: u8,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) struct ClusterBudget {
+    pub(super) writes: u8,
+    pub(super) shrinks: u8,
+    pub(super) deletions: u8,
+    pub(super) crashes: u8,
+    pub(super) disk_failures: u8,
+}
+
+impl Bounds {
+    /// Three replicas with one record on four brokers, and no work or fault.
+    pub(super) fn idle() -> Self {
+        Self {
+            brokers: 4,
+            replicas: 3,
+            min_isr: 2,
+            elr: true,
+            records: 1,
+            down: Set::EMPTY,
+            late: Set::EMPTY,
+            resizes: false,
+            topic_deletion: false,
+            lossy: false,
+            controller: ControllerBudget::default(),
+            cluster: ClusterBudget::default(),
+        }
+    }
+
+    /// A second disk matters only if one can fail.
+    pub(super) fn disks(&self) -> Set {
+        Set::first(1 + u8::from(self.cluster.disk_failures > 0))
+    }
+}
