@@ -56,6 +56,20 @@ impl Truth {
         batch.base < stable && !batch.is_control() && !self.is_aborted(batch)
     }
 
+    /// Returns the last stable offset, but no more than the first record of a transaction that has no replicated marker.
+    /// That is read from the batches, so a property that uses it does not trust the log's producer state.
+    pub(super) fn stable(&self, log: &Log) -> u8 {
+        let stable = log.stable();
+        let is_open = |data: &&Batch| {
+            let ends = |marker: &Batch| marker.producer() == data.producer() && marker.is_control();
+            data.last() >= self.ended[usize::from(data.producer() - 1)]
+                && !log.batches.iter().any(|marker| ends(marker) && (data.base..log.high).contains(&marker.base))
+        };
+        let below = log.batches.iter().take_while(|batch| batch.base < stable);
+        let mut data = below.filter(|batch| batch.is_transactional_data() && !batch.is_empty());
+        data.find(|data| data.last() >= log.start && is_open(data)).map_or(stable, |open| open.base.max(log.start))
+    }
+
     /// Returns the offset of the key's latest committed record in the log, and true if that record is a tombstone.
     #[must_use]
     pub fn newest(&self, log: &Log, key: u8) -> Option<(u8, bool)> {
@@ -137,5 +151,24 @@ impl Truth {
             }
         }
         self.aborted &= 1_u16.checked_shl(u32::from(to)).map_or(u16::MAX, |above| above - 1);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::batch::Record;
+    use super::*;
+
+    #[test]
+    fn a_transaction_is_open_until_its_marker_is_replicated_whatever_the_producer_state_says() {
+        let record = [Record { key: 0, tombstone: false }];
+        let mut log = Log::new(1);
+        log.batches.push(Batch::data(0, Kind::Plain, 0, 0, &record));
+        log.batches.push(Batch::data(1, Kind::Transactional, 1, 0, &record));
+        log.batches.push(Batch::marker(2, true, 1, 0));
+        (log.end, log.high) = (3, 2);
+        assert_eq!((log.stable(), Truth::default().stable(&log)), (2, 1));
+        log.high = 3;
+        assert_eq!(Truth::default().stable(&log), 3);
     }
 }

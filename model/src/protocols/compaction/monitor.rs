@@ -54,7 +54,7 @@ impl Broker {
     /// Checks `cleaner-below-lso`: a cleaning round's range must not pass the last stable offset.
     pub(super) fn note_round_start(&mut self) {
         if let Some(round) = &self.round
-            && (round.bound > self.log.stable() || round.bound > self.log.high)
+            && (round.bound > self.truth.stable(&self.log) || round.bound > self.log.high)
             && round.from < round.bound
         {
             self.wrong |= bit::S12;

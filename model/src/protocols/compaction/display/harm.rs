@@ -27,7 +27,7 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
         "S12" => format!(
             "The cleaner's range reaches offset {}, but the last stable offset is {}.",
             new.round.map_or(dirty, |round| round.bound),
-            log.stable()
+            new.truth.stable(log)
         ),
         "S11" => {
             let entry = log

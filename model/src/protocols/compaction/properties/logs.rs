@@ -56,12 +56,15 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
             .all(|batch| is_listed(log, batch))
 }
 
-/// Returns true if a `read_committed` consumer skips exactly the aborted records (S10).
+/// Returns true if a `read_committed` consumer skips exactly the aborted records, and reads no open transaction (S10).
 ///
 /// It checks a fetch from every batch to the end of that batch's segment.
 pub(super) fn isolates(broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
+    if broker.truth.stable(log) < stable {
+        return false;
+    }
     // Without aborted data or transaction index entries, a consumer skips no record, which is correct.
     if broker.truth.aborted == 0 && log.aborted.is_empty() || !log.batches.iter().any(Batch::is_transactional_data) {
         return true;
@@ -98,7 +101,7 @@ fn response_is_right(broker: &Broker, batches: &[Batch], stable: u8) -> bool {
 }
 
 pub(super) fn clean_is_stable(broker: &Broker) -> bool {
-    broker.log.checkpoint == NONE || broker.log.checkpoint <= broker.log.stable()
+    broker.log.checkpoint == NONE || broker.log.checkpoint <= broker.truth.stable(&broker.log)
 }
 
 pub(super) fn clean_is_unique(broker: &Broker) -> bool {
