@@ -12,6 +12,7 @@ use super::overrides::Overrides;
 use super::selection::{Search, Selection, without_stored_results};
 use super::{CliError, print, warn};
 use crate::engine::path::Indices;
+use crate::explorer::backend::Host;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::proxy::View;
 use crate::explorer::{address, backend, http, server};
@@ -94,18 +95,20 @@ impl Arguments {
         }
         let server = http::Server::start(listener, &args.address)
             .map_err(|source| address::ServeError::Bind { address, source })?;
-        server::serve(&server, registry, view, own, self.limits.memory_limit);
+        server::serve(&server, registry, view, own, Host::Processes { memory_mb: self.limits.memory_limit });
         Ok(0)
     }
 }
 
-/// Serves Stateright's explorer in this process, without the index of counterexamples. The index starts this executable
-/// again as a child, which may not work for another program that calls `cli::run`.
+/// Serves Stateright's explorer in this process. Starting this executable again as a child
+/// may not work for another program that calls `cli::run`.
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
     let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
-    let address = address::free_address(&args.address)?;
+    let (listener, address) = address::listen(&args.address)?;
     announce(address, Some(&view), None)?;
-    view.subject.serve(address);
+    let server =
+        http::Server::start(listener, &args.address).map_err(|source| address::ServeError::Bind { address, source })?;
+    server::serve(&server, registry, Some(view), Vec::new(), Host::Threads);
     Ok(0)
 }
 

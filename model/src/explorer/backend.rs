@@ -1,4 +1,4 @@
-//! Stateright's explorer in child processes.
+//! Stateright's explorer in child processes, or in threads.
 //!
 //! Stateright's server takes one model and never returns, so only the end of its process frees it. A child exits when its
 //! standard input closes, which also happens if the parent is killed.
@@ -8,6 +8,7 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
 use std::time::Duration;
 
 use crate::registry::Subject;
@@ -27,31 +28,55 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
         let _ = io::copy(&mut io::stdin(), &mut io::sink());
         std::process::exit(0)
     });
-    subject.internal().map_or_else(|| subject.serve(address), |internal| internal.serve_with_scope(address));
+    serve_at(subject, address);
     Ok(())
+}
+
+fn serve_at(subject: &dyn Subject, address: SocketAddr) {
+    subject.internal().map_or_else(|| subject.serve(address), |internal| internal.serve_with_scope(address));
+}
+
+/// Where Stateright's servers run.
+#[derive(Clone, Copy)]
+pub(crate) enum Host {
+    /// This executable starts again for each configuration.
+    Processes { memory_mb: u64 },
+    /// For a program that cannot be started again as a child. The threads never end.
+    Threads,
 }
 
 pub(super) struct Backends {
     /// The running child processes, most recently used first.
     running: VecDeque<Backend>,
-    memory_mb: u64,
+    host: Host,
 }
 
 impl Backends {
-    pub(super) fn new(memory_mb: u64) -> Self {
-        Self { running: VecDeque::new(), memory_mb }
+    pub(super) fn new(host: Host) -> Self {
+        Self { running: VecDeque::new(), host }
     }
 
     /// Sends a request to the explorer of a configuration. Returns the body, or `None` for an unknown route.
-    pub(super) fn request(&mut self, configuration: &str, method: &str, route: &str) -> io::Result<Option<String>> {
+    pub(super) fn request(
+        &mut self,
+        subject: &Arc<dyn Subject>,
+        method: &str,
+        route: &str,
+    ) -> io::Result<Option<String>> {
+        let configuration = subject.name();
         let mut attempt = || {
             let running = self
                 .running
                 .iter()
                 .position(|backend| backend.configuration == configuration)
                 .and_then(|index| self.running.remove(index));
-            self.running.truncate(CAPACITY - 1);
-            let mut backend = running.map_or_else(|| Backend::start(configuration, self.memory_mb), Ok)?;
+            let mut backend = match self.host {
+                Host::Processes { memory_mb } => {
+                    self.running.truncate(CAPACITY - 1);
+                    running.map_or_else(|| Backend::start(configuration, memory_mb), Ok)?
+                }
+                Host::Threads => running.map_or_else(|| Backend::in_thread(Arc::clone(subject)), Ok)?,
+            };
             let body = backend.request(method, route)?;
             self.running.push_front(backend);
             Ok(body)
@@ -64,10 +89,17 @@ impl Backends {
 struct Backend {
     configuration: String,
     address: SocketAddr,
-    process: Process,
+    /// Returns false once the server has ended.
+    is_running: Box<dyn FnMut() -> io::Result<bool>>,
 }
 
 struct Process(Child);
+
+impl Process {
+    fn is_running(&mut self) -> io::Result<bool> {
+        Ok(self.0.try_wait()?.is_none())
+    }
+}
 
 impl Drop for Process {
     fn drop(&mut self) {
@@ -86,12 +118,22 @@ impl Backend {
         let (mut process, mut line) = (Process(command.spawn()?), String::new());
         BufReader::new(process.0.stdout.as_mut().expect("the output is piped")).read_line(&mut line)?;
         let address = line.trim().parse().map_err(|_| io::Error::other("the explorer's process did not start"))?;
-        Ok(Self { configuration: configuration.to_owned(), address, process })
+        Ok(Self {
+            configuration: configuration.to_owned(),
+            address,
+            is_running: Box::new(move || process.is_running()),
+        })
+    }
+
+    fn in_thread(subject: Arc<dyn Subject>) -> io::Result<Self> {
+        let (configuration, address) = (subject.name().to_owned(), TcpListener::bind("127.0.0.1:0")?.local_addr()?);
+        let thread = std::thread::spawn(move || serve_at(subject.as_ref(), address));
+        Ok(Self { configuration, address, is_running: Box::new(move || Ok(!thread.is_finished())) })
     }
 
     /// Stateright does not signal when it listens, so this retries while the process runs.
     fn connect(&mut self) -> io::Result<TcpStream> {
-        while self.process.0.try_wait()?.is_none() {
+        while (self.is_running)()? {
             match TcpStream::connect(self.address) {
                 Err(error) if error.kind() == io::ErrorKind::ConnectionRefused => {
                     std::thread::sleep(Duration::from_millis(5));

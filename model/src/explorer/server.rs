@@ -11,7 +11,7 @@
 use std::io;
 use std::sync::Arc;
 
-use super::backend::Backends;
+use super::backend::{Backends, Host};
 use super::catalogue::{Counterexample, counterexamples};
 use super::http::Server;
 use super::pages::{ASSETS, Mode, Pages};
@@ -24,19 +24,12 @@ enum Response {
     NotFound,
 }
 
-/// Serves until the process ends. `root` is the explorer at `/`, and `own` precedes the stored counterexamples. Each child
-/// process may use `memory_mb`.
-pub(crate) fn serve(
-    server: &Server,
-    registry: &Registry,
-    root: Option<View>,
-    own: Vec<Counterexample>,
-    memory_mb: u64,
-) {
+/// Serves until the process ends. `root` is the explorer at `/`, and `own` precedes the stored counterexamples.
+pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Vec<Counterexample>, host: Host) {
     let mut site = Site {
         entries: own.into_iter().chain(counterexamples(registry)).collect(),
         pages: Pages::new(Mode::Served, registry),
-        backends: Backends::new(memory_mb),
+        backends: Backends::new(host),
         root,
     };
     for request in &server.0 {
@@ -73,7 +66,7 @@ struct Site<'a> {
 impl Site<'_> {
     fn respond(&mut self, method: &str, route: &str) -> io::Result<Response> {
         let entry = |slug: &str| self.entries.iter().find(|entry| entry.slug == slug);
-        let mut forward = |view: &View, route: &str| match self.backends.request(view.subject.name(), method, route)? {
+        let mut forward = |view: &View, route: &str| match self.backends.request(&view.subject, method, route)? {
             Some(body) => Ok(Response::Content(view.correct(route, body)?)),
             None => Ok(Response::NotFound),
         };

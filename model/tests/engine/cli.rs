@@ -1,5 +1,8 @@
 //! Tests of the command line's help, error messages and exit codes.
 
+use std::io::Write;
+use std::net::TcpStream;
+
 use clap::{CommandFactory, Parser};
 use fencepost_model::cli::{Cli, run};
 
@@ -32,6 +35,24 @@ fn the_help_texts_are_as_they_were_reviewed() {
 fn the_argument_definitions_pass_claps_checks() {
     Cli::command().debug_assert();
     fencepost_model::cli::command().debug_assert();
+}
+
+#[test]
+fn the_explorer_of_an_embedding_program_does_not_call_an_idle_property_safe() {
+    let address = fencepost_model::explore::free_address("127.0.0.1:0").expect("a free port");
+    let arguments = ["fencepost-model", "explore", "classic/fixed/general", "--address", &address.to_string()];
+    let cli = Cli::parse_from(arguments);
+    let server = std::thread::spawn(move || run(&cli, &fencepost_model::registry::Registry::shipped()).is_ok());
+    let mut stream = loop {
+        assert!(!server.is_finished());
+        if let Ok(stream) = TcpStream::connect(address) {
+            break stream;
+        }
+        std::thread::yield_now();
+    };
+    stream.write_all(b"GET /.states HTTP/1.0\r\n\r\n").expect("a request");
+    let response = std::io::read_to_string(stream).expect("a response");
+    assert!(response.contains("Not exercised in this state"), "{response}");
 }
 
 #[test]
