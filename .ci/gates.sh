@@ -241,7 +241,7 @@ gate_hunts() {
 
 gate_fault-pairs() {
   build_release
-  python3 .ci/checks/fault_pairs.py --model "$FENCEPOST_MODEL"
+  for protocol in replication controller; do python3 .ci/checks/fault_pairs.py "$protocol" --model "$FENCEPOST_MODEL"; done
 }
 
 gate_agreement-fresh() {

@@ -1,6 +1,7 @@
-"""Exhausts three brokers with each pair of fault kinds, and compares the results with fault-pairs.txt.
+"""Exhausts a model with each pair of fault kinds, and compares the results with the recorded ones.
 
-Every broker may lead, append a record and be hit by a fault. One crash of any broker takes three runs.
+In `replication`, each of three brokers may lead, append a record and be hit by a fault. One crash of any broker takes
+three runs. In `controller`, the fixed rules run on four brokers, from each start in CONTROLLER_STARTS.
 """
 
 import argparse
@@ -10,9 +11,9 @@ import json
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 
-RESULTS = Path(__file__).with_name("fault-pairs.txt")
 BOUNDS = "general:brokers=3:min_isr=2:start.isr=A,B,C:writes=1"
 FAULTS = {
     "election": ["chosen=1"],
@@ -22,35 +23,70 @@ FAULTS = {
     "ISR shrink": ["shrinks=1"],
     "request timeout": ["fails=1"],
 }
+CONTROLLER_STARTS = ["down=none", "down=C", "down=B,C", "down=A,B,C", "elr=false:down=B,C", "min_isr=1"]
+CONTROLLER_EVENTS = {
+    "reassignment": "reassignments=2:cancellations=1",
+    "resize": "reassignments=1:resizes=true",
+    "minimum": "settings=2",
+    "switch": "switches=2",
+    "election": "elections=1",
+    "topic deletion": "topic_deletion=true",
+    "DeleteRecords": "deletions=1",
+    "late metadata": "late=A,B",
+    "shutdown": "stops=2",
+    "fencing": "fences=2",
+    "crash": "crashes=1:lossy=true",
+    "disk failure": "disk_failures=1",
+    "ISR shrink": "shrinks=1",
+}
 
 
-def result(args: argparse.Namespace, name: str) -> str:
-    with tempfile.TemporaryDirectory() as folder:
-        command = [args.model, "check", name, "--engine=lean", "--memory-limit=16000", f"--report={folder}/report.json"]
-        subprocess.run([*command, f"--time-limit={args.seconds}"], capture_output=True, check=False)
-        summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
-    print(f"{summary['seconds']:6.1f} s {summary['memory_bytes'] / 1e6:6.0f} MB  ", end="")
-    if summary["found"] != "holds":
-        return f"cut short after {summary['unique']} states"
-    causes = sorted({violation.get("finding") or violation["name"] for violation in violations})
-    return f"{summary['unique']} states; {', '.join(causes) or 'no violation'}"
+def result(args: argparse.Namespace, names: list[str], *options: str) -> str:
+    states, causes = 0, set()
+    for name in names:
+        with tempfile.TemporaryDirectory() as folder:
+            command = [args.model, "check", name, *options, "--memory-limit=16000", f"--report={folder}/report.json"]
+            subprocess.run([*command, f"--time-limit={args.seconds}"], capture_output=True, check=False)
+            summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
+        if summary["found"] != "holds":
+            return f"cut short after {summary['unique']} states"
+        states += summary["unique"]
+        causes |= {violation.get("finding") or violation["name"] for violation in violations}
+    return f"{states} states; {', '.join(sorted(causes)) or 'no violation'}"
+
+
+def replication(args: argparse.Namespace) -> Iterator[str]:
+    for one, other in itertools.combinations(FAULTS.values(), 2):
+        for first, second, variant in itertools.product(one, other, ["fixed", "kafka-4.4"]):
+            found = result(args, [f"replication/{variant}/{BOUNDS}:{first}:{second}"], "--engine=lean")
+            yield f"{variant} {first}:{second}: {found}"
+
+
+def controller(args: argparse.Namespace) -> Iterator[str]:
+    for (one, first), (other, second) in itertools.combinations(CONTROLLER_EVENTS.items(), 2):
+        # If both kinds set a key, the first has the larger value.
+        bounds = dict(change.split("=") for change in f"writes=1:{second}:{first}".split(":"))
+        changes = ":".join(map("=".join, bounds.items()))
+        names = [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
+        yield f"{one} and {other}: {result(args, names, '--engine=fencepost')}"
 
 
 def main() -> int:
+    models = {"replication": (replication, "fault-pairs.txt"), "controller": (controller, "controller-pairs.txt")}
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("protocol", nargs="?", choices=models, default="replication")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--seconds", type=int, default=600, help="the limit of each run")
     parser.add_argument("--bless", action="store_true", help="record the results")
     args = parser.parse_args()
-    lines = []
-    for one, other in itertools.combinations(FAULTS.values(), 2):
-        for first, second, variant in itertools.product(one, other, ["fixed", "kafka-4.4"]):
-            found = result(args, f"replication/{variant}/{BOUNDS}:{first}:{second}")
-            lines.append(f"{variant} {first}:{second}: {found}")
-            print(lines[-1], flush=True)
+    run, file = models[args.protocol]
+    results, lines = Path(__file__).with_name(file), []
+    for line in run(args):
+        lines.append(line)
+        print(line, flush=True)
     if args.bless:
-        RESULTS.write_text("\n".join(lines) + "\n")
-    differences = list(difflib.unified_diff(RESULTS.read_text().splitlines(), lines, "expected", "found", lineterm=""))
+        results.write_text("\n".join(lines) + "\n")
+    differences = list(difflib.unified_diff(results.read_text().splitlines(), lines, "expected", "found", lineterm=""))
     print("\n".join(differences))
     return int(bool(differences))
 

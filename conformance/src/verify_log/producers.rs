@@ -97,7 +97,7 @@ impl Producers {
         self.known.insert(producer);
         match first_offset {
             Some(first_offset) => {
-                self.open.entry(producer).or_insert(Open { first_offset, timestamp }).timestamp = timestamp
+                self.open.entry(producer).or_insert(Open { first_offset, timestamp }).timestamp = timestamp;
             }
             None => _ = self.open.remove(&producer),
         }

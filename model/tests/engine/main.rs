@@ -7,6 +7,7 @@ mod causes;
 mod check;
 mod classic;
 mod cli;
+mod controller;
 mod counterexamples;
 mod early;
 mod export;

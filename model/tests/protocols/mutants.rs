@@ -100,3 +100,8 @@ fn assert_each_mutant_fails_alone(protocol: &str, mutants: usize) {
 fn every_mutant_of_a_log_with_gaps_violates_a_property_that_its_control_satisfies() {
     assert_each_mutant_fails_alone("gaps", 6);
 }
+
+#[test]
+fn every_mutant_of_the_controller_violates_a_property_that_its_control_satisfies() {
+    assert_each_mutant_fails_alone("controller", 10);
+}

@@ -50,6 +50,8 @@ pub(super) fn write(setting: &Setting, path: &[Step]) -> Written {
     Cluster::prelude(&setting.bounds).iter().chain(path).for_each(|step| writer.write(*step));
     writer.ask_last_stable_offsets();
     let configure = Configure {
+        spare_brokers: Vec::new(),
+        log_directories: None,
         brokers: (0..setting.bounds.brokers).map(name).collect(),
         min_isr: setting.bounds.min_isr.into(),
         elr: false,
