@@ -1,6 +1,7 @@
 package fencepost.kafka.histories;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,10 @@ final class Seat {
 
     Seat(int index) {
         name = String.valueOf((char) ('a' + index));
+    }
+
+    List<TopicPartition> owned() {
+        return ownedSince.keySet().stream().sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition)).toList();
     }
 
     boolean isSubscribed() {

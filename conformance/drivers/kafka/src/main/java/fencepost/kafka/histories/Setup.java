@@ -25,6 +25,8 @@ record Setup(Set<Option> options, GroupCoordinatorConfig config, GroupConfigMana
         ASSIGNMENT_INTERVAL,
         /** Classic members keep their partitions during a rebalance. */
         COOPERATIVE,
+        /** Whenever a partition gets a new owner, a delayed commit of the former one arrives. */
+        LATE_COMMITS,
         STANDBY_TASKS,
         TWO_MEMBERS_AT_MOST
     }

@@ -2,7 +2,6 @@ package fencepost.kafka.histories;
 
 import fencepost.kafka.ClusterMetadata;
 import fencepost.kafka.Requests;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +30,7 @@ final class Simulation {
     private final MemberChecks members;
     private final Offsets offsets;
     private final Network network;
+    private final LateCommits lateCommits;
     private boolean endedWithConsumers;
 
     private Simulation(History history, boolean keepsLines) {
@@ -42,6 +42,7 @@ final class Simulation {
         members = new MemberChecks(setup, seats, broker, cluster, journal);
         offsets = new Offsets(journal, cluster);
         network = new Network(broker, members, journal);
+        lateCommits = new LateCommits(members, offsets, network);
     }
 
     static Simulation run(History history, boolean keepsLines) {
@@ -158,6 +159,9 @@ final class Simulation {
             client.pendingSinceMs = broker.loop.nowMs();
             network.send(seat, client.pending, fate);
         }
+        if (setup.has(Setup.Option.LATE_COMMITS)) {
+            lateCommits.afterPoll(seat);
+        }
     }
 
     /** In each round, every client polls. The paused one is silent, or only sends heartbeats. */
@@ -223,7 +227,7 @@ final class Simulation {
 
     private void commit(Seat seat, Step step) {
         if (seat.isSubscribed() && seat.client.epoch > 0 && !seat.ownedSince.isEmpty()) {
-            List<TopicPartition> owned = owned(seat);
+            List<TopicPartition> owned = seat.owned();
             Long producerId = step.kind() == Step.Kind.COMMIT ? null : Long.valueOf(step.seat());
             // The choice selects one partition, or all.
             for (TopicPartition partition : step.has(3) ? owned : List.of(owned.get(step.choice() / 16 % owned.size()))) {
@@ -231,10 +235,6 @@ final class Simulation {
                     step.choice() % 8 > 4 ? Network.Fate.DELAYED : Network.Fate.ARRIVES);
             }
         }
-    }
-
-    private static List<TopicPartition> owned(Seat seat) {
-        return seat.ownedSince.keySet().stream().sorted(Comparator.comparing(TopicPartition::toString)).toList();
     }
 
     private void endTransaction(int seat, TransactionResult result) {
@@ -371,7 +371,7 @@ final class Simulation {
 
     /** Neither the retention period nor an administrator can remove the offset of a partition that has a consumer. */
     private void checkOffsetsStay() {
-        List<TopicPartition> consumed = seats.stream().filter(Seat::isSubscribed).flatMap(seat -> owned(seat).stream())
+        List<TopicPartition> consumed = seats.stream().filter(Seat::isSubscribed).flatMap(seat -> seat.owned().stream())
             .filter(partition -> cluster.topic(partition.topic()) != null).toList();
         if (consumed.isEmpty()) {
             return;
@@ -394,7 +394,7 @@ final class Simulation {
 
     private void checkOwnersCommits() {
         for (Seat seat : seats.stream().filter(Seat::isSubscribed).toList()) {
-            for (TopicPartition partition : owned(seat)) {
+            for (TopicPartition partition : seat.owned()) {
                 endedWithConsumers = true;
                 var response = network.send(seat.client.name, offsets.commit(seat.client, partition, () -> null, null)).getNow(null);
                 if (response == null || response.error() != Errors.NONE && cluster.topic(partition.topic()) != null) {
