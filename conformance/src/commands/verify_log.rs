@@ -221,6 +221,12 @@ impl Run<'_> {
                     self.compared_anything |= comparison.compared_anything();
                     json!(comparison)
                 }
+                Err(VerifyError::NoSegments(empty)) if empty == path || (brief && empty == twin) => {
+                    // The check of `path` has already reported what it has lost.
+                    self.exit = self.exit.min(if empty == path { inspection.exit() } else { Exit::CutShort });
+                    self.print(&format!("{}: not compared: it has no segment\n", printable_path(&empty)));
+                    Value::Null
+                }
                 Err(error) => self.error(twin, &with_advice(&error)),
             };
         }

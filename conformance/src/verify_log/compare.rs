@@ -230,6 +230,12 @@ impl fmt::Display for Comparison {
                     )?;
                 }
                 writeln!(out, "Impact: Consumers read different records, depending on which replica serves them.")?;
+                if self.replicas.iter().any(|path| path.contains("__cluster_metadata-")) {
+                    return writeln!(
+                        out,
+                        "Action: Back up both. Do not move a controller's directory: it holds the vote."
+                    );
+                }
                 writeln!(out, "Action: Back up both, make the right one the leader, and replicate the other again.")
             }
             (None, Some(reason)) if self.equal == 0 => writeln!(out, "were not compared: {}", printable(reason)),

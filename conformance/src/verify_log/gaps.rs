@@ -20,6 +20,18 @@ pub(super) struct Gaps {
 }
 
 impl Gaps {
+    /// Reports what a partition without any segment has lost.
+    pub(super) fn report_all(listing: &Listing, problems: &mut Problems) {
+        let start = listing.start();
+        let text = match listing.high_watermark.filter(|end| *end > start) {
+            Some(end) => format!("acknowledged offsets {start} to {} are missing: no segment is left", end - 1),
+            None if listing.orphans().next().is_some() => "no segment is left, but indexes are still there".to_owned(),
+            // The broker may be creating the partition.
+            None => return,
+        };
+        problems.add(Problem::new(Check::Missing, &listing.path, 0, Some(start), text));
+    }
+
     /// Reports what is missing, and returns those offsets. `log_end` is `None` if the end could not be read.
     pub(super) fn report(&self, listing: &Listing, log_end: Option<i64>, problems: &mut Problems) -> Vec<Range<i64>> {
         let is_valid =

@@ -53,7 +53,7 @@ pub(super) struct Listing {
     /// The folder with the checkpoint files.
     pub(super) parent: PathBuf,
     pub(super) files: BTreeMap<FileName, Stamp>,
-    /// In order; never empty.
+    /// In order. Only [`Self::read_any`] leaves it empty.
     pub(super) segments: Vec<SegmentFile>,
     pub(super) first_dirty: Option<i64>,
     pub(super) high_watermark: Option<i64>,
@@ -65,6 +65,12 @@ pub(super) struct Listing {
 
 impl Listing {
     pub(super) fn read(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
+        let listing = Self::read_any(path, checkpoints)?;
+        if listing.segments.is_empty() { Err(VerifyError::NoSegments(listing.path)) } else { Ok(listing) }
+    }
+
+    /// As [`Self::read`], but accepts a partition that has no segment left.
+    pub(super) fn read_any(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
         let failed = |source| VerifyError::Io { path: path.to_owned(), source };
         // The checkpoints come first, so that the log of a running broker can only be ahead of them.
         let home = path_in_log_dir(path).map_err(failed)?;
@@ -94,7 +100,8 @@ impl Listing {
             .filter(|(name, _)| (name.kind, name.stage) == (FileKind::Log, FileStage::Final))
             .map(|(name, &stamp)| SegmentFile { base: name.base_offset.0, log: name.path(path), stamp })
             .collect();
-        if segments.is_empty() {
+        let is_in_log_dir = CHECKPOINTS.iter().any(|name| parent.join(name).exists());
+        if segments.is_empty() && (topic_partition(&home).is_none() || (!is_in_log_dir && files.is_empty())) {
             return Err(VerifyError::NoSegments(path.to_owned()));
         }
         let path = path.to_owned();
@@ -117,7 +124,13 @@ impl Listing {
 
     /// The first offset that consumers can read from this directory.
     pub(super) fn start(&self) -> i64 {
-        self.segments[0].base.max(self.log_start.unwrap_or(0))
+        self.segments.first().map_or(0, |first| first.base).max(self.log_start.unwrap_or(0))
+    }
+
+    /// True for the metadata log of KRaft.
+    pub(super) fn is_metadata_log(&self) -> bool {
+        topic_partition(&self.path).is_some_and(|(topic, _)| topic == "__cluster_metadata")
+            || self.path.join("quorum-state").exists()
     }
 
     /// The files of a cleaning that is in progress or was interrupted.

@@ -25,7 +25,7 @@ pub(crate) fn inspect(
     stop: &AtomicBool,
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<Inspection, VerifyError> {
-    let mut listing = Listing::read(path, checkpoints)?;
+    let mut listing = Listing::read_any(path, checkpoints)?;
     let mut earlier: Vec<Problem> = Vec::new();
     let mut attempts = 0;
     loop {
@@ -50,7 +50,7 @@ pub(crate) fn inspect(
                 GRACE.saturating_sub(last_write.and_then(|time| time.elapsed().ok()).unwrap_or_default()),
             );
         }
-        let current = Listing::read(path, checkpoints)?;
+        let current = Listing::read_any(path, checkpoints)?;
         let offsets = |listing: &Listing| [listing.first_dirty, listing.high_watermark, listing.log_start];
         if current.files == listing.files && offsets(&current) == offsets(&listing) {
             return Ok(inspection);

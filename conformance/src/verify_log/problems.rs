@@ -75,6 +75,9 @@ impl Check {
 
 const RESTORE: &str = "If another in-sync replica is healthy, stop this broker, move the directory out of log.dirs, and let \
                        the broker replicate it again.";
+/// A controller's directory also holds its vote. An empty voter can help to elect a leader that lacks committed metadata.
+const RESTORE_METADATA: &str = "This is the KRaft metadata log. On a controller, keep the directory in place: it holds the vote in \
+                                quorum-state. Back it up, and follow Kafka's procedure for replacing a controller's disk.";
 const REBUILD: &str =
     "Stop the broker and move the segment's three index files away. The broker rebuilds them on start.";
 const CLEAN_AGAIN: &str = "Stop the broker and set the partition's offset in cleaner-offset-checkpoint to 0.";
@@ -135,6 +138,14 @@ impl Problems {
 
     pub(super) fn unchecked(&self, check: Check) -> Vec<&'static str> {
         self.unchecked.get(&check).into_iter().flatten().copied().collect()
+    }
+
+    /// Replaces the advice that is unsafe for a controller.
+    pub(super) fn advise_on_metadata_log(&mut self) {
+        for problem in self.kept.iter_mut().filter(|problem| problem.advice.action == RESTORE) {
+            problem.advice =
+                Advice { impact: "The node may not start, or may lack metadata.", action: RESTORE_METADATA };
+        }
     }
 
     pub(super) fn has_faults(&self) -> bool {

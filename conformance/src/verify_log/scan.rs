@@ -297,8 +297,16 @@ impl Scan<'_> {
     }
 
     fn finish(mut self) -> Inspection {
-        self.check_end();
         let listing = self.listing;
+        if listing.segments.is_empty() {
+            self.lose_track("the directory has no segment");
+            Gaps::report_all(listing, &mut self.problems);
+        } else {
+            self.check_end();
+        }
+        if listing.is_metadata_log() {
+            self.problems.advise_on_metadata_log();
+        }
         let facts = Report {
             directory: listing.path.clone(),
             first_dirty: listing.first_dirty,

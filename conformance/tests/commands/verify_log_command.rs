@@ -40,6 +40,9 @@ fn one_cause_gives_one_finding() {
         ("rm *24.log", "missing", "offsets 24 to 35"),
         (": > 00000000000000000012.log", "missing", "offsets 12 to 23"),
         ("rm *48.*", "missing", "acknowledged offsets 48 to 59"),
+        ("rm *.log", "missing", "acknowledged offsets 0 to 59"),
+        ("rm *", "missing", "acknowledged offsets 0 to 59"),
+        ("rm *.log ../replication*", "missing", "indexes are still there"),
         ("rm *00.log", "missing", "its indexes are still there"),
         ("printf '0\\n1\\norders 0 61' > ../replication-offset-checkpoint", "missing", "offsets 60 to 60"),
         ("printf '0\\n2\\n7 30\\n3 900' > leader-epoch-checkpoint", "epochs", "follows epoch 7"),
@@ -281,4 +284,21 @@ fn a_directory_name_cannot_add_a_line_to_the_report() {
     let sandbox = changed("cp -r . \"$(printf '../a\\nforged\\033-0')\"; mkdir \"$(printf '../b\\nforged')\"");
     let report = sandbox.run("fencepost-conformance verify-log logs", 0);
     assert!(!report.contains("\nforged") && !report.contains('\x1b'), "{report}");
+}
+
+#[test]
+fn a_partition_without_segments_hides_nothing_else() {
+    let sandbox = changed("cp -r .. ../../other; rm *.log; mkdir ../new-0");
+    for arguments in ["logs", "logs --compare other"] {
+        let report = sandbox.run(&format!("fencepost-conformance verify-log {arguments}"), 1);
+        assert_contains(&report, "Partitions with violations: 1 of 3");
+    }
+}
+
+#[test]
+fn a_controller_is_not_advised_to_move_its_metadata_log() {
+    let sandbox = changed("poke *12.log 70; cp -r . ../__cluster_metadata-0");
+    let action = |name: &str| verify(&sandbox, &format!("logs/{name}"), 1)["findings"][0]["action"].to_string();
+    assert_contains(&action("orders-0"), "move the directory");
+    assert_contains(&action("__cluster_metadata-0"), "keep the directory in place");
 }
