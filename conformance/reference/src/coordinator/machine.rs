@@ -110,6 +110,8 @@ pub struct Coordinator {
     pub(crate) state: State,
     /// The state as of the high watermark, or `None` if the whole log is replicated.
     pub(crate) replicated: Option<State>,
+    /// The share groups and streams groups in a log that was loaded from its bytes.
+    pub(crate) other_groups: std::collections::BTreeSet<String>,
 
     // State that a failover loses.
     pub(crate) activity: Activity,
@@ -159,6 +161,7 @@ impl Coordinator {
             revocation_epochs: BTreeMap::new(),
             refreshed: BTreeMap::new(),
             late_markers: Vec::new(),
+            other_groups: std::collections::BTreeSet::new(),
             topics: Topics::default(),
             scripts: BTreeMap::new(),
             world_version: 0,

@@ -27,6 +27,7 @@ mod current_member_assignment;
 mod error;
 mod member_metadata;
 mod offset_commit;
+mod other_group;
 mod regular_expression;
 mod target_assignment;
 mod uuid;
@@ -46,6 +47,7 @@ pub use target_assignment::{
 pub use uuid::Uuid;
 
 pub(crate) use classic_group::{ClassicGroupRecord, ClassicGroupState};
+pub(crate) use other_group::OtherGroupRecord;
 pub(crate) use wire::Strictness;
 use wire::{Reader, Writer};
 

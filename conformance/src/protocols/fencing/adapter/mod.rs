@@ -273,7 +273,8 @@ impl System {
 
     fn state(&self) -> State {
         let state = answers::state(self, self.coordinator.describe(&GROUP.into()));
-        State { group: state.group.filter(|_| self.classic.is_none()), ..state }
+        let is_consumer_group = self.classic.is_none() && !self.coordinator.is_of_another_type(GROUP);
+        State { group: state.group.filter(|_| is_consumer_group), ..state }
     }
 }
 
