@@ -19,6 +19,7 @@ from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition  
 from confluent_kafka.admin import AdminClient, NewTopic, OffsetSpec  # type: ignore[import-not-found, unused-ignore]
 
 LIMIT = 90
+HIGHEST_OFFSET = 120
 # A member with this heartbeat interval learns of a rebalance only after its commit.
 SLOW = {"heartbeat.interval.ms": 15000, "session.timeout.ms": 20000}
 STATIC = {"group.instance.id": "i"}
@@ -39,6 +40,13 @@ class Scene:
             self.admin.create_topics([NewTopic(self.name, 2, 1, config=config or {})])[self.name].result(LIMIT)
         self.write(Producer(self.config), "first", "kept")
 
+    def fill(self) -> None:
+        """Write the offsets that the checks commit, because some brokers reject a commit beyond the log end."""
+        producer = Producer(self.config)
+        for partition in [0, 1] * HIGHEST_OFFSET:
+            producer.produce(self.name, "-", partition=partition)
+        producer.flush(LIMIT)
+
     def write(self, producer: Any, key: str, value: str | None, timestamp: int = 0) -> None:
         producer.produce(self.name, value, key, partition=0, timestamp=timestamp)
         if producer.flush(LIMIT):
@@ -51,6 +59,8 @@ class Scene:
         return self.consumers[-1]
 
     def member(self, config: dict[str, Any] | None = None, others: tuple[Any, ...] = ()) -> Any:
+        if not self.consumers:
+            self.fill()
         member = self.consumer(config)
         member.subscribe([self.name])
 

@@ -20,7 +20,7 @@ const MAX_POLL: Duration = Duration::from_secs(2);
 
 pub(super) struct Cleaner {
     timeout: Duration,
-    command: Option<Hook>,
+    pub(super) command: Option<Hook>,
     /// True if the run's first compaction finished in time. Otherwise no other trace waits for one.
     works: OnceLock<bool>,
 }
@@ -34,7 +34,7 @@ impl Cleaner {
     pub(super) fn clean(&self, partition: &Partition, sentinels: &mut Vec<i64>) -> Result<()> {
         let superseded = write_sentinel(partition, "sentinel")?;
         sentinels.extend([superseded, write_sentinel(partition, "sentinel")?]);
-        let (start, mut pause) = (Instant::now(), FIRST_POLL);
+        let (start, mut pause, mut called) = (Instant::now(), FIRST_POLL, None);
         while start.elapsed() < self.timeout && self.works.get() != Some(&false) {
             partition.client.wait(pause)?;
             pause = MAX_POLL.min(pause * 3 / 2);
@@ -44,13 +44,18 @@ impl Cleaner {
             let Offset(first) = fetched.records.first().map_or(fetched.position, |record| record.offset);
             if response.error_code != 0 || first > superseded {
                 self.works.get_or_init(|| true);
+                called.into_iter().for_each(Hook::confirm);
                 return Ok(());
             }
             sentinels.push(write_sentinel(partition, "roll")?);
             self.run_command(partition)?;
+            called = self.command.as_ref();
         }
         self.works.get_or_init(|| false);
         let timeout = self.timeout;
+        if let Some(command) = called {
+            command.problem(&format!("did not get a topic compacted within {timeout:?} (--clean-timeout)"));
+        }
         Err(Error::Unsupported(format!(
             "the broker did not compact a topic within {timeout:?} (--clean-timeout, --compact)"
         )))

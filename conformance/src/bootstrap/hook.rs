@@ -1,25 +1,33 @@
 //! Runs the user's command for an administrative step: `--move-leader` or `--compact`.
 
-use std::process::Command;
-use std::sync::OnceLock;
+use std::process::{Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use kafka_protocol::messages::BrokerId;
 
 use super::client::error::{Error, Result};
 use super::partition::Partition;
-use crate::targets::driver::process::{NoLine, Process};
+use crate::replay::runner::lock;
+use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
 
 pub(super) struct Hook {
     flag: &'static str,
     line: String,
     /// Set once the command has timed out. It is not run again, because every trace would wait as long.
     timeout: OnceLock<Error>,
+    /// What the first call that did not work did instead.
+    first_problem: OnceLock<String>,
+    has_worked: AtomicBool,
+    /// The calls that have left work in the background. It is killed when the run ends.
+    background: Mutex<Vec<Process>>,
 }
 
 impl Hook {
     pub(super) fn new(flag: &'static str, line: String) -> Self {
-        Self { flag, line, timeout: OnceLock::new() }
+        let (timeout, first_problem) = (OnceLock::new(), OnceLock::new());
+        Self { flag, line, timeout, first_problem, has_worked: AtomicBool::new(false), background: Mutex::default() }
     }
 
     /// Runs the command in a shell, with the partition in its environment. A failure makes the trace inconclusive.
@@ -27,29 +35,48 @@ impl Hook {
         if let Some(timeout) = self.timeout.get() {
             return Err(timeout.clone());
         }
-        let (client, flag) = (&partition.client, self.flag);
+        let client = &partition.client;
         let mut command = Command::new("sh");
         command.args(["-c", &self.line]).env("BOOTSTRAP", client.bootstrap());
         command.env("TOPIC", &partition.topic).env("PARTITION", "0");
         command.envs(partition.replicas.first().map(|id| ("LEADER", id.to_string())));
         command.envs(new_leader.map(|id| ("NEW_LEADER", id.to_string())));
-        let mut process = Process::spawn(command, client.interruption_flag())
-            .map_err(|error| Error::Unsupported(format!("cannot start the {flag} command: {error}")))?;
+        let mut process = Process::spawn_with_output(command, Stdio::null(), client.interruption_flag())
+            .map_err(|error| self.problem(&format!("cannot be started: {error}")))?;
         let start = Instant::now();
-        while let Some(left) = limit.checked_sub(start.elapsed()) {
-            match process.read(left) {
-                Err(NoLine::Ended(Some(status))) if status.success() => return Ok(()),
-                Err(NoLine::Ended(Some(status))) => {
+        while start.elapsed() < limit {
+            match process.end() {
+                Some(status) if status.success() => {
+                    let mut background = lock(&self.background);
+                    background.push(process);
+                    background.retain(Process::has_descendants);
+                    return Ok(());
+                }
+                Some(status) => {
                     let output = process.kill();
                     let last_line = output.lines().last().unwrap_or("no error output");
-                    return Err(Error::Unsupported(format!("the {flag} command failed ({status}): {last_line}")));
+                    return Err(self.problem(&format!("failed ({status}): {last_line}")));
                 }
-                _ => client.check_cancelled()?,
+                None => client.wait(CANCEL_INTERVAL)?,
             }
         }
-        Err(self
-            .timeout
-            .get_or_init(|| Error::Unsupported(format!("the {flag} command ran longer than {limit:?}")))
-            .clone())
+        Err(self.timeout.get_or_init(|| self.problem(&format!("ran longer than {limit:?}"))).clone())
+    }
+
+    /// Records that the broker shows the effect of a call.
+    pub(super) fn confirm(&self) {
+        self.has_worked.store(true, Ordering::Relaxed);
+    }
+
+    /// Records that a call did not work, and returns the reason for its trace.
+    pub(super) fn problem(&self, what: &str) -> Error {
+        self.first_problem.get_or_init(|| what.to_owned());
+        Error::Unsupported(format!("the {} command {what}", self.flag))
+    }
+
+    /// The error of a run in which the command was called and never worked.
+    pub(super) fn failure(&self) -> Option<String> {
+        let problem = self.first_problem.get().filter(|_| !self.has_worked.load(Ordering::Relaxed))?;
+        Some(format!("the {} command never succeeded. It {problem}", self.flag))
     }
 }

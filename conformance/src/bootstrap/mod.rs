@@ -29,7 +29,8 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, Trace};
 
 use crate::protocols::reference::ReferenceConsumer;
-use crate::replay::annotation::Annotated;
+use crate::replay::annotation::{Annotated, Annotation};
+use crate::replay::cause::Severity;
 use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
 use crate::replay::reason::Reason;
@@ -41,7 +42,7 @@ use cleaner::Cleaner;
 use client::error::Error;
 pub(crate) use client::{Client, Security, VersionCap};
 use compaction::{CompactedTopic, ShortReads, idempotent_producers, is_black_box};
-use fencing::{Group, Plan, Pool, excuse_rebalance, lower_versions};
+use fencing::{Controls, Group, Plan, Pool, excuse_rebalance, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 
@@ -81,6 +82,7 @@ pub(crate) struct Cluster {
     namespace: Arc<Namespace>,
     hello: Hello,
     pool: Mutex<Pool>,
+    controls: Controls,
     histories: Histories,
     cleaner: Cleaner,
 }
@@ -97,6 +99,7 @@ impl Cluster {
         Self {
             hello,
             pool: Mutex::new(Pool::new(&namespace)),
+            controls: Controls::default(),
             histories: Histories::new(&namespace, administration.move_leader),
             namespace,
             cleaner: Cleaner::new(administration.clean_timeout, administration.compact),
@@ -158,6 +161,20 @@ impl Cluster {
     fn fencing(&self, header: Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
         let has_consumer_protocol = lock(&self.pool).has_consumer_protocol();
         lower_versions(&mut behaviour, &self.namespace.client, has_consumer_protocol);
+        let mut annotated = self.group(header.clone(), behaviour.clone());
+        let rejected_until = match &annotated.replay.verdict {
+            Verdict::Passed => usize::MAX,
+            Verdict::Failed(failure) if annotated.annotation.severity() == Severity::OtherError => failure.at.step,
+            _ => return annotated,
+        };
+        let replay = |control| self.group(Header { decisive: None, ..header.clone() }, control).replay.verdict;
+        if let Some(doubt) = self.controls.doubt(&behaviour, rejected_until, has_consumer_protocol, &replay) {
+            (annotated.replay.verdict, annotated.annotation) = (Verdict::Inconclusive(doubt), Annotation::default());
+        }
+        annotated
+    }
+
+    fn group(&self, header: Header, behaviour: Behaviour<Fencing>) -> Annotated {
         let mut plan = Plan::new(&behaviour);
         plan.decisive = header.decisive;
         let trace = Trace { header, body: Body::Behaviour(behaviour) };
@@ -215,6 +232,14 @@ impl Cluster {
         trace.body = Body::Behaviour(behaviour);
         let start = |configure: &_, is_restart| Brokers::start(&self.histories, &commits, configure, is_restart);
         target::replay(&self.namespace, &hello, Some(CONSUMER), &trace, &start)
+    }
+
+    /// What makes the run fail although no trace shows it: invalid responses, and commands that never worked.
+    pub(crate) fn errors(&self) -> Vec<String> {
+        let client = &self.namespace.client;
+        let hooks = self.histories.move_leader.iter().chain(&self.cleaner.command);
+        let hooks = hooks.filter_map(hook::Hook::failure).filter(|_| client.check_cancelled().is_ok());
+        client.describe_invalid_versions().into_iter().chain(hooks).collect()
     }
 
     /// Removes the shared topics and settings. Returns a warning if anything of this run is left.

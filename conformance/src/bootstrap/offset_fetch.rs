@@ -15,6 +15,7 @@ use super::client::{Address, Client, Coordinator, text};
 
 /// The first version that names several groups.
 const BATCHED: i16 = 8;
+const STABLE_SINCE: i16 = 7;
 
 impl Client {
     pub(super) fn fetch_offsets(
@@ -25,7 +26,7 @@ impl Client {
         versions: RangeInclusive<i16>,
     ) -> Result<OffsetFetchResponseGroup> {
         let version = self.require::<OffsetFetchRequest>(versions)?;
-        let request = OffsetFetchRequest::default().with_require_stable(require_stable);
+        let request = OffsetFetchRequest::default().with_require_stable(require_stable && version >= STABLE_SINCE);
         if version >= BATCHED {
             return single(self.send(coordinator, &request.with_groups(vec![group]), version..=version)?.groups);
         }

@@ -33,6 +33,11 @@ pub(super) trait Session<V: Terms> {
         Vec::new()
     }
 
+    /// The reason why the expected responses prove nothing on this broker.
+    fn doubt(&self) -> Option<String> {
+        None
+    }
+
     /// A note that helps to find a failed step in the broker's log.
     fn note(&self) -> Option<String> {
         None
@@ -52,6 +57,7 @@ pub(super) fn replay<V: Playable, S: Session<V>>(
 ) -> Annotated {
     let (mut pauses, mut is_restart) = (RESTART_PAUSES.into_iter(), false);
     loop {
+        let invalid_versions = namespace.client.invalid_versions().len();
         let mut target = BrokerTarget {
             namespace,
             hello,
@@ -64,6 +70,12 @@ pub(super) fn replay<V: Playable, S: Session<V>>(
             last_sent_step: None,
         };
         let annotated = replay_without(undriven, trace, hello, &mut target, Settings::default());
+        if matches!(annotated.replay.verdict, Verdict::Broken(_))
+            && namespace.client.invalid_versions().len() > invalid_versions
+        {
+            // The next attempt uses an older version of the request.
+            continue;
+        }
         let pause = pauses.next().filter(|_| target.is_transient && annotated.replay.verdict != Verdict::Passed);
         let Some(pause) = pause else { return target.conclude(annotated, trace.header.decisive) };
         drop(target);
@@ -117,7 +129,12 @@ impl<V: Playable, S: Session<V>> BrokerTarget<'_, V, S> {
                 }
             }
             Verdict::Broken(_) => annotation.is_broker_fault = true,
-            Verdict::Passed | Verdict::Inconclusive(_) => {}
+            Verdict::Passed => {
+                if let Some(doubt) = self.session.as_ref().and_then(S::doubt) {
+                    replay.verdict = Verdict::Inconclusive(doubt);
+                }
+            }
+            Verdict::Inconclusive(_) => {}
         }
         annotated
     }

@@ -45,7 +45,8 @@ impl BootstrapArgs {
         self.command_config.as_deref()
     }
 
-    pub(super) fn connect(&self, target: &TargetArgs) -> Result<Cluster, String> {
+    /// With `has_list`, an invalid response breaks each trace that gets it, so that an expectation list can name them.
+    pub(super) fn connect(&self, target: &TargetArgs, has_list: bool) -> Result<Cluster, String> {
         let addresses = self.bootstrap.iter().map(|text| address(text)).collect::<Option<Vec<_>>>();
         // The error does not quote the argument, because a URL may contain a password.
         let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;
@@ -59,6 +60,7 @@ impl BootstrapArgs {
             target.start_timeout,
             interruption_flag(),
         )?;
+        let client = if has_list { client } else { client.avoiding_invalid_versions() };
         limit_shutdown(SHUTDOWN_SECONDS);
         let (compact, move_leader) = (self.compact.clone(), self.move_leader.clone());
         Ok(Cluster::new(client, Administration { clean_timeout: self.clean_timeout, compact, move_leader }))

@@ -118,7 +118,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         notes.push(format!("Not planned, because they need a driver: {left_out} traces."));
     }
     let target_noun = if arguments.broker.is_set() { "broker" } else { "driver" };
-    let cluster = match arguments.broker.is_set().then(|| arguments.broker.connect(&arguments.target)).transpose() {
+    let connect = || arguments.broker.connect(&arguments.target, arguments.report.has_list());
+    let cluster = match arguments.broker.is_set().then(connect).transpose() {
         Err(_) if interruption_flag().load(Ordering::Relaxed) => {
             let assessment = Assessment::new(Run { interrupted: true, ..Run::empty(arguments.target_name()) }, false);
             let annotations = Annotations::new();
@@ -128,6 +129,7 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     };
     let (run, annotations) =
         run_target(arguments, &*driver, cluster.as_ref(), &traces, &mut input).map_err(|error| [error])?;
+    input.errors.extend(cluster.iter().flat_map(Cluster::errors));
     notes.extend(cluster.and_then(Cluster::close));
 
     let own_variant = arguments.variant.is_none() && !run.hello.variants.is_empty();

@@ -44,6 +44,12 @@ pub(super) struct ReportArgs {
     verbose: bool,
 }
 
+impl ReportArgs {
+    pub(super) fn has_list(&self) -> bool {
+        self.expect.is_some()
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Format {
     /// Plain text

@@ -123,6 +123,11 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
 }
 
 impl Fingerprint {
+    /// False if every variant matches, so that the traces say nothing about the target.
+    pub(crate) fn distinguishes(&self) -> bool {
+        self.like.len() == 1 || !self.ruled_out.is_empty()
+    }
+
     /// Describes the fingerprint, as in `Its fencing behaves like kafka-4.4.`
     #[must_use]
     pub fn sentence(&self) -> String {

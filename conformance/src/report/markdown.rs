@@ -50,7 +50,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         "{} answers, {} refusals, {} states and {} functions compared.",
         compared.answers, compared.refusals, compared.states, compared.functions
     )?;
-    for fingerprint in &assessment.fingerprints {
+    for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
         writeln!(out, "{}", cell(&fingerprint.sentence()))?;
     }
     write_failures(out, summary)?;

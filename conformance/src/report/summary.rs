@@ -8,6 +8,7 @@ use fencepost_fixtures::{Protocol, TraceId};
 use super::Assessment;
 use crate::exit::Exit;
 use crate::replay::annotation::Annotations;
+use crate::replay::cause::group_broken;
 use crate::replay::expectations::is_listable;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::{Totals, TraceResult};
@@ -74,7 +75,15 @@ impl<'a> Summary<'a> {
                 _ => format!("{protocol}: {decided} of {planned} traces decided ({passed} passed, {failed} failed)."),
             };
             let reasons = self.inconclusive_among(|result| result.protocol == protocol);
-            if let Some((reason, ids)) = reasons.first().filter(|(_, ids)| ids.len() > decided) {
+            let of_protocol = self.assessment.planned().filter(|result| result.protocol == protocol);
+            let faults = group_broken(of_protocol, self.annotations);
+            let worst = faults.iter().max_by_key(|results| results.len()).filter(|_| broken > decided);
+            if let Some(results) = worst
+                && let Some(Verdict::Broken(breakdown)) = &results[0].verdict
+                && reasons.first().is_none_or(|(_, ids)| ids.len() <= broken)
+            {
+                sentence = format!("{sentence} {} broken: {}.", results.len(), breakdown.fault);
+            } else if let Some((reason, ids)) = reasons.first().filter(|(_, ids)| ids.len() > decided) {
                 sentence =
                     format!("{sentence} {} inconclusive: {}.", ids.len(), reason.trim_start_matches("skipped: "));
             }

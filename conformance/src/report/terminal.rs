@@ -102,7 +102,7 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
             writeln!(out, "    {}   {}", result.id, printable(&result.title))?;
         }
     }
-    for fingerprint in &assessment.fingerprints {
+    for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
         writeln!(out, "{}", fingerprint.sentence())?;
     }
     for note in &summary.notes {

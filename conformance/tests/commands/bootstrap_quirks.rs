@@ -137,22 +137,24 @@ fn a_refused_setup_request_shows_the_brokers_message_without_the_runs_names() {
 fn broken_traces_are_grouped_and_can_be_listed_or_avoided() {
     let test = Test::new();
     test.broker.state().injected = Some((ApiKey::Produce, 8, Injected::Garbage, usize::MAX));
-    let traces = format!("{COMPACTION} {VALIDATION} consumer/commit/without-epochs {MOVE_LEADER}");
+    let others = "consumer/commit/without-epochs fencing/classic-group/rebalance/first-member";
+    let traces = format!("{COMPACTION} {VALIDATION} {others} {MOVE_LEADER}");
     let report = test.replay(&traces, 2);
-    assert_eq!(report.matches("BROKER BROKEN").count(), 1, "{report}");
-    for part in ["Produce v8 to", "add --max-version Produce=7", "2 traces have this cause"] {
+    for part in ["= 4 passed", "Produce v8 is invalid", "add --max-version Produce=7"] {
         assert_contains(&report, part);
     }
+    assert!(test.broker.state().topics.is_empty());
     test.replay(&format!("{traces} --max-version Produce=7"), 0);
 
-    test.replay(&format!("{traces} --expect known.yaml --update-expect"), 3);
+    let report = test.replay(&format!("{traces} --expect known.yaml --update-expect -v"), 3);
+    assert_contains(&report, "consumer: NOT TESTED, 0 of 2 traces decided. 2 broken: Produce v8 to");
     let list = test.sandbox.read("known.yaml");
     assert_eq!(list.matches("not explained yet").count(), 1, "{list}");
     // The list must hold on another port too.
     let other = Test::new();
     other.broker.state().injected = test.broker.state().injected;
     other.sandbox.write("known.yaml", &list.replace("not explained yet", "a bug in the encoder"));
-    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 0), "the expectation list allows: 2.");
+    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 0), "the expectation list allows: 3.");
     other.broker.state().injected = None;
     assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 3), "log-start-stays passes");
 }
@@ -172,6 +174,80 @@ fn a_command_can_start_the_cleaner_and_a_missing_cleaner_is_awaited_once() {
         "2 inconclusive: the broker did not",
     );
     assert_eq!(test.sandbox.read("calls"), "\n");
+}
+
+#[test]
+fn a_command_that_never_worked_fails_the_run() {
+    let test = Test::new();
+    for (command, problem) in [("exit 7", "failed (exit status: 7)"), ("true", "did not raise the leader epoch")] {
+        let report = test.replay(&format!("{COMPACTION} {VALIDATION} --start-timeout 1 --move-leader '{command}'"), 2);
+        assert_contains(&report, "= 1 passed");
+        assert_contains(&report, &format!("the --move-leader command never succeeded. It {problem}"));
+    }
+}
+
+#[test]
+fn a_command_can_finish_its_work_in_the_background() {
+    // The subshell continues only when its parent has been reaped.
+    let command = "(while kill -0 $$; do :; done; echo >> moved-$TOPIC) &";
+    assert_contains(&Test::new().replay(&format!("{VALIDATION} --move-leader '{command}'"), 0), "= 1 passed");
+}
+
+#[test]
+fn a_rejected_commit_counts_only_if_the_owners_commit_succeeds() {
+    const ZOMBIE: &str = "fencing/classic-group/commit/member-of-a-group-without-members";
+    let test = Test::new();
+    let report = test.replay(ZOMBIE, 0);
+    assert!(!report.contains("behaves like"), "{report}");
+    for error in [ResponseError::IllegalGeneration, ResponseError::UnknownMemberId, ResponseError::InvalidRequest] {
+        test.broker.state().injected = Some((ApiKey::OffsetCommit, 0, Injected::Error(error), usize::MAX));
+        let trace = "fencing/classic-group/commit/outsider";
+        let report = test.sandbox.run(&format!("fencepost-conformance show {trace} --format yaml"), 0);
+        let (start, steps) = report.split_once("steps:\n").unwrap();
+        let rejected = steps.split("- do:").find(|step| step.contains("error:")).unwrap();
+        test.sandbox
+            .write("t.yaml", &format!("{}steps:\n- do:{rejected}", start.replace("decisive: 2", "decisive: 1")));
+        assert_contains(&test.replay("t.yaml", 2), "also rejects this commit from the partition's owner");
+    }
+}
+
+#[test]
+fn a_broker_that_checks_only_the_offset_is_seen_to_accept_a_zombies_commit() {
+    let test = Test::new();
+    test.broker.state().never_fences = true;
+    assert_contains(&test.replay("fencing/classic-group/commit/future-generation", 1), "got       committed t-0");
+}
+
+#[test]
+fn a_rejected_fetch_counts_only_if_a_correct_one_succeeds() {
+    let test = Test::injecting(ApiKey::Fetch, Injected::Error(ResponseError::FencedLeaderEpoch), usize::MAX);
+    let steps = "- {at: consumer, do: {poll: {}}, sends: {f1: {to: A, fetch: {offset: 1, current_leader_epoch: 1}}}}
+- {at: A, do: {lead: {leader_epoch: 2, alone: true}}}
+- {at: A, do: {deliver: f1}, sends: {f2: {to: consumer, fetch_reply: {error: FENCED_LEADER_EPOCH}}}}";
+    let trace = test.sandbox.run("fencepost-conformance show consumer/transactions/aborted --format yaml", 0);
+    let start = trace.split_once("steps:\n").unwrap().0.lines().filter(|line| !line.starts_with("decisive"));
+    test.sandbox.write("t.yaml", &format!("{}\ndecisive: 3\nsteps:\n{steps}\n", start.collect::<Vec<_>>().join("\n")));
+    assert_contains(&test.replay(&format!("t.yaml {MOVE_LEADER}"), 2), "also rejects a correct Fetch");
+    test.broker.state().injected = None;
+    test.replay(&format!("t.yaml {MOVE_LEADER}"), 0);
+}
+
+#[test]
+fn a_rebalance_that_does_not_wait_fails_only_the_trace_about_waiting() {
+    let test = Test::new();
+    for (trace, exit, text) in [
+        ("rebalance/join-waits-for-the-members", 1, "expected  no answer"),
+        ("commit/previous-generation", 0, "= 1 passed"),
+        ("commit/owner-while-others-join", 2, "ended without waiting"),
+    ] {
+        assert_contains(&test.replay(&format!("fencing/classic-group/{trace}"), exit), text);
+    }
+}
+
+#[test]
+fn a_commit_without_a_leader_epoch_needs_no_version_that_has_one() {
+    Test::new()
+        .replay(&format!("consumer/commit/without-epochs {MOVE_LEADER} --max-version OffsetCommit=2,OffsetFetch=1"), 0);
 }
 
 #[test]

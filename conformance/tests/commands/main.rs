@@ -10,6 +10,7 @@ mod fuzz;
 mod help_examples;
 mod inputs;
 mod mock_broker;
+mod mock_group;
 mod pinned_lists;
 mod reports;
 mod sandbox;

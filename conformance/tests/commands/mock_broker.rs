@@ -14,8 +14,14 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::{self as m, ApiKey, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable};
 
+use crate::mock_group::Group;
+
 /// The APIs and their highest versions, which are old on purpose.
-const APIS: [(ApiKey, i16); 12] = [
+const APIS: [(ApiKey, i16); 16] = [
+    (ApiKey::JoinGroup, 2),
+    (ApiKey::SyncGroup, 1),
+    (ApiKey::Heartbeat, 1),
+    (ApiKey::LeaveGroup, 1),
     (ApiKey::Metadata, 7),
     (ApiKey::CreateTopics, 3),
     (ApiKey::DeleteTopics, 1),
@@ -45,6 +51,11 @@ pub(crate) struct State {
     pub(crate) directory: PathBuf,
     pub(crate) always_compacts: bool,
     pub(crate) loses_committed_epochs: bool,
+    /// A commit beyond the log end is always rejected. This accepts all others.
+    pub(crate) never_fences: bool,
+    pub(crate) groups: BTreeMap<String, Group>,
+    /// The number of records in each topic.
+    pub(crate) records: BTreeMap<String, i64>,
     /// A fetch at this offset returns no records if it directly follows another fetch.
     pub(crate) stuck_at: Option<i64>,
     /// The port of a second broker, which follows every partition.
@@ -184,6 +195,10 @@ impl State {
         }
     }
 
+    fn group(&mut self, id: &str) -> &mut Group {
+        self.groups.entry(id.to_owned()).or_default()
+    }
+
     fn end(&self, topic: &str) -> i64 {
         self.topics[topic].len().try_into().unwrap()
     }
@@ -229,13 +244,32 @@ impl State {
             ApiKey::OffsetCommit => exchange.respond(&self.commit(exchange)),
             ApiKey::OffsetFetch => {
                 use m::offset_fetch_response::{OffsetFetchResponsePartition, OffsetFetchResponseTopic};
-                let group = exchange.request::<m::OffsetFetchRequest>().group_id;
+                let m::OffsetFetchRequest { group_id: group, topics, .. } = exchange.request();
                 let (offset, epoch) = self.committed.get(group.as_str()).copied().unwrap_or((-1, -1));
                 let partition = OffsetFetchResponsePartition::default()
                     .with_committed_offset(offset)
                     .with_committed_leader_epoch(epoch);
                 let topic = OffsetFetchResponseTopic::default().with_partitions(vec![partition]);
+                let topic = topic.with_name(topics.unwrap().remove(0).name);
                 exchange.respond(&m::OffsetFetchResponse::default().with_topics(vec![topic]))
+            }
+            ApiKey::JoinGroup => {
+                let request: m::JoinGroupRequest = exchange.request();
+                exchange.respond(&self.group(&request.group_id).join(&request))
+            }
+            ApiKey::SyncGroup => {
+                let request: m::SyncGroupRequest = exchange.request();
+                exchange.respond(&self.group(&request.group_id).sync(request))
+            }
+            ApiKey::Heartbeat => {
+                let request: m::HeartbeatRequest = exchange.request();
+                let code = self.group(&request.group_id).check(&request.member_id, request.generation_id);
+                exchange.respond(&m::HeartbeatResponse::default().with_error_code(code))
+            }
+            ApiKey::LeaveGroup => {
+                let request: m::LeaveGroupRequest = exchange.request();
+                self.group(&request.group_id).leave(&request.member_id);
+                exchange.respond(&m::LeaveGroupResponse::default())
             }
             other => panic!("{other:?} was not offered"),
         }
@@ -270,7 +304,9 @@ impl State {
         bytes[..8].copy_from_slice(&offset.to_be_bytes());
         bytes[12..16].copy_from_slice(&epoch.to_be_bytes());
         let Some(Ok(LogBatch::V2(batch))) = BatchReader::new(&bytes).next() else { panic!("an invalid batch") };
-        let key = batch.records().unwrap().remove(0).key;
+        let mut records = batch.records().unwrap();
+        *self.records.entry(topic.name.to_string()).or_default() += i64::try_from(records.len()).unwrap();
+        let key = records.remove(0).key;
         let mut result = PartitionProduceResponse::default().with_error_code(exchange.error_code());
         if result.error_code == 0 {
             result.base_offset = offset;
@@ -298,7 +334,9 @@ impl State {
             !compacts || log[*index].key.is_none() || log[index + 1..].iter().all(|later| later.key != log[*index].key)
         };
         let mut data = PartitionData::default().with_high_watermark(self.end(name));
-        if ![-1, self.epoch(name)].contains(&wanted.current_leader_epoch) {
+        if exchange.error_code() != 0 {
+            data.error_code = exchange.error_code();
+        } else if ![-1, self.epoch(name)].contains(&wanted.current_leader_epoch) {
             data.error_code = ResponseError::FencedLeaderEpoch.code();
         } else if self.stuck_at != Some(wanted.fetch_offset) || !self.requests.ends_with(&[ApiKey::Fetch; 2]) {
             let next = (usize::try_from(wanted.fetch_offset).unwrap()..log.len()).find(is_kept);
@@ -326,10 +364,21 @@ impl State {
         let request: m::OffsetCommitRequest = exchange.request();
         let offset = &request.topics[0].partitions[0];
         let epoch = if self.loses_committed_epochs { -1 } else { offset.committed_leader_epoch };
-        self.committed.insert(request.group_id.to_string(), (offset.committed_offset, epoch));
-        let result = OffsetCommitResponsePartition::default().with_error_code(exchange.error_code());
+        let name = request.topics[0].name.clone();
+        let is_beyond = offset.committed_offset > self.records.get(name.as_str()).copied().unwrap_or(0);
+        let code = match exchange.error_code() {
+            0 if is_beyond => ResponseError::OffsetOutOfRange.code(),
+            0 if !self.never_fences => {
+                self.group(&request.group_id).check(&request.member_id, request.generation_id_or_member_epoch)
+            }
+            code => code,
+        };
+        if code == 0 {
+            self.committed.insert(request.group_id.to_string(), (offset.committed_offset, epoch));
+        }
+        let result = OffsetCommitResponsePartition::default().with_error_code(code);
         m::OffsetCommitResponse::default()
-            .with_topics(vec![OffsetCommitResponseTopic::default().with_partitions(vec![result])])
+            .with_topics(vec![OffsetCommitResponseTopic::default().with_name(name).with_partitions(vec![result])])
     }
 }
 

@@ -18,6 +18,7 @@ use super::response::{Exchange, Response, api_name};
 use super::versions::{VersionCap, Versions};
 use super::{text, tls};
 use crate::codec::{self, CodecError};
+use crate::replay::runner::lock;
 use crate::targets::{Fault, FaultKind};
 
 const FRAME_LIMIT: usize = 4 << 20;
@@ -76,7 +77,7 @@ impl Connection {
         if offered.api_keys.is_empty() {
             return Err(Error::malformed("it lists no APIs"));
         }
-        self.versions = Versions { offered, caps: caps.to_vec() };
+        self.versions = Versions { offered, caps: caps.to_vec(), invalid: None };
         Ok(())
     }
 
@@ -153,6 +154,9 @@ impl Connection {
         {
             message.extend([". ", advice]);
         } else if matches!(error, CodecError::Malformed(_)) && version > 0 {
+            if let Some(invalid) = &self.versions.invalid {
+                lock(invalid).insert((key, version));
+            }
             message = format!("{message}. To try an older version, add --max-version {api}={}", version - 1);
         } else if self.correlation_id <= HANDSHAKE_REQUESTS && is_first_contact(key) {
             message += ". Check that this is a Kafka listener, and that --command-config has its TLS and SASL settings";

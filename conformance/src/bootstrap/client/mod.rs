@@ -61,6 +61,7 @@ pub(crate) struct Client {
     idle: Arc<Mutex<BTreeMap<Address, Vec<Connection>>>>,
     /// The errors that have outlasted `retry_timeout`.
     persistent: Arc<Mutex<BTreeSet<String>>>,
+    invalid: versions::Invalid,
 }
 
 impl Client {
@@ -84,6 +85,7 @@ impl Client {
             is_cleaning_up: false,
             idle: Arc::default(),
             persistent: Arc::default(),
+            invalid: None,
         };
         let mut errors = Vec::new();
         for address in addresses {
@@ -110,6 +112,30 @@ impl Client {
             return Err(format!("check advertised.listeners of broker {}: {problem}", *broker.node_id));
         }
         Ok(())
+    }
+
+    /// A client that stops using a request version once it has got an invalid response to it.
+    pub(crate) fn avoiding_invalid_versions(self) -> Self {
+        Self { invalid: Some(Arc::default()), ..self }
+    }
+
+    pub(super) fn invalid_versions(&self) -> BTreeSet<(i16, i16)> {
+        self.invalid.as_ref().map(|invalid| lock(invalid).clone()).unwrap_or_default()
+    }
+
+    /// One sentence per API that had an invalid response.
+    pub(super) fn describe_invalid_versions(&self) -> Vec<String> {
+        let mut lowest = Vec::from_iter(self.invalid_versions());
+        lowest.dedup_by_key(|(key, _)| *key);
+        let describe = |(key, version): (i16, i16)| {
+            let api = response::api_name(key);
+            format!(
+                "the response to {api} v{version} is invalid, so the run tried an older version; \
+                 to accept that, add --max-version {api}={}",
+                version - 1
+            )
+        };
+        lowest.into_iter().map(describe).collect()
     }
 
     /// A client for cleaning up, which ignores Ctrl-C.
@@ -161,6 +187,7 @@ impl Client {
         let idle = lock(&self.idle).get_mut(broker).and_then(Vec::pop).filter(Connection::is_fresh);
         let result = idle.map_or_else(|| self.open(broker), Ok).and_then(|mut connection| {
             connection.timeout = self.request_timeout;
+            connection.versions.invalid.clone_from(&self.invalid);
             let result = call(&mut connection);
             let throttle = std::mem::take(&mut connection.throttle);
             // The caller gets the response even if Ctrl-C ends the pause, because it may have created something.

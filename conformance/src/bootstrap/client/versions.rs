@@ -1,12 +1,18 @@
 //! The API versions that a broker offers, limited by `--max-version`.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
+use std::sync::{Arc, Mutex};
 
 use kafka_protocol::messages::{ApiKey, ApiVersionsResponse};
 
 use super::error::{Error, Result};
 use super::response::api_name;
+use crate::replay::runner::lock;
+
+/// The keys and versions of the requests whose response could not be decoded. `None` if the run keeps using them.
+pub(super) type Invalid = Option<Arc<Mutex<BTreeSet<(i16, i16)>>>>;
 
 /// The highest version of one API that the client may use.
 #[derive(Clone, Copy, Debug)]
@@ -38,6 +44,7 @@ impl VersionCap {
 pub(super) struct Versions {
     pub(super) offered: ApiVersionsResponse,
     pub(super) caps: Vec<VersionCap>,
+    pub(super) invalid: Invalid,
 }
 
 impl Versions {
@@ -51,7 +58,9 @@ impl Versions {
         let mut shared = lowest.max(api.min_version)..=highest.min(api.max_version);
         let problem = if shared.is_empty() { "the broker lacks" } else { "--max-version excludes" };
         let cap = VersionCap::highest(&self.caps, key);
-        shared.rfind(|version| *version <= cap).ok_or_else(|| {
+        let is_valid = |version: &i16| self.invalid.as_ref().is_none_or(|all| !lock(all).contains(&(key, *version)));
+        let valid = shared.clone().rfind(|version| *version <= cap && is_valid(version));
+        valid.or_else(|| shared.rfind(|version| *version <= cap)).ok_or_else(|| {
             let up_to = if highest > lowest { format!(" to v{highest}") } else { String::new() };
             Error::MissingApi(format!("{problem} {} v{lowest}{up_to}", name()))
         })

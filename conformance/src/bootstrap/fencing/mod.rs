@@ -1,6 +1,7 @@
 //! Runs a fencing trace as one consumer group on the broker.
 
 mod classic;
+mod controls;
 mod heartbeats;
 mod names;
 mod offsets;
@@ -27,6 +28,7 @@ use super::target::Session;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::lock;
 use crate::targets::{Action, Answered, Input, Reply};
+pub(super) use controls::Controls;
 use names::{AUXILIARY, Names};
 pub(super) use plan::Plan;
 use plan::{Identity, Partitions, STATIC_LEAVE};
@@ -87,7 +89,8 @@ impl<'a> Group<'a> {
         if let Err(fault @ Error::Fault(_)) = profile {
             return Err(fault);
         }
-        let (client, taken, mut lacks_topics) = (namespace.client.clone(), lock(pool).take(partitions.len()), None);
+        let taken = lock(pool).take(partitions.len(), plan.highest_offset);
+        let (client, mut lacks_topics) = (namespace.client.clone(), None);
         let (group, topics) = match taken {
             // A classic group's coordinator assigns nothing, and some accept commits for any topic.
             Err(reason @ Error::Unsupported(_)) if !configure.group_type.is_consumer() => {
@@ -241,14 +244,21 @@ impl Session<Fencing> for Group<'_> {
         if let Some(members) = &mut self.classic {
             members.prepare()?;
             members.is_decisive = Some(input.at.step) == self.plan.decisive;
+            let is_commit = matches!(operation, Operation::Commit(_) | Operation::TxnCommit(_));
+            if is_commit || members.is_decisive {
+                members.require_waiting(false)?;
+            }
             self.resources.groups = vec![self.names.group.clone()];
             let result = if classic::Members::handles(operation) {
                 members.step(&mut self.names, operation)
             } else {
                 self.apply(operation, input).map(Reply::new)
             };
-            if !matches!(result, Err(Error::Fault(_))) {
-                self.classic.iter().try_for_each(classic::Members::check_timers)?;
+            if let Some(members) = self.classic.as_mut().filter(|_| !matches!(result, Err(Error::Fault(_)))) {
+                members.check_timers()?;
+                if is_commit {
+                    members.require_waiting(true)?;
+                }
             }
             let is_unknown = |error: &KafkaError| *error == KafkaError::UnknownTopicOrPartition;
             return match (&result, &self.lacks_topics) {

@@ -184,10 +184,12 @@ impl Group<'_> {
     }
 
     pub(super) fn fetch(&mut self, fetch: &Fetch) -> Result<Answer> {
+        // A stable fetch differs from a plain one only in a trace with transactions.
+        let needs_stable = fetch.require_stable && !self.resources.producers.is_empty();
         let oldest = if fetch.member.is_some() || fetch.epoch != Epoch(-1) {
             self.profile.clone()?;
             9
-        } else if fetch.require_stable {
+        } else if needs_stable {
             7
         } else if self.has_leader_epochs {
             5

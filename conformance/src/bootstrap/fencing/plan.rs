@@ -39,6 +39,8 @@ pub(crate) struct Plan {
     pub(super) timeouts: Timeouts,
     pub(super) producers: BTreeSet<ProducerName>,
     pub(crate) decisive: Option<usize>,
+    /// The highest offset that the trace commits.
+    pub(super) highest_offset: i64,
 }
 
 /// A heartbeat that computes a target assignment.
@@ -62,6 +64,18 @@ pub(super) struct Rebalance {
 impl Plan {
     /// Plans the longest possible prefix of the trace.
     pub(crate) fn new(behaviour: &Behaviour<Fencing>) -> Self {
+        let refusals = behaviour.steps.iter().flat_map(|step| &step.refuse).map(|refusal| &refusal.operation);
+        let operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
+        let commits = operations.chain(refusals).filter_map(|operation| match operation {
+            Operation::Commit(commit) => Some(commit.offsets.values()),
+            Operation::TxnCommit(commit) => Some(commit.offsets.values()),
+            _ => None,
+        });
+        let highest_offset = commits.flatten().map(|offset| offset.offset).max().unwrap_or(0);
+        Self { highest_offset, ..Self::of_members(behaviour) }
+    }
+
+    fn of_members(behaviour: &Behaviour<Fencing>) -> Self {
         if !behaviour.configure.group_type.is_consumer() {
             let operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
             let producers = operations.clone().filter_map(|operation| match operation {

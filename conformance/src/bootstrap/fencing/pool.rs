@@ -3,17 +3,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use fencepost_reference::storage::names::{Millis, Offset};
+use fencepost_reference::storage::record::Record;
 use kafka_protocol::messages::{ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest};
 
 use crate::bootstrap::admin::Replicas;
 use crate::bootstrap::client::error::{Error, Result, check, optional, single};
 use crate::bootstrap::client::{Coordinator, address_of, text};
-use crate::bootstrap::partition::Partition;
+use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::producer::Producer;
 use crate::bootstrap::resources::{Namespace, Resources};
 
 pub(super) const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 const GROUPS_PER_BATCH: usize = 128;
+/// Records are written in batches of this size, until a topic has the offsets that a trace commits.
+const RECORDS_PER_BATCH: i64 = 128;
+/// The most records in a topic.
+const RECORD_LIMIT: i64 = 16_384;
 /// Group settings that make Kafka 4.3 and later compute a target assignment during the heartbeat that needs it, as
 /// earlier releases do.
 const GROUP_SETTINGS: [(&str, &str); 2] =
@@ -22,7 +28,8 @@ const GROUP_SETTINGS: [(&str, &str); 2] =
 pub(crate) struct Pool {
     namespace: Arc<Namespace>,
     resources: Resources,
-    topics: Vec<Partition>,
+    /// Each topic with the number of records that were sent to it.
+    topics: Vec<(Partition, i64)>,
     groups: Vec<String>,
     profile: Option<Result<Profile>>,
 }
@@ -60,15 +67,25 @@ impl Pool {
         profile
     }
 
-    /// An unused group name and `count` topics, all known to every broker.
-    pub(super) fn take(&mut self, count: usize) -> Result<(String, Vec<Partition>)> {
+    /// An unused group name and `count` topics, all known to every broker. Their logs reach `highest_offset`, because
+    /// some brokers reject a commit beyond the log end.
+    pub(super) fn take(&mut self, count: usize, highest_offset: i64) -> Result<(String, Vec<Partition>)> {
         let has_consumer_protocol = self.has_consumer_protocol();
         if self.topics.len() < count {
             let topics = (self.topics.len()..count).map(|_| self.new_topic()).collect::<Result<Vec<_>>>()?;
             if has_consumer_protocol {
                 self.await_metadata()?;
             }
-            self.topics.extend(topics);
+            self.topics.extend(topics.into_iter().map(|topic| (topic, 0)));
+        }
+        for (topic, written) in &mut self.topics[..count] {
+            while *written < highest_offset.min(RECORD_LIMIT) {
+                let record = Record::new(Offset(0), Millis(now_ms()), None, Some(b"-"));
+                let write =
+                    || check(topic.produce((0..RECORDS_PER_BATCH).map(|_| record.clone()).collect(), None)?.error_code);
+                // No fencing trace is about this request. If the broker needs the records, the controls show that.
+                *written = if topic.client.retry(write).is_ok() { *written + RECORDS_PER_BATCH } else { RECORD_LIMIT };
+            }
         }
         if self.groups.is_empty() {
             let groups: Vec<_> = (0..GROUPS_PER_BATCH).map(|_| self.namespace.new_name()).collect();
@@ -81,7 +98,10 @@ impl Pool {
             }
             self.groups = groups;
         }
-        Ok((self.groups.pop().expect("a new batch"), self.topics[..count].to_vec()))
+        Ok((
+            self.groups.pop().expect("a new batch"),
+            self.topics[..count].iter().map(|(topic, _)| topic.clone()).collect(),
+        ))
     }
 
     /// Creates a topic, and waits until every broker shows it in `Metadata`.

@@ -1,7 +1,8 @@
 //! Rewrites a trace for a broker that lacks the newest versions of the commit requests.
 //!
 //! A commit that names no version gets the newest one that the broker has, if that version carries all of its fields.
-//! An older version has less specific errors, so the expected errors change with it.
+//! An older version has less specific errors, so the expected errors change with it. Versions 3 to 5 of
+//! `TxnOffsetCommit` fence a member alike, so a trace that names only one of them can use an earlier one.
 
 use std::collections::BTreeMap;
 
@@ -21,6 +22,12 @@ pub(crate) fn lower_versions(behaviour: &mut Behaviour<Fencing>, client: &Client
     let has_members = operations.any(|operation| matches!(operation, Operation::Heartbeat(_)));
     let default_txn_version = default_txn_commit_version(behaviour.configure.transaction_protocol);
     let has_protocol_2 = client.has_transaction_protocol_2().unwrap_or(true);
+    let refusals = behaviour.steps.iter().flat_map(|step| &step.refuse).map(|refusal| &refusal.operation);
+    let named = behaviour.steps.iter().map(|step| &step.operation).chain(refusals).filter_map(|it| match it {
+        Operation::TxnCommit(commit) => commit.version,
+        _ => None,
+    });
+    let compares_versions = named.clone().min() != named.max();
     // If no version fits, the session reports what is missing.
     let lower = |operation: &mut Operation| match operation {
         // A member of a consumer group must use version 9.
@@ -43,6 +50,12 @@ pub(crate) fn lower_versions(behaviour: &mut Behaviour<Fencing>, client: &Client
             let version = client.require::<TxnOffsetCommitRequest>(oldest..=newest).ok();
             commit.version = version.filter(|version| *version < default_txn_version);
             commit.version
+        }
+        Operation::TxnCommit(commit) if !commit.late && !compares_versions => {
+            let named = commit.version.filter(|version| (4..TXN_COMMIT_VERSION).contains(version))?;
+            let newest = if has_protocol_2 { named } else { V1_TXN_COMMIT_VERSION };
+            commit.version = Some(client.require::<TxnOffsetCommitRequest>(3..=newest).unwrap_or(named));
+            None
         }
         _ => None,
     };

@@ -14,7 +14,7 @@ use crate::bootstrap::partition::Partition;
 pub(super) fn round_trip(partition: &Partition, group: &str, position: Position) -> Result<Position> {
     let client = &partition.client;
     // Earlier versions have no leader epoch.
-    let (commit_versions, fetch_versions) = (6..=9, 5..=9);
+    let (commit_versions, fetch_versions) = if position.epoch.is_some() { (6..=9, 5..=9) } else { (2..=9, 1..=9) };
     client.require::<OffsetFetchRequest>(fetch_versions.clone())?;
     let coordinator = client.await_coordinator(group, &partition.topic)?;
     let offset = OffsetCommitRequestPartition::default()

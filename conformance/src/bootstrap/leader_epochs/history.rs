@@ -18,6 +18,7 @@ use crate::bootstrap::hook::Hook;
 use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::resources::{Namespace, Resources};
 use crate::replay::runner::lock;
+use crate::targets::FaultKind;
 
 /// The ids that traces give to transaction markers.
 pub(super) const COMMIT: &str = "commit";
@@ -77,7 +78,7 @@ type Slot = Arc<OnceLock<Result<Arc<Built>>>>;
 /// A cache of real partitions, by log contents and leader epoch. Traces only read them, so they can share one.
 pub(crate) struct Histories {
     pub(super) namespace: Arc<Namespace>,
-    move_leader: Option<Hook>,
+    pub(in crate::bootstrap) move_leader: Option<Hook>,
     built: Mutex<BTreeMap<History, Slot>>,
 }
 
@@ -95,7 +96,9 @@ impl Histories {
         drop((built, evicted));
         let result = slot.get_or_init(|| self.build(history).map(Arc::new)).clone();
         let is_outdated = verify && result.as_ref().is_ok_and(|built| !built.is_current());
-        if is_outdated || result.as_ref().is_err_and(Error::is_transient) {
+        // After an invalid response, the next attempt may use an older version of the request.
+        let is_invalid = matches!(&result, Err(Error::Fault(fault)) if fault.kind == FaultKind::Garbage);
+        if is_outdated || is_invalid || result.as_ref().is_err_and(Error::is_transient) {
             lock(&self.built).retain(|_, other| !Arc::ptr_eq(other, &slot));
         }
         if is_outdated { self.get(history, false) } else { result }
@@ -180,12 +183,16 @@ impl Histories {
             None if replicas.len() < 2 => return Err(Error::unsupported("the broker gave a topic only one replica")),
             None => elect(partition, replicas)?,
         }
-        client.retry(|| {
+        let moved = client.retry(|| {
             let moved = Partition::locate(client, &partition.topic)?;
             // A reassignment may raise the epoch before the election does.
             let is_elected = self.move_leader.is_some() || moved.broker != partition.broker;
             until(is_elected && moved.leader_epoch > partition.leader_epoch, "the leader epoch rises").map(|()| moved)
-        })
+        });
+        match (&self.move_leader, moved) {
+            (Some(command), Err(Error::Unsupported(_))) => Err(command.problem("did not raise the leader epoch")),
+            (command, moved) => moved.inspect(|_| command.iter().for_each(Hook::confirm)),
+        }
     }
 }
 

@@ -25,6 +25,9 @@ use epochs::Epochs;
 pub(super) use history::Histories;
 use history::{ABORT, COMMIT, Entry, History};
 
+/// The most records that are written for the sake of a commit.
+const COMMITTED_RECORD_LIMIT: i64 = 128;
+
 pub(super) struct Brokers<'a> {
     histories: &'a Histories,
     replicas: BTreeMap<BrokerName, Replica>,
@@ -36,6 +39,8 @@ pub(super) struct Brokers<'a> {
     is_restart: bool,
     /// The translation that the last request used.
     epochs: Option<Epochs>,
+    /// The name of a request that the broker rejected, and that it also rejects from a correct consumer.
+    always_rejected: Option<&'static str>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -153,12 +158,16 @@ impl<'a> Brokers<'a> {
             resources: Resources::new(&histories.namespace),
             is_restart,
             epochs: None,
+            always_rejected: None,
         })
     }
 
     fn commit(&mut self, position: Position) -> Result<Position> {
         self.epochs = None;
-        let built = self.histories.get(&History::default(), self.is_restart)?;
+        // Some brokers reject a commit beyond the log end.
+        let entry = Entry { epoch: 0, id: "r".parse().expect("a valid name"), producer: None };
+        let log = (0..position.offset.min(COMMITTED_RECORD_LIMIT)).map(|_| entry.clone()).collect();
+        let built = self.histories.get(&History { log, ..History::default() }, self.is_restart)?;
         if self.resources.groups.is_empty() {
             self.resources.groups.push(self.histories.namespace.new_name());
         }
@@ -174,7 +183,7 @@ impl<'a> Brokers<'a> {
         let epochs = self.epochs.insert(Epochs { first, on_broker: built.epochs.clone() });
         let mut partition =
             if history.needs_follower { built.partition.at_follower()? } else { built.partition.clone() };
-        match request {
+        let response = match request {
             Content::Fetch(fetch) => {
                 if fetch.topic_id != replica.topic_id.unwrap_or(1) {
                     partition.client.require::<FetchRequest>(13..=13)?;
@@ -187,7 +196,9 @@ impl<'a> Brokers<'a> {
                 requests::list_offsets(&partition, epochs, built.time_origin_ms, request, self.read_committed)
             }
             _ => Err(Error::unsupported("the trace delivers a response to a broker")),
-        }
+        }?;
+        self.always_rejected = self.always_rejected.or(requests::is_always_rejected(&built.partition, &response)?);
+        Ok(response)
     }
 }
 
@@ -224,6 +235,10 @@ impl Session<Consumer> for Brokers<'_> {
             _ => None,
         });
         errors.collect()
+    }
+
+    fn doubt(&self) -> Option<String> {
+        self.always_rejected.map(|request| format!("the leader also rejects a correct {request} request"))
     }
 
     fn note(&self) -> Option<String> {

@@ -6,11 +6,13 @@ use fencepost_fixtures::consumer::{Content, Fetch, LogRecord, OffsetSpec};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
 use fencepost_reference::storage::control::ControlType;
 use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
+use kafka_protocol::messages::offset_for_leader_epoch_response::EpochEndOffset;
 use kafka_protocol::messages::{FetchRequest, ListOffsetsRequest, OffsetForLeaderEpochRequest};
 
 use super::epochs::Epochs;
 use super::history::{ABORT, COMMIT, EPOCH_MS};
 use crate::bootstrap::client::error::{Error, Result, single, trace_error};
+use crate::bootstrap::client::response::Exchange;
 use crate::bootstrap::client::text;
 use crate::bootstrap::partition::{CONSUMER_ID, EARLIEST, LATEST, Partition, Reader, record_name};
 use crate::bootstrap::resources::Resources;
@@ -25,8 +27,10 @@ pub(super) fn fetch(
     if request.last_epoch.is_some() {
         return Err(Error::unsupported("the fetch request has a field that was only proposed"));
     }
-    // Earlier versions have no leader epoch.
-    partition.client.require::<FetchRequest>(9..=13)?;
+    if request.current_leader_epoch >= 0 {
+        // Earlier versions have no leader epoch.
+        partition.client.require::<FetchRequest>(9..=13)?;
+    }
     let response = partition.fetch_to_end(
         request.offset,
         Reader { current_leader_epoch: epochs.to_broker(request.current_leader_epoch), read_committed },
@@ -67,14 +71,35 @@ pub(super) fn fetch(
 }
 
 pub(super) fn epoch_end(partition: &Partition, epochs: &Epochs, request: EpochRequest) -> Result<Content> {
-    let wanted = OffsetForLeaderPartition::default()
-        .with_leader_epoch(epochs.to_broker(request.epoch))
-        .with_current_leader_epoch(epochs.to_broker(request.current_leader_epoch));
-    let topic = OffsetForLeaderTopic::default().with_topic(text(&partition.topic)).with_partitions(vec![wanted]);
-    let request = OffsetForLeaderEpochRequest::default().with_replica_id(CONSUMER_ID).with_topics(vec![topic]);
-    let response = single(single(partition.client.send(&partition.broker, &request, 2..=4)?.topics)?.partitions)?;
+    let response = ask_end(partition, epochs.to_broker(request.epoch), epochs.to_broker(request.current_leader_epoch))?;
     let end = EpochReply { epoch: epochs.to_trace(response.leader_epoch), end_offset: response.end_offset };
     unless_error(response.error_code, end).map(Content::OffsetForLeaderEpochReply)
+}
+
+fn ask_end(partition: &Partition, epoch: i32, current_epoch: i32) -> Result<EpochEndOffset> {
+    let wanted = OffsetForLeaderPartition::default().with_leader_epoch(epoch).with_current_leader_epoch(current_epoch);
+    let topic = OffsetForLeaderTopic::default().with_topic(text(&partition.topic)).with_partitions(vec![wanted]);
+    let request = OffsetForLeaderEpochRequest::default().with_replica_id(CONSUMER_ID).with_topics(vec![topic]);
+    single(single(partition.client.send(&partition.broker, &request, 2..=4)?.topics)?.partitions)
+}
+
+/// If `response` is a rejection, sends `leader` the same kind of request as a correct consumer would. Returns the
+/// request's name if that is rejected too. `Partition::locate` has already done this for `ListOffsets`.
+pub(super) fn is_always_rejected(leader: &Partition, response: &Content) -> Result<Option<&'static str>> {
+    let (epoch, compared) = (leader.leader_epoch, Exchange::last());
+    let rejected = match response {
+        Content::FetchReply(Err(_)) => {
+            (leader.fetch(0, Reader { current_leader_epoch: epoch, ..Reader::PLAIN })?.error_code != 0)
+                .then_some("Fetch")
+        }
+        Content::OffsetForLeaderEpochReply(reply) if !reply.is_ok_and(|end| end.end_offset >= 0) => {
+            let end = ask_end(leader, epoch, epoch)?;
+            (end.error_code != 0 || end.end_offset < 0).then_some("OffsetsForLeaderEpoch")
+        }
+        _ => None,
+    };
+    Exchange::adopt(compared);
+    Ok(rejected)
 }
 
 pub(super) fn list_offsets(

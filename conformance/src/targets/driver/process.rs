@@ -175,6 +175,15 @@ impl Process {
         self.child.try_wait().ok().flatten()
     }
 
+    /// True if a process of the child's group is still running.
+    pub(crate) fn has_descendants(&self) -> bool {
+        // SIGWINCH, which a process ignores by default.
+        #[cfg(unix)]
+        return self.child.signal(28).is_ok();
+        #[cfg(not(unix))]
+        false
+    }
+
     /// Kills the child and its process group, and returns the end of its standard error.
     pub fn kill(&mut self) -> String {
         self.input = None;

@@ -2,6 +2,9 @@
 //!
 //! A client cannot see that a broker has decided to delay a response. The reference therefore runs the same inputs
 //! alongside, and predicts which requests wait and when they end. The reported responses are always the broker's.
+//!
+//! A broker may respond at once where Kafka waits. That fails the traces about waiting. In the others, the member repeats
+//! its request when the wait should end, and all members continue with the broker's newest generation.
 
 mod requests;
 mod time;
@@ -36,6 +39,8 @@ pub(super) struct Members {
     /// The group's running rebalance or sync timer started after this time.
     phase_since: Instant,
     joins: u32,
+    /// True once a request had to be repeated, because the broker did not wait.
+    has_repeated: bool,
     /// True during the step that the trace tests.
     pub(super) is_decisive: bool,
 }
@@ -51,6 +56,14 @@ struct Waiting {
     member: MemberName,
     instance: Option<StrBytes>,
     request: Request,
+    content: Content,
+}
+
+/// What it takes to send a request again.
+#[derive(Clone)]
+enum Content {
+    Join(Box<JoinGroup>),
+    Sync(Box<SyncGroupRequest>),
 }
 
 impl Waiting {
@@ -61,8 +74,8 @@ impl Waiting {
 
 enum Request {
     Sent(Delayed),
-    /// The broker's leader is a follower in the trace. Its `SyncGroup` would end the wait, so it is sent later.
-    Held(Box<SyncGroupRequest>),
+    /// A `SyncGroup` that is sent when its wait ends. It would not wait if the broker's leader is a follower in the trace.
+    Held,
 }
 
 impl Members {
@@ -78,6 +91,7 @@ impl Members {
             leader: StrBytes::default(),
             phase_since: Instant::now(),
             joins: 0,
+            has_repeated: false,
             is_decisive: false,
         })
     }
@@ -94,6 +108,9 @@ impl Members {
         let predicted = self.reference.setup(operation).map_err(|fault| Error::Unsupported(fault.to_string()))?;
         let waits = matches!(predicted.answered, Answered::Nothing);
         let mut reply = Reply::new(Answered::Nothing);
+        for name in predicted.completes.keys() {
+            self.repeat_if_finished(names, name)?;
+        }
         match operation {
             Operation::JoinGroup(join) if waits => self.join_and_wait(names, join)?,
             Operation::JoinGroup(join) => {
@@ -124,7 +141,27 @@ impl Members {
             Operation::Expire(expire) => self.expire(expire, !predicted.completes.is_empty())?,
             _ => unreachable!("the reference rejects other operations in a classic group"),
         }
-        for (name, completion) in predicted.completes {
+        let (Operation::JoinGroup(JoinGroup { id, .. }) | Operation::SyncGroup(ClassicRequest { id, .. })) = operation
+        else {
+            return self.complete(names, predicted.completes, reply);
+        };
+        if let Some(name) = id.as_ref().filter(|_| waits && self.is_decisive && predicted.completes.is_empty())
+            && self.responds_early(name)?
+        {
+            let request = self.waiting.remove(name).expect("the request waits");
+            reply.answered = self.finish(names, request, None)?;
+        }
+        self.complete(names, predicted.completes, reply)
+    }
+
+    /// Adds the responses to the requests whose wait ends in this step.
+    fn complete(
+        &mut self,
+        names: &mut Names,
+        predicted: BTreeMap<MessageName, Completion>,
+        mut reply: Reply<Fencing>,
+    ) -> Result<Reply<Fencing>> {
+        for (name, completion) in predicted {
             let request = self.waiting.remove(&name).expect("the reference completes only waiting requests");
             let (answer, error) = match self.finish(names, request, completion.answer.and_then(|it| it.generation))? {
                 Answered::Answer(answer) => (Some(answer), None),
@@ -140,12 +177,35 @@ impl Members {
         Ok(reply)
     }
 
+    /// Sends a waiting request again if the broker has already responded to it.
+    fn repeat_if_finished(&mut self, names: &mut Names, name: &MessageName) -> Result<()> {
+        if !self.waiting.get(name).is_some_and(Waiting::is_finished) {
+            return Ok(());
+        }
+        self.has_repeated = true;
+        let early = self.waiting.remove(name).expect("the request waits");
+        let (member, instance, content) = (early.member.clone(), early.instance.clone(), early.content.clone());
+        if let Some((Response::Join(joined), _)) = self.await_response(early)?
+            && joined.error_code == 0
+        {
+            self.link.joined.insert(joined.member_id.clone());
+            names.given_ids.insert(member.clone(), joined.member_id);
+        }
+        let again = match &content {
+            Content::Join(join) => self.join(names, join)?,
+            Content::Sync(_) => Waiting { member, instance, request: Request::Held, content },
+        };
+        self.waiting.insert(name.clone(), again);
+        Ok(())
+    }
+
     fn join(&mut self, names: &Names, join: &JoinGroup) -> Result<Waiting> {
         self.joins += 1;
         let (session, rebalance) = (self.timeouts.session(&join.member), self.timeouts.rebalance);
         let sent = self.link.join(names, join, self.joins, session, rebalance)?;
         let instance = names.instance(join.instance.as_ref());
-        Ok(Waiting { member: join.member.clone(), instance, request: Request::Sent(sent) })
+        let content = Content::Join(Box::new(join.clone()));
+        Ok(Waiting { member: join.member.clone(), instance, request: Request::Sent(sent), content })
     }
 
     fn join_and_wait(&mut self, names: &Names, join: &JoinGroup) -> Result<()> {
@@ -163,8 +223,9 @@ impl Members {
         let request = self.link.sync_request(names, sync, &members)?;
         let (is_leader, waits) = (request.member_id == self.leader, matches!(predicted, Answered::Nothing));
         let (member, instance) = (sync.member.clone(), request.group_instance_id.clone());
+        let content = Content::Sync(Box::new(request.clone()));
         if is_leader && waits {
-            return Ok(Waiting { member, instance, request: Request::Held(Box::new(request)) });
+            return Ok(Waiting { member, instance, request: Request::Held, content });
         }
         let needs_leader = !is_leader && sync.assignment.is_some() && matches!(predicted, Answered::Answer(_));
         let own = if needs_leader { request.clone().with_assignments(Vec::new()) } else { request.clone() };
@@ -175,7 +236,7 @@ impl Members {
         if needs_leader {
             self.assign_as_leader(request)?;
         }
-        Ok(Waiting { member, instance, request: Request::Sent(sent) })
+        Ok(Waiting { member, instance, request: Request::Sent(sent), content })
     }
 
     /// Sends another member's assignment in the name of the broker's leader.
@@ -183,11 +244,12 @@ impl Members {
         let Some((name, leader)) = self.live.iter().find(|(_, member)| member.id == self.leader) else { return Ok(()) };
         let (member, instance) = (name.clone(), leader.instance.clone());
         let request = request.with_member_id(leader.id.clone()).with_group_instance_id(instance.clone());
+        let content = Content::Sync(Box::new(request.clone()));
         let request = Request::Sent(self.link.sync(request)?);
         match self.waiting.values_mut().find(|waiting| waiting.member == member) {
             Some(held) => held.request = request,
             // If this fails, the other member's request fails too, and is compared.
-            None => drop(self.await_response(Waiting { member, instance, request })?),
+            None => drop(self.await_response(Waiting { member, instance, request, content })?),
         }
         Ok(())
     }
@@ -206,7 +268,7 @@ impl Members {
         mut waiting: Waiting,
         predicted: Option<Epoch>,
     ) -> Result<Answered<Fencing>> {
-        if let Request::Held(request) = &waiting.request {
+        if let (Request::Held, Content::Sync(request)) = (&waiting.request, &waiting.content) {
             waiting.request = Request::Sent(self.link.sync(SyncGroupRequest::clone(request))?);
         }
         let (member, instance) = (waiting.member.clone(), waiting.instance.clone());
@@ -220,11 +282,14 @@ impl Members {
                 if joined.generation_id != self.generation {
                     self.phase_since = at;
                 }
-                (self.generation, self.leader) = (joined.generation_id, joined.leader);
+                let takes_newest = predicted.filter(|_| self.has_repeated && !self.is_decisive);
+                if takes_newest.is_none() || joined.generation_id >= self.generation {
+                    (self.generation, self.leader) = (joined.generation_id, joined.leader);
+                }
                 if let Some(predicted) = predicted {
                     names.add_generation(predicted, self.generation, !self.is_decisive);
                 }
-                let generation = names.receive_epoch(&member, self.generation);
+                let generation = takes_newest.unwrap_or_else(|| names.receive_epoch(&member, self.generation));
                 self.link.joined.insert(joined.member_id.clone());
                 names.given_ids.insert(member.clone(), joined.member_id.clone());
                 self.live.insert(member, Member { id: joined.member_id, instance, seen: at });
@@ -246,7 +311,7 @@ impl Drop for Members {
     fn drop(&mut self) {
         let waiting = std::mem::take(&mut self.waiting).into_values().filter_map(|waiting| match waiting.request {
             Request::Sent(sent) => Some(sent),
-            Request::Held(_) => None,
+            Request::Held => None,
         });
         self.link.remove_all(waiting.collect());
     }

@@ -27,6 +27,9 @@ const MARGIN: Duration = Duration::from_secs(1);
 /// How long to look for a sign that the broker has received a request. Not every broker gives one.
 const ARRIVAL_LIMIT: Duration = Duration::from_secs(15);
 const ARRIVAL_PAUSE: Duration = Duration::from_millis(500);
+/// How long a request must stay unanswered to count as waiting. Some brokers end every join phase after 3 s.
+const EARLY_RESPONSE: Duration = Duration::from_secs(4);
+const OTHER_LEADER: &str = "the broker chose another leader than the trace";
 /// The `id` of the request whose response is due.
 const AWAITED: &str = "fencepost-awaited";
 
@@ -65,13 +68,29 @@ impl Members {
     /// Call this before each step.
     pub(crate) fn prepare(&mut self) -> Result<()> {
         self.check_timers()?;
-        self.heartbeats(HEARTBEAT_INTERVAL)?;
-        if self.waiting.values().any(Waiting::is_finished) {
+        self.heartbeats(HEARTBEAT_INTERVAL).map(drop)
+    }
+
+    /// Makes the trace inconclusive if the broker has left the phase of the rebalance in which a step belongs.
+    /// `is_after_step` gives a response that the broker sent before the step time to arrive.
+    pub(crate) fn require_waiting(&mut self, is_after_step: bool) -> Result<()> {
+        let has_ended = |members: &mut Self| Ok(members.waiting.values().any(Waiting::is_finished));
+        let limit = if is_after_step && !self.waiting.is_empty() { ARRIVAL_PAUSE } else { Duration::ZERO };
+        if has_ended(self)? || (!limit.is_zero() && self.poll(limit, has_ended)?) {
+            self.check_timers()?;
             return Err(Error::unsupported(
-                "the broker responds at once to a JoinGroup or SyncGroup that Kafka delays",
+                "the step belongs in a rebalance that the broker has ended without waiting",
             ));
         }
         Ok(())
+    }
+
+    /// True if the broker responds to a request that must wait for another member.
+    pub(super) fn responds_early(&mut self, name: &MessageName) -> Result<bool> {
+        if matches!(self.waiting[name].request, Request::Held) {
+            return Err(Error::unsupported(OTHER_LEADER));
+        }
+        self.poll(EARLY_RESPONSE.min(self.timeouts.rebalance / 4), |members| Ok(members.waiting[name].is_finished()))
     }
 
     /// Fails with an error that restarts the trace if a timer may have expired on its own.
@@ -169,8 +188,8 @@ impl Members {
         if !removes && !releases_requests {
             return Ok(());
         }
-        if self.waiting.values().any(|waiting| matches!(waiting.request, Request::Held(_))) {
-            return Err(Error::unsupported("the broker chose another leader than the trace"));
+        if self.waiting.values().any(|waiting| matches!(waiting.request, Request::Held)) {
+            return Err(Error::unsupported(OTHER_LEADER));
         }
         let outdated = if expire.timer == Timer::Sync { 0 } else { ResponseError::RebalanceInProgress.code() };
         let since = self.phase_since;
