@@ -1,10 +1,11 @@
-# An outage makes the eligible leader replicas matter, so most sizes start in one.
+# An outage makes the eligible leader replicas matter, so most sizes start in one. Late metadata makes most states, so only
+# the smallest size has it from the start.
 sizes:
 - down=B,C:writes=1
 - down=A,B,C
 - down=C:writes=1
 - writes=1
-- replicas=2:min_isr=1:writes=1
+- replicas=2:min_isr=1:late=A:writes=1
 - elr=false:down=B,C:writes=1
 large:
 - brokers=5:writes=2

@@ -26,8 +26,6 @@ impl Workload for Requests {
     type Protocol = Replication;
 
     const PLACE: Option<&'static str> = Some(CONTROLLER);
-    /// Every response has the whole metadata.
-    const COMPARES_STATE: bool = false;
 
     fn reference(reference: &mut Reference) -> &mut dyn Target<Replication> {
         &mut reference.cluster.hosted
@@ -81,6 +79,7 @@ impl Workload for Requests {
         json!({ "control": { "expire_session": "A" } })
     }
 
+    /// Every response has the whole metadata.
     fn expected(&self, _: State) -> State {
         State::default()
     }

@@ -26,7 +26,7 @@ use self::workload::{Recording, record};
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Fault, FaultKind, Hello, Settings};
+use crate::targets::{Fault, FaultKind, Hello, Kind, Settings};
 
 pub(crate) const PROTOCOLS: [Protocol; 3] = [Protocol::Fencing, Protocol::Compaction, Protocol::Replication];
 /// The length of a sequence in rolls (arrays of random bytes). The first chooses the configuration, and the others
@@ -121,7 +121,10 @@ impl Fuzzer<'_> {
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
         let settings = Settings { variant: Some(self.variant), slip: self.mutant, only: None };
-        let replay = replay_annotated(&trace, &self.hello, self.target.as_mut(), settings).replay;
+        let mut hello = self.hello.clone();
+        // The controller's steps need no brokers, and a target would start them to show their state.
+        hello.kinds.retain(|kind| header.protocol != Protocol::Replication || *kind != Kind::State);
+        let replay = replay_annotated(&trace, &hello, self.target.as_mut(), settings).replay;
         if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
             && let Ok(mut restarted) = self.launcher.launch()
             && restarted.hello().is_ok()

@@ -21,7 +21,6 @@ pub(super) trait Workload: Sized {
 
     /// The node that receives every operation, if the protocol has several.
     const PLACE: Option<&'static str> = None;
-    const COMPARES_STATE: bool = true;
 
     fn reference(reference: &mut Reference) -> &mut dyn Target<Self::Protocol>;
     /// Returns the workload and its configuration, for a target with these features.
@@ -96,7 +95,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             };
             workload.record(&operation, answer.as_ref(), &state);
             state = reply.state.expect("the reference shows its state");
-            let is_compared = W::COMPARES_STATE && (roll.is_none() || (steps.len() + 1) % state_interval == 0);
+            let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
             steps.push(Step {
                 at: at.clone(),
                 operation,

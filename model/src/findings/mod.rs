@@ -61,6 +61,8 @@ pub(crate) struct Notes {
     pub(crate) classes: &'static [&'static str],
     /// The releases whose running brokers showed the bug.
     pub(crate) cluster: &'static [&'static str],
+    /// The releases in which one running broker showed the bug, beside a scripted controller and scripted peers.
+    pub(crate) scripted: &'static [&'static str],
     /// The argument of `conformance/drivers/kafka-broker/demo`, if a script shows the bug on running brokers.
     pub(crate) demo: Option<&'static str>,
     /// The ids of the features in Kafka's history that the bug needs.
@@ -106,6 +108,7 @@ const EMPTY: Finding = Finding {
         related: &[],
         classes: &[],
         cluster: &[],
+        scripted: &[],
         demo: None,
         features: &[],
         since: None,
@@ -151,7 +154,11 @@ impl Finding {
 
     /// The releases that showed the bug, in words.
     pub(crate) fn seen_in(&self) -> String {
-        let places = [("the classes of", self.notes.classes), ("running brokers of", self.notes.cluster)];
+        let places = [
+            ("the classes of", self.notes.classes),
+            ("running brokers of", self.notes.cluster),
+            ("a running broker with a scripted controller on", self.notes.scripted),
+        ];
         let places = places.iter().filter(|(_, releases)| !releases.is_empty());
         places.map(|(place, releases)| format!("{place} {}", releases.join(", "))).collect::<Vec<_>>().join("; ")
     }

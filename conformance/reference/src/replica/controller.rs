@@ -111,6 +111,7 @@ impl Controller {
 
     /// Replaces a broker's registration, without appending a record.
     pub fn set_broker(&mut self, record: BrokerRecord) {
+        self.books.lapsed.extend(record.shutting_down.then_some(record.broker));
         self.brokers.apply(record);
     }
 
@@ -124,6 +125,7 @@ impl Controller {
                 self.leave(broker, |known| known.fenced = true)
             }
             ControllerInput::ShutDown(broker) if has(broker, |known| !known.shutting_down) => {
+                self.books.lapsed.insert(broker);
                 self.leave(broker, |known| known.shutting_down = true)
             }
             ControllerInput::Unfence(broker) if has(broker, |known| known.fenced) => self.unfence(broker),
@@ -190,13 +192,14 @@ impl Controller {
         // The old process may run as long as its session lasts. Afterwards the controller need not have fenced it.
         // Mutant: `RegistersUnfenced` accepts the registration anyway, and leaves the ISR alone.
         let is_checked = self.setup.slip != Some(Slip::RegistersUnfenced);
-        if is_checked && self.brokers.is_active(broker) && !self.books.lapsed.contains(&broker) {
+        let is_unfenced = self.brokers.get(broker).is_some_and(|known| !known.fenced);
+        if is_checked && is_unfenced && !self.books.lapsed.contains(&broker) {
             return Err(ErrorCode::DuplicateBrokerRegistration);
         }
         let fixes = self.books.fixes;
         let is_unplaced = self.state.replicas.contains(&broker) && !self.books.directories.contains_key(&broker);
         let may_have_lost = unclean || fixes.lost_disk_leaves_elr && is_unplaced;
-        let changes = if may_have_lost && (self.setup.elr || fixes.elr_drains) {
+        let changes = if may_have_lost && (self.setup.elr || fixes.elr_drains && is_checked) {
             // The broker may lack committed records, so it leaves the ISR and the ELR. Kafka finds the partition through
             // its indexes, and writes a record for each entry.
             let outdated = self.books.outdated_elr_entries.iter().filter(|entry| **entry == broker).count();

@@ -159,7 +159,10 @@ fn reason(checks: &[Check]) -> Option<String> {
 
 fn evidence(finding: &Finding, release: KafkaRelease, registry: &Registry) -> Vec<String> {
     let mut evidence = Vec::from_iter(model_shows(finding, release, registry).map(|()| "model".to_owned()));
-    for (kind, releases) in [("classes", finding.notes.classes), ("cluster", finding.notes.cluster)] {
+    let notes = &finding.notes;
+    for (kind, releases) in
+        [("classes", notes.classes), ("cluster", notes.cluster), ("scripted controller", notes.scripted)]
+    {
         let same = releases.iter().filter(|other| release.is_in(&[other]));
         evidence.extend(same.map(|other| format!("{kind} ({other})")));
     }

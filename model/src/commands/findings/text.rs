@@ -259,7 +259,10 @@ pub(super) fn markdown() -> String {
     for finding @ Finding { title, impact, notes, .. } in Finding::all() {
         let alias = finding.alias.map(|alias| format!(" ({alias})")).unwrap_or_default();
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
-        let (classes, cluster) = (notes.classes.join(", "), notes.cluster.join(", "));
+        let (classes, scripted) = (notes.classes.join(", "), notes.scripted.join(", "));
+        let scripted = (!scripted.is_empty()).then(|| format!("with a scripted controller: {scripted}"));
+        let cluster = Some(notes.cluster.join(", ")).filter(|cluster| !cluster.is_empty());
+        let cluster = cluster.into_iter().chain(scripted).collect::<Vec<_>>().join("; ");
         let _ =
             writeln!(out, "| [{title}]({}){alias} | {impact} | {model} | {classes} | {cluster} |", finding.page_file());
     }

@@ -46,7 +46,7 @@ const FINDINGS: &[(&str, &str, &str)] = &[
     ("outage-resize", "brokers=3:down=A,B,C:reassignments=1:resizes=true", "replicas are removed while all are down"),
     ("deleted-after-minimum", "down=B,C:crashes=1:settings=1:topic_deletion=true", "a topic is deleted after its ELR was cleared"),
     ("deleted-in-outage", "down=A,B,C:topic_deletion=true:disk_failures=1", "a topic without an ISR is deleted, and a disk fails"),
-    ("changed-target", "reassignments=2:cancellations=1", "a reassignment gets a new target"),
+    ("changed-target", "replicas=2:reassignments=2:cancellations=1", "a reassignment gets a new target"),
     ("delete-records", "down=B,C:deletions=1:stops=1", "records are deleted while an eligible replica is down"),
     ("rejoin", "replicas=2:min_isr=1:down=B:deletions=1:stops=1", "a follower rejoins after DeleteRecords"),
 ];

@@ -209,9 +209,9 @@ impl Quorum {
         labels.add_if(has_unknown_disk, Label::WithUnknownDisk);
         self.image.brokers[usize::from(broker)] = Registration { epoch: previous.epoch + 1, fenced: true, disks };
         let is_trusted = clean && !(has_unknown_disk && rules.lost_disk_leaves_elr);
-        if is_trusted || !(self.image.elr || rules.elr_drains) {
-            let removes =
-                |change: &Change<'_>| change.new.isr.has(broker) && setting.mutant != Mutant::RegistersUnfenced;
+        let ends_session = setting.mutant != Mutant::RegistersUnfenced;
+        if is_trusted || !(self.image.elr || rules.elr_drains && ends_session) {
+            let removes = |change: &Change<'_>| change.new.isr.has(broker) && ends_session;
             return self.apply(change.filter(removes).map(|change| change.without(broker)), labels);
         }
         let stale = self.stale_entries[usize::from(broker)];
