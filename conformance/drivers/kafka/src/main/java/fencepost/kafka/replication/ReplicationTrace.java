@@ -180,7 +180,10 @@ public final class ReplicationTrace implements Trace {
         Broker broker = place.broker();
         JsonNode body = only.getValue();
         switch (only.getKey()) {
-            case "metadata" -> broker.metadata(body);
+            case "metadata" -> {
+                controller.adopt(body);
+                broker.metadata(body);
+            }
             case "produce" -> {
                 return place.served().produce(body);
             }

@@ -95,7 +95,7 @@ final class ControlRequests {
         return names.id(name.asText());
     }
 
-    private List<Integer> ids(JsonNode written) {
+    List<Integer> ids(JsonNode written) {
         List<Integer> ids = new ArrayList<>();
         written.forEach(name -> ids.add(id(name)));
         return ids;

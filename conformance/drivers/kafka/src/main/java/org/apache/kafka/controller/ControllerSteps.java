@@ -29,16 +29,20 @@ import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.image.writer.ImageWriterOptions;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
+import org.apache.kafka.server.common.MetadataVersion;
 import org.slf4j.LoggerFactory;
 
 /** Runs the steps of a replication trace that are at the controller, one after the other on the same control managers. */
 public final class ControllerSteps {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int NO_LEADER = -1;
+    private static final ImageWriterOptions WRITER =
+        new ImageWriterOptions.Builder(MetadataVersion.LATEST_PRODUCTION).setEligibleLeaderReplicasEnabled(true).build();
 
     private final ControlManagers managers = new ControlManagers();
     private final BrokerNames names;
@@ -92,6 +96,42 @@ public final class ControllerSteps {
         }
         Errors error = guarded(() -> event(only.getKey(), body));
         return error == Errors.NONE ? Reply.of(answer) : Reply.of(error);
+    }
+
+    /** A trace can leave out the controller's steps, so the controller adopts a broker's records that are newer than its own. */
+    public void adopt(JsonNode records) {
+        for (JsonNode record : records) {
+            if (record.has("broker")) {
+                adoptBroker(record);
+            } else if (managers.partition() != null) {
+                adoptPartition(record, managers.partition());
+            }
+        }
+    }
+
+    private void adoptBroker(JsonNode record) {
+        BrokerRegistration known = managers.cluster.registration(names.id(record.get("broker").asText()));
+        long epoch = record.path("broker_epoch").asLong();
+        if (epoch > known.epoch()) {
+            boolean isShuttingDown = record.path("shutting_down").asBoolean();
+            managers.append(((RegisterBrokerRecord) known.toRecord(WRITER).message()).setBrokerEpoch(epoch)
+                .setFenced(record.path("fenced").asBoolean()).setInControlledShutdown(isShuttingDown));
+            if (managers.cluster.isActive(known.id())) {
+                managers.renewSession(known.id());
+            }
+        }
+    }
+
+    private void adoptPartition(JsonNode record, PartitionRegistration known) {
+        int leaderEpoch = record.path("leader_epoch").asInt(-1);
+        boolean isNext = leaderEpoch > known.leaderEpoch || known.partitionEpoch < 0;
+        int partitionEpoch = record.path("partition_epoch").asInt(known.partitionEpoch + (isNext ? 1 : 0));
+        if (partitionEpoch > known.partitionEpoch) {
+            managers.append(((PartitionRecord) known.toRecord(TOPIC_ID, 0, WRITER).message())
+                .setLeader(names.idOrNobody(record.get("leader"))).setLeaderEpoch(leaderEpoch).setPartitionEpoch(partitionEpoch)
+                .setIsr(requests.ids(record.path("isr"))).setEligibleLeaderReplicas(requests.ids(record.path("elr")))
+                .setLeaderRecoveryState((byte) (record.path("recovering").asBoolean() ? 1 : 0)));
+        }
     }
 
     /** A client would receive UNKNOWN_SERVER_ERROR for an unexpected exception. That fails a trace that does not expect it. */
