@@ -1,1 +1,454 @@
-rows: []
+rows:
+- configuration: controller/kafka-4.4/cancel-and-repeat
+  unique: 194329
+  generated: 375042
+  fails:
+    C1: 9
+    C2: 6
+    C5: 8
+    C8: 6
+  vacuous:
+  - C3
+- configuration: controller/fixed/cancel-and-repeat
+  unique: 178419
+  generated: 341988
+  fails: {}
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/dropped-disk
+  unique: 27037
+  generated: 48222
+  fails:
+    C1: 11
+    C2: 6
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/dropped-disk
+  unique: 26375
+  generated: 47074
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/switched-off
+  unique: 76992
+  generated: 164305
+  fails:
+    C1: 11
+    C2: 5
+    C6: 16
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/switched-off
+  unique: 47963
+  generated: 105706
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/late-minimum
+  unique: 9526
+  generated: 21069
+  fails:
+    C1: 9
+    C2: 6
+    C6: 10
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/late-minimum
+  unique: 14158
+  generated: 30972
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/late-minimum-and-fence
+  unique: 14232
+  generated: 31278
+  fails:
+    C1: 10
+    C2: 6
+    C6: 11
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/late-minimum-and-fence
+  unique: 15437
+  generated: 34599
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/outage-minimum
+  unique: 973
+  generated: 1425
+  fails:
+    C6: 14
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/outage-minimum
+  unique: 820
+  generated: 1269
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/outage-switch-off
+  unique: 553
+  generated: 805
+  fails:
+    C6: 14
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/outage-switch-off
+  unique: 356
+  generated: 537
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/outage-switch-on
+  unique: 3152
+  generated: 5293
+  fails:
+    C6: 17
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/outage-switch-on
+  unique: 3101
+  generated: 5227
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/outage-disk
+  unique: 13070
+  generated: 22637
+  fails:
+    C1: 7
+    C2: 4
+    C6: 5
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/outage-disk
+  unique: 13242
+  generated: 22729
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/outage-resize
+  unique: 1416
+  generated: 2237
+  fails:
+    C8: 6
+  vacuous:
+  - C3
+- configuration: controller/fixed/outage-resize
+  unique: 1364
+  generated: 2161
+  fails: {}
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/deleted-after-minimum
+  unique: 18431
+  generated: 31869
+  fails:
+    C5: 8
+    C6: 15
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/deleted-after-minimum
+  unique: 12603
+  generated: 22892
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/deleted-in-outage
+  unique: 23272
+  generated: 41851
+  fails:
+    C1: 7
+    C2: 4
+    C5: 6
+    C6: 5
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/deleted-in-outage
+  unique: 21289
+  generated: 39030
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/changed-target
+  unique: 1032
+  generated: 1815
+  fails:
+    C4: 5
+    C8: 7
+  vacuous:
+  - C3
+- configuration: controller/fixed/changed-target
+  unique: 782
+  generated: 1391
+  fails: {}
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/delete-records
+  unique: 6960
+  generated: 15795
+  fails:
+    C3: 7
+  vacuous:
+  - C4
+- configuration: controller/fixed/delete-records
+  unique: 5231
+  generated: 10896
+  fails: {}
+  vacuous:
+  - C4
+- configuration: controller/kafka-4.4/rejoin
+  unique: 549
+  generated: 1010
+  fails:
+    C3: 10
+  vacuous:
+  - C4
+- configuration: controller/fixed/rejoin
+  unique: 486
+  generated: 849
+  fails: {}
+  vacuous:
+  - C4
+- configuration: controller/kafka-4.4/restart
+  unique: 394
+  generated: 743
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/last-replica
+  unique: 49772
+  generated: 94778
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/late-leader
+  unique: 1293
+  generated: 2281
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/new-replica
+  unique: 744
+  generated: 1052
+  fails:
+    C5: 13
+  vacuous:
+  - C3
+- configuration: controller/fixed/everything
+  simulated:
+    seed: 0
+    number: 20000
+    steps: 120
+  unique: 1965411
+  generated: 2058043
+  fails: {}
+- configuration: controller/fixed+minimum-keeps-elr/lowered-minimum
+  unique: 710
+  generated: 1452
+  fails:
+    C2: 3
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+- configuration: controller/fixed+registers-unfenced/quick-restart
+  unique: 93
+  generated: 118
+  fails:
+    C1: 3
+    C2: 3
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed+completion-needs-all/one-move
+  unique: 189
+  generated: 289
+  fails:
+    C8: 5
+  vacuous:
+  - C3
+- configuration: controller/fixed+cancel-keeps-added/one-move
+  unique: 243
+  generated: 377
+  fails:
+    C4: 3
+  vacuous:
+  - C3
+- configuration: controller/fixed+partition-epoch-ignored/stale-proposal
+  unique: 385
+  generated: 755
+  fails:
+    C2: 6
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+- configuration: controller/fixed+elr-not-elected/outage
+  unique: 81
+  generated: 109
+  fails:
+    C6: 12
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C7
+  - C8
+- configuration: controller/fixed+deletion-keeps-elr-index/deleted-topic
+  unique: 2803
+  generated: 4692
+  fails:
+    C5: 6
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed+watermark-below-minimum/below-minimum
+  unique: 211
+  generated: 441
+  fails:
+    C2: 1
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+  - C8
+- configuration: controller/fixed+deletion-answered-at-once/one-deletion
+  unique: 186
+  generated: 332
+  fails:
+    C3: 3
+  vacuous:
+  - C4
+- configuration: controller/fixed+rejected-proposal-kept/rejected-proposal
+  unique: 131
+  generated: 179
+  fails:
+    C7: 11
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/general
+  unique: 1
+  generated: 1
+  fails: {}
+  vacuous:
+  - C1
+  - C2
+  - C3
+  - C4
+  - C5
+  - C6
+  - C7
+  - C8
+- configuration: controller/fixed/lowered-minimum
+  unique: 703
+  generated: 1445
+  fails: {}
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+- configuration: controller/fixed/quick-restart
+  unique: 66
+  generated: 82
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/one-move
+  unique: 165
+  generated: 257
+  fails: {}
+  vacuous:
+  - C3
+- configuration: controller/fixed/stale-proposal
+  unique: 377
+  generated: 685
+  fails: {}
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+- configuration: controller/fixed/outage
+  unique: 148
+  generated: 201
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/deleted-topic
+  unique: 2463
+  generated: 4262
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/below-minimum
+  unique: 104
+  generated: 176
+  fails: {}
+  vacuous:
+  - C1
+  - C3
+  - C4
+  - C6
+  - C8
+- configuration: controller/fixed/one-deletion
+  unique: 203
+  generated: 353
+  fails: {}
+  vacuous:
+  - C4
+- configuration: controller/fixed/rejected-proposal
+  unique: 134
+  generated: 182
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
