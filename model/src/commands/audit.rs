@@ -4,7 +4,8 @@ use std::num::NonZeroUsize;
 
 use clap::Args;
 
-use super::{CliError, print};
+use super::{CliError, graph, print};
+use crate::engine::path::Indices;
 use crate::engine::protocol::Tier;
 use crate::registry::Registry;
 
@@ -15,10 +16,19 @@ pub(super) struct Arguments {
     /// Compare only the first N states of each
     #[arg(long, value_name = "N")]
     states: Option<NonZeroUsize>,
+    /// Only print the configuration's states and steps, for model/proofs
+    #[arg(long, hide = true, value_name = "CONFIG", conflicts_with = "configs", requires = "states")]
+    print_graph: Option<String>,
+    /// Take this path first
+    #[arg(long, hide = true, default_value = "0", requires = "print_graph")]
+    path: Indices,
 }
 
 impl Arguments {
     pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+        if let Some((name, states)) = self.print_graph.as_ref().zip(self.states) {
+            return graph::run(name, states.get(), &self.path);
+        }
         let mut subjects = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
         if subjects.is_empty() {
             subjects.extend(

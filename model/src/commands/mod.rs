@@ -9,6 +9,7 @@ pub(crate) mod explore;
 pub(crate) mod export;
 mod findings;
 mod gallery;
+mod graph;
 mod hunt;
 pub(crate) mod limits;
 mod listings;

@@ -146,7 +146,19 @@ impl<P: Protocol> Events<P> {
 
     #[inline]
     pub(crate) fn record(&self, model: &P, before: &P::ActorState, action: &ActionOf<P>, after: &P::ActorState) {
-        self.add_bits((self.in_step)(model, before, action, after));
+        self.add_bits(self.of_step(model, before, action, after));
+    }
+
+    /// The events of one step, one bit each.
+    #[inline]
+    pub(crate) fn of_step(
+        &self,
+        model: &P,
+        before: &P::ActorState,
+        action: &ActionOf<P>,
+        after: &P::ActorState,
+    ) -> u64 {
+        (self.in_step)(model, before, action, after)
     }
 
     /// The events so far, one bit each.
