@@ -113,6 +113,16 @@ questions() {
 gate_questions() { questions --seed 1 --count 300 --pinned .ci/checks/questions.json; }
 gate_questions-fresh() { questions --count 5000; }
 
+# proofs ARGUMENT...: checks the theorems, and their links to the models.
+proofs() {
+  build_release
+  model/proofs/run "$@"
+}
+
+gate_proofs() { proofs --links; }
+gate_all-links() { proofs --all --states 2000 --walks 100 --questions 100; }
+gate_links-fresh() { proofs --walks 50 --questions 300 --seed fresh; }
+
 gate_python() {
   build_release
   "$FENCEPOST_CONFORMANCE" smoke --target "python3 $drivers/python/fencing_functions.py"

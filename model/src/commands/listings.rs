@@ -30,6 +30,13 @@ pub(super) struct VariantArguments {
 
 type Row = [String; 3];
 
+/// The ids of each protocol's properties that a theorem covers. `model/proofs/run` compares them with the theorems.
+const PROVED: &[(&str, &[&str])] = &[
+    ("fencing", &["S1", "S3", "S3'", "S7", "S11"]),
+    ("replication", &["P1a", "P1b", "P1c", "P1d", "P2a", "P3"]),
+    ("compaction", &["S1", "S2", "S3", "S3'"]),
+];
+
 pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
     list(arguments, registry, "Property | Id | Statement", &|entry| {
         let Some(subject) = entry.subjects.first() else { return Vec::new() };
@@ -39,10 +46,12 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
             } else {
                 format!(" (condition: {})", property.assumption)
             };
+            let is_proved = PROVED.iter().any(|(name, ids)| *name == entry.name && ids.contains(&property.id));
+            let mark = if is_proved { " [theorem: docs/proofs.md]" } else { "" };
             [
                 subject.property_name(property.id).to_owned(),
                 property.id.to_owned(),
-                format!("{}{condition}", property.statement),
+                format!("{}{condition}{mark}", property.statement),
             ]
         });
         rows.collect()
