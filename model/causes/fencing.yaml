@@ -16,10 +16,6 @@
   properties: [held-partition-commit-accepted, owner-can-commit, group-converges]
   trigger: [OutdatedRelease]
 
-- cause: A static member's temporary leave resets its assignment epochs, so its return revives a commit from an earlier ownership.
-  properties: [no-commit-before-assignment]
-  trigger: ["NextGrants, Leave"]
-
 - cause: "H6: a delayed temporary leave suspends a static member that has already returned."
   properties: [held-partition-commit-accepted]
   trigger: [Return < StaticLeftForNow]

@@ -1022,6 +1022,18 @@ rows:
   - S12
   - L3
   - L6
+- configuration: fencing/kafka-4.4/static-return
+  unique: 2133948
+  generated: 7515526
+  fails:
+    L5: 16
+    S7: 15
+  vacuous:
+  - S4'
+  - S9
+  - S10
+  - S12
+  - L6
 - configuration: fencing/assignment-epoch-owned/rollback
   unique: 39499
   generated: 142981

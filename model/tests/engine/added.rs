@@ -99,3 +99,15 @@ fn full_heartbeats_repair_a_late_heartbeat_but_a_repeated_revocation_does_not() 
         expect(&folder, &format!("{check} --rule heartbeat_fields=all"), 0, &["No violation", "group-converges"]);
     }
 }
+
+#[test]
+fn a_static_return_revives_a_commit_unless_the_leave_keeps_the_assignment_epochs() {
+    let folder = Folder::new();
+    let trace = std::fs::read_to_string("../fixtures/generated/fencing/late-commit-after-a-static-return.yaml")
+        .expect("a trace");
+    for (rule, code, part) in [("resets-epochs", 0, "fails in 15 steps"), ("keeps-epochs", 2, "S7 holds")] {
+        let changed = trace.replace("/static-return", &format!("/static-return:rule.static_leave={rule}"));
+        std::fs::write(folder.0.path().join("path.yaml"), changed).expect("a writable folder");
+        expect(&folder, "show path.yaml", code, &[part]);
+    }
+}

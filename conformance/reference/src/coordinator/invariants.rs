@@ -38,9 +38,12 @@ impl ConsumerGroup {
                 panic!("a record of member {id} is missing");
             };
             assert!(current.member_epoch <= self.assignment_epoch(), "{id} is ahead of the target assignment");
+            // A static member that is away has no epoch, but a rule can keep its assignment epochs.
+            let is_away = current.member_epoch == Epoch::LEAVE_TEMPORARILY;
+            let latest = if is_away { self.assignment_epoch() } else { current.member_epoch.max(Epoch::JOIN) };
             for (partition, epoch) in current.assigned.iter().chain(&current.pending_revocation) {
                 assert_eq!(owners.insert(*partition, id), None, "{id} is the second owner of {partition:?}");
-                assert!(*epoch <= current.member_epoch.max(Epoch::JOIN), "{id} got {partition:?} in a later epoch");
+                assert!(*epoch <= latest, "{id} got {partition:?} in a later epoch");
             }
             if let Some(instance) = member.instance_id() {
                 assert_eq!(self.static_members.get(&instance), Some(id), "the instance id of {id} has another owner");

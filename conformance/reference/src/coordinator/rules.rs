@@ -309,6 +309,7 @@ impl Default for Rules {
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct AddedRules {
     /// A member whose epoch is below that of the target assignment may commit only for its own partitions.
     pub ownership_while_behind: bool,
@@ -319,4 +320,6 @@ pub struct AddedRules {
     pub repeats_revocation: bool,
     /// Whether a static member may repeat its join with the same member id. With `None`, the commit check decides.
     pub repeated_static_join: Option<bool>,
+    /// A static member's temporary leave keeps its assignment epochs (docs/findings/static-return.md).
+    pub leave_keeps_epochs: bool,
 }

@@ -155,7 +155,7 @@ impl Broker {
             }
             Msg::Leave { slot, epoch } => {
                 let instance = instance_of(setting, slot);
-                let refused = now.leave(setting, &rules, slot, epoch, instance, trail).is_err();
+                let refused = now.leave_with(setting, (&rules, added), slot, epoch, instance, trail).is_err();
                 // Clients do not wait for the response to a leave request, so the model sends none.
                 (None, refused)
             }

@@ -1,7 +1,9 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, AllRules, CurrentEpoch, ReferenceRules, RevocationSent, StaticRejoin};
+use fencepost_fixtures::variants::added::{
+    self, AllRules, CurrentEpoch, ReferenceRules, RevocationSent, StaticLeave, StaticRejoin,
+};
 use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
 use fencepost_reference::coordinator::{self as reference, AddedRules, Mutation, Rules};
 
@@ -33,13 +35,14 @@ pub(super) fn ignores_interval(variant: Option<&str>) -> Result<bool, Unavailabl
 /// The rules of `variant` that [`Rules`] cannot hold.
 pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
     // `heartbeat_fields` is a rule of the client, whose requests are in the trace.
-    let added::FencingRules { revocation_sent, current_epoch, static_rejoin, heartbeat_fields: _ } =
+    let added::FencingRules { revocation_sent, current_epoch, static_rejoin, static_leave, heartbeat_fields: _ } =
         find(variant)?.added;
     Ok(AddedRules {
         ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
         repeats_revocation: revocation_sent == RevocationSent::UntilRevoked,
         repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
+        leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
     })
 }
 

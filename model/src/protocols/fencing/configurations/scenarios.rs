@@ -196,6 +196,9 @@ fn members(list: &mut List) {
     list.add(Full, "late-subscription", Bounds { subscriptions: 2, give_ups: 1, rebalances: 1, ..alone })
         .about("a late heartbeat restores an old subscription while the member is revoking a partition")
         .under(&["kafka-4.4"]);
+    list.add(Full, "static-return", Bounds { statics: 1, leaves: 1, returns: 1, targets: 2, commits: 1, ..narrow })
+        .about("a static member loses and regains a partition, and then leaves and returns with the same id")
+        .under(&["kafka-4.4"]);
 }
 
 /// Adds scenarios for a fail-over to an older release, and for behaviour that only older releases have.

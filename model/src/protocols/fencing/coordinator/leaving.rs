@@ -1,6 +1,7 @@
 //! Leave requests, and the removal of members after a timeout (`docs/fencing.md` 2.6, 2.8 and 2.9).
 
 use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::variants::added::{self, StaticLeave};
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{ABSENT, AWAY, Coordinator, Member};
@@ -17,6 +18,18 @@ impl Coordinator {
         &mut self,
         setting: &Setting,
         rules: &FencingRules,
+        slot: u8,
+        epoch: i8,
+        instance: u8,
+        trail: &mut Trail,
+    ) -> Result<i8, KafkaError> {
+        self.leave_with(setting, (rules, added::FencingRules::implied_by(rules)), slot, epoch, instance, trail)
+    }
+
+    pub(in crate::protocols::fencing) fn leave_with(
+        &mut self,
+        setting: &Setting,
+        (rules, added): (&FencingRules, added::FencingRules),
         slot: u8,
         epoch: i8,
         instance: u8,
@@ -70,9 +83,14 @@ impl Coordinator {
                 if setting.mutant != Mutant::StaticLeaveKeepsPending {
                     member.pending = Partitions::NONE;
                 }
-                // A broker before 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
-                let unwritten = rules.release < Release::V4_3 && setting.bounds.other.is_some();
-                member.grant(member.assigned, if unwritten { MISSING } else { 0 });
+                if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
+                    // A broker before 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
+                    member.grant(member.assigned, MISSING);
+                } else if added.static_leave == StaticLeave::ResetsEpochs {
+                    // Kafka expects a return with a new member id, which has no earlier commits. With the same id, this
+                    // revives them (docs/findings/static-return.md).
+                    member.grant(member.assigned, 0);
+                }
                 member.forget_released();
                 self.note_ownership(&before, slot);
                 Ok(AWAY)

@@ -294,7 +294,8 @@ impl Interpreter {
         let epoch = i8::try_from(leave.epoch.0).unwrap_or(i8::MIN);
         let instance = self.instance(leave.instance.as_ref().map(fencepost_fixtures::names::InstanceName::as_str));
         let slot = self.slot(&leave.member);
-        let epoch = self.coordinator.leave(&self.setting, &self.rules, slot, epoch, instance, trail)?;
+        let epoch =
+            self.coordinator.leave_with(&self.setting, (&self.rules, self.added), slot, epoch, instance, trail)?;
         Ok(Some(Answer { epoch: Some(Epoch(i32::from(epoch))), ..Answer::default() }))
     }
 

@@ -156,7 +156,7 @@ pub(in crate::protocols::fencing) fn revival(
     })?;
     let (mut later, trail) = (*now(state), &mut Trail::default());
     let rules = rules_of(setting, &later);
-    later.leave(setting, &rules, slot, AWAY, instance_of(setting, slot), trail).ok()?;
+    later.leave_with(setting, (&rules, world.protocol.added), slot, AWAY, instance_of(setting, slot), trail).ok()?;
     later.heartbeat_with(setting, &rules, world.protocol.added, &request, trail).ok()?;
     let commit = commit_request(&commit, transactional);
     (accepts(world, &later, &commit) && !accepts(world, now(state), &commit)).then_some([*leave, *join])

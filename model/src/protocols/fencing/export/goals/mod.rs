@@ -37,6 +37,7 @@ const SHARED: &[&str] = &[
     "restarted-static-member-is-turned-away",
     "owner-refused-after-a-rollback",
     "partition-granted-again-at-the-same-epoch",
+    "late-commit-after-a-static-return",
 ];
 
 /// Returns the property violations and labelled branches for which `export` writes a fencing trace.
@@ -110,6 +111,7 @@ const FURTHER: &[(&str, &str, &str)] = &[
     ("kafka-4.0/session-timer-and-lost-answer", "L5", "rejoining-member-is-fenced-again"),
     ("client-exclusion/one-commit-answer-lost", "S4", "owner-refused-although-its-client-excludes"),
     ("assignment-epoch-owned/two-subscriptions-and-interval", "S6", "partition-granted-again-at-the-same-epoch"),
+    ("kafka-4.4/static-return", "S7", "late-commit-after-a-static-return"),
 ];
 
 /// The labels to cover, grouped by the bounds in which the exporter searches for them under the fixed variant.
