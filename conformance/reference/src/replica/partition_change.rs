@@ -115,7 +115,9 @@ impl Controller {
             isr: changed(target.isr, &before.isr),
             elr: changed(target.elr, &before.elr),
             recovering: changed(target.recovering, &before.recovering),
-            directories: changed(self.next_directories(&assignment, change), &self.books.directories),
+            // Kafka's list has an entry for each replica, so it changes with the replicas.
+            directories: Some(self.next_directories(&assignment, change))
+                .filter(|new| *new != self.books.directories || assignment.replicas.len() != before.replicas.len()),
             assignment: changed(assignment, &self.assignment()),
         };
         Ok(changed(record, &ChangeRecord::default()))

@@ -155,5 +155,7 @@ pub(super) fn merged(old: &Partition, first: &Partition, second: &Partition) -> 
             }
         };
     }
-    latest!(replicas, adding, removing, disks, isr, elr, last_leader, recovering)
+    let both = latest!(replicas, adding, removing, disks, isr, elr, last_leader, recovering);
+    // A record with new replicas lists all their directories.
+    if second.replicas == old.replicas { both } else { Partition { disks: second.disks, ..both } }
 }

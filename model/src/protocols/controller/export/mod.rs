@@ -17,7 +17,6 @@ use super::{Controller, QUORUM};
 use crate::engine::protocol::{Exported, Walk};
 use crate::engine::repeat::same_kind;
 use crate::engine::world::{Action, ActionOf, World};
-use crate::registry::names::Name;
 
 /// The replication variant that has the rules of the fixed variant.
 const FIXED_IN_TRACES: &str = "proposal-kept";
@@ -26,6 +25,15 @@ const FIXED_IN_TRACES: &str = "proposal-kept";
 fn name_in_traces(mutant: Mutant) -> Option<String> {
     let brokers = [Mutant::WatermarkBelowMinimum, Mutant::DeletionAnsweredAtOnce, Mutant::RejectedProposalKept];
     (mutant != Mutant::None && !brokers.contains(&mutant)).then(|| mutant.to_string())
+}
+
+fn configuration(origin: &Origin) -> &str {
+    match origin {
+        Origin::Counterexample { configuration, .. }
+        | Origin::Coverage { configuration, .. }
+        | Origin::Simulation { configuration, .. } => configuration,
+        _ => unreachable!("a model exports no other trace"),
+    }
 }
 
 impl Exported for Controller {
@@ -71,13 +79,10 @@ impl Exported for Controller {
         });
         let (requests, own): (Vec<_>, _) = (requests.collect(), world.protocol.setting);
         let correct = |rules| Setting { rules, mutant: Mutant::None, ..own };
-        let (setting, is_fixed) = match &header.origin {
-            Origin::Twin { .. } => (correct(ControllerRules::FIXED), true),
-            Origin::Counterexample { configuration, .. }
-            | Origin::Coverage { configuration, .. }
-            | Origin::Simulation { configuration, .. } => (own, Name::of(configuration).variant == FIXED),
-            _ => unreachable!("a model exports no other trace"),
-        };
+        let is_twin = matches!(header.origin, Origin::Twin { .. });
+        let setting = if is_twin { correct(ControllerRules::FIXED) } else { own };
+        // The reference applies a configuration's changed rules to the variant that its name starts with.
+        let is_fixed = is_twin || configuration(&header.origin).starts_with(&format!("controller/{FIXED}"));
         let behaviour = steps::behaviour(&setting, &requests);
         let agrees = |name: &str| {
             steps::behaviour(&correct(ReferenceRules::of(Protocol::Replication, name).controller), &requests)
