@@ -60,7 +60,7 @@ fn a_release_has_the_bugs_that_kafka_fixed_later_and_none_of_a_later_feature() {
     let words = [
         "Fixed in 3.9.1 and 4.0.1",
         "ZooKeeper clusters",
-        "Not modelled for Kafka 3.9.0: the consumer group protocol.",
+        "Not modelled for Kafka 3.9.0: logs with gaps, the controller, the consumer group protocol.",
     ];
     expect(&folder, "findings --release 3.9", 0, &words);
 }

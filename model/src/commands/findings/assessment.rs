@@ -18,8 +18,8 @@ const EVIDENCE_STATES: u64 = 40_000;
 /// The protocols, each with its subject in words, and the settings that each switch it off.
 const PROTOCOLS: [(&str, &str, &[&str]); 7] = [
     ("replication", "replication", &["replication.factor is 1"]),
-    ("gaps", "replicated logs with gaps", &["replication.factor is 1"]),
-    ("controller", "the KRaft controller", &[]),
+    ("gaps", "logs with gaps", &["replication.factor is 1"]),
+    ("controller", "the controller", &[]),
     ("compaction", "compaction", &["cleanup.policy lacks compact", "log.cleaner.enable is false"]),
     ("consumer", "the consumer", &[]),
     ("fencing", "the consumer group protocol", &["group.protocol is classic"]),

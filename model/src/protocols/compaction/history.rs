@@ -56,14 +56,14 @@ impl Truth {
         batch.base < stable && !batch.is_control() && !self.is_aborted(batch)
     }
 
-    /// Returns the last stable offset, but no more than the first record of a transaction that has no replicated marker.
+    /// Returns the last stable offset, but no more than the first record of a transaction that has no marker.
     /// That is read from the batches, so a property that uses it does not trust the log's producer state.
     pub(super) fn stable(&self, log: &Log) -> u8 {
         let stable = log.stable();
         let is_open = |data: &&Batch| {
             let ends = |marker: &Batch| marker.producer() == data.producer() && marker.is_control();
             data.last() >= self.ended[usize::from(data.producer() - 1)]
-                && !log.batches.iter().any(|marker| ends(marker) && (data.base..log.high).contains(&marker.base))
+                && !log.batches.iter().any(|marker| ends(marker) && marker.base > data.base)
         };
         let below = log.batches.iter().take_while(|batch| batch.base < stable);
         let mut data = below.filter(|batch| batch.is_transactional_data() && !batch.is_empty());
@@ -160,15 +160,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_transaction_is_open_until_its_marker_is_replicated_whatever_the_producer_state_says() {
+    fn a_transaction_is_open_until_its_marker_whatever_the_producer_state_says() {
         let record = [Record { key: 0, tombstone: false }];
         let mut log = Log::new(1);
         log.batches.push(Batch::data(0, Kind::Plain, 0, 0, &record));
         log.batches.push(Batch::data(1, Kind::Transactional, 1, 0, &record));
-        log.batches.push(Batch::marker(2, true, 1, 0));
-        (log.end, log.high) = (3, 2);
+        (log.end, log.high) = (2, 2);
         assert_eq!((log.stable(), Truth::default().stable(&log)), (2, 1));
-        log.high = 3;
+        log.batches.push(Batch::marker(2, true, 1, 0));
+        (log.end, log.high) = (3, 3);
         assert_eq!(Truth::default().stable(&log), 3);
     }
 }
