@@ -124,8 +124,9 @@ impl Controller {
             (&Request::ExpireSession(broker), _) => drop(self.books.lapsed.insert(broker)),
             (&Request::Fence(broker), _) => drop(self.leave(broker, |known| known.fenced = true)?),
             (&Request::Stop(broker), _) => {
-                // A broker that leads nothing may stop at once.
-                if self.state.leader == Some(broker) && self.brokers.is_active(broker) && !self.books.is_deleted {
+                // A broker that leads nothing may stop at once. Kafka looks that up in its index of the ISR.
+                let leads = self.state.leader == Some(broker) && self.state.isr.contains(&broker);
+                if leads && self.brokers.is_active(broker) && !self.books.is_deleted {
                     self.leave(broker, |known| known.shutting_down = true)?;
                 }
                 self.leave(broker, |known| known.fenced = true)?;
