@@ -42,6 +42,8 @@
       <version>5.20.0</version></dependency>
     <dependency><groupId>org.hamcrest</groupId><artifactId>hamcrest</artifactId>
       <version>3.0</version></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId>
+      <version>1.9.2</version></dependency>
     <dependency><groupId>org.apache.directory.api</groupId><artifactId>api-util</artifactId>
       <version>1.0.2</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId>

@@ -126,8 +126,7 @@ def kafkas_tests(fixes: list[str]) -> tuple[str, bool, str]:
     classes = covering_classes(fixes)
     fixed = [compile_fixes(fixes), compile_fixes(fixes, tests=True)]
     cases = junit(fixed, [f"--select-class={name}" for name in classes])
-    if idle := set(classes) - {case.owner for case in cases}:
-        return "each of Kafka's test classes runs", False, f"JUnit ran no test of {', '.join(sorted(idle))}"
+    idle = sorted(set(classes) - {case.owner for case in cases})
     broken: list[Case] = []
     excused: list[Case] = []
     for owner in sorted({case.owner for case in failed(cases)}):
@@ -139,7 +138,8 @@ def kafkas_tests(fixes: list[str]) -> tuple[str, bool, str]:
     title = f"{len(cases)} unit tests in {len(classes)} of Kafka's classes: {len(broken)} break"
     if excused:
         title += f"; these fail without the fixes too: {', '.join(sorted({case.name for case in excused}))}"
-    return title, not broken, describe(broken)
+    details = [describe(broken), *(f"JUnit ran no test of {name}" for name in idle)]
+    return title, not broken and not idle, "\n".join(details)
 
 
 def by_id(cases: list[Case]) -> list[str]:
