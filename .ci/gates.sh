@@ -163,6 +163,15 @@ gate_broker-driver() {
   "$drivers/kafka-broker/replay"
 }
 
+replica() {
+  needs_java || return 0
+  build_release
+  python3 -B .ci/checks/kafka_replica.py "$@"
+}
+
+gate_replica() { replica short; }
+gate_all-replica() { replica all old fixes; }
+
 gate_bootstrap() { with_java bootstrap-kafka.sh; }
 gate_stock-kafka() { with_java stock-kafka.sh 3.9.1; }
 gate_older-stock-kafka() { with_java stock-kafka.sh 4.0.2 4.1.2 4.4.0; }

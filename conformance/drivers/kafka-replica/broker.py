@@ -92,7 +92,8 @@ class Broker:
         properties = self.folder / "server.properties"
         properties.write_text(f"{SETTINGS}{addresses}\nlog.dirs={self.data}\n")
         levels = {"defaultLogLevel": "warn", "log.state.change.logger": "info", "log.kafka.cluster.Partition": "info"}
-        command = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms128m", "-Xmx512m", "-cp", self.class_path]
+        command = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms128m", "-Xmx512m"]
+        command += ["-cp", self.class_path]
         command += [f"-Dorg.slf4j.simpleLogger.{key}={level}" for key, level in levels.items()]
         with self.log_file.open("ab") as log:
             guarded = ["bash", "-c", GUARD, "guard", *command, "kafka.Kafka", str(properties)]
@@ -179,8 +180,12 @@ class Broker:
         return response
 
     def settle(self) -> None:
-        """With one network thread and one request thread, earlier requests are handled after two round trips."""
-        for _ in range(2):
+        """Return when the broker has handled all earlier requests, and has begun to send their responses.
+
+        It has one network thread and one request thread. The first round trip can overtake an earlier request, and the
+        second can overtake its response, because the network thread serves ready connections in any order.
+        """
+        for _ in range(3):
             self.call("Metadata", 12, {"Topics": []})
 
     def await_tick(self) -> None:

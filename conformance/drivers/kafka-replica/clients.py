@@ -1,6 +1,7 @@
 """The requests of producers, consumers and followers, and their responses as a trace writes them."""
 
-from dataclasses import dataclass
+import time
+from dataclasses import dataclass, field
 
 import records
 from broker import FOREVER_MS, Broker
@@ -21,6 +22,7 @@ class Pending:
     kind: str
     fields: Json
     sender: str | None = None
+    sent_at: float = field(default_factory=time.monotonic)
 
 
 class Clients:
@@ -32,17 +34,18 @@ class Clients:
         part: Json = {"CurrentLeaderEpoch": fields.get("current_leader_epoch", -1)}
         topics = [{"Name": self.topic, "Topic": self.topic, "TopicId": self.topic_id, "Partitions": [part]}]
         body: Json = {"ReplicaId": replica, "Topics": topics}
+        max_wait_ms = fields.get("max_wait_ms", FOREVER_MS)
         if kind == "produce":
             batch = records.batch(0, -1, [value.encode() for value in fields["records"]], fields["first_timestamp"])
             data = [{"Name": self.topic, "PartitionData": [{"Records": batch}]}]
             api, version = "Produce", 9
-            body = {"Acks": ACKS[fields["acks"]], "TimeoutMs": FOREVER_MS, "TopicData": data}
+            body = {"Acks": ACKS[fields["acks"]], "TimeoutMs": max_wait_ms, "TopicData": data}
         elif kind == "fetch":
             api, version = "Fetch", 15
             part |= {"FetchOffset": fields["offset"], "LastFetchedEpoch": fields["last_fetched_epoch"]}
             part |= {"LogStartOffset": 0, "PartitionMaxBytes": 1 << 20}
             body["ReplicaState"] = {"ReplicaId": replica, "ReplicaEpoch": fields.get("broker_epoch", 1)}
-            body |= {"MinBytes": 1, "MaxWaitMs": fields.get("max_wait_ms", FOREVER_MS)}
+            body |= {"MinBytes": 1, "MaxWaitMs": max_wait_ms}
         elif kind == "consume":
             # From version 11 on, a follower serves the request too.
             api, version = "Fetch", 12 if fields.get("from_follower") else 10

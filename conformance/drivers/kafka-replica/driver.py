@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import zipfile
 from pathlib import Path
 
@@ -19,8 +20,10 @@ from run import Run, TooSlow
 from vocabulary import Broken, Skipped
 from wire import Json
 
-FEATURES = ["restart", "power_loss", "checkpoint_damage", "checkpoint_on_demand", "segment_deletion", "early_lag_check"]
+FEATURES = ["restart", "power_loss", "checkpoint_damage", "checkpoint_on_demand", "segment_deletion"]
+FEATURES += ["early_lag_check", "request_timeouts"]
 ATTEMPTS = 3
+TIMEOUT_MARGIN_SECONDS = 0.5
 
 
 class Session:
@@ -31,11 +34,12 @@ class Session:
         self.run: Run | None = None
         self.reset_command: Json = {}
         self.history: list[tuple[Json, Json]] = []
+        self.timeouts: dict[str, Json] = {}
 
     def reset(self, command: Json) -> Json:
         if "only" not in command and len(command["configure"]["brokers"]) > 1:
             raise Skipped("this driver runs one broker; select it with --at")
-        self.reset_command, self.history = command, []
+        self.reset_command, self.history, self.timeouts = command, [], {}
         self.begin()
         return {"ok": {}}
 
@@ -44,7 +48,7 @@ class Session:
         if run:
             run.close()
         configure = self.reset_command["configure"]
-        self.run = Run(self.broker, configure, self.reset_command.get("only", configure["brokers"][0]))
+        self.run = Run(self.broker, configure, self.reset_command.get("only", configure["brokers"][0]), self.timeouts)
 
     def perform(self, command: Json) -> Json:
         assert self.run, "a step needs a reset before it"
@@ -55,21 +59,31 @@ class Session:
         return self.run.step(command["do"], command.get("message"))
 
     def step(self, command: Json) -> Json:
-        suspect = None
+        suspect, has_new_timeout = None, self.plan_timeout(command)
         for attempt in range(ATTEMPTS):
             try:
-                if attempt and not self.repeat_history():
+                if (attempt or has_new_timeout) and not self.repeat_history():
                     continue
                 response = self.perform(command)
             except TooSlow:
                 continue
             if response == suspect or not self.may_come_from_the_clock(command, response):
                 self.history.append((command, response))
-                if command.get("observe") and "ok" in response and self.run:
-                    return {"ok": response["ok"] | {"state": self.run.state()}}
-                return response
+                if not command.get("observe") or not self.run:
+                    return response
+                state = {"state": self.run.state()}
+                return {"ok": response["ok"] | state} if "ok" in response else response | state
             suspect = response
-        raise Skipped(f"the broker's own checks for lag disturbed {ATTEMPTS} attempts")
+        raise Skipped(f"the broker's own timers disturbed {ATTEMPTS} attempts")
+
+    def plan_timeout(self, command: Json) -> bool:
+        """A request carries its timeout. To let it expire, repeat the steps with one that ends soon after them."""
+        name = command.get("do", {}).get("expire")
+        if not self.run or name not in self.run.parked:
+            return False
+        seconds = 1.5 * (time.monotonic() - self.run.parked[name].sent_at) + TIMEOUT_MARGIN_SECONDS
+        self.timeouts[name] = {"max_wait_ms": round(1000 * seconds)}
+        return True
 
     def repeat_history(self) -> bool:
         self.begin()

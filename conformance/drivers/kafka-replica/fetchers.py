@@ -48,7 +48,7 @@ class Peer:
 
 
 class Fetcher:
-    """The trace's partition in the fetcher for its current leader."""
+    """The trace's partition in the fetcher for one peer."""
 
     def __init__(self, peer: Peer, topic: str, topic_id: bytes) -> None:
         self.peer, self.topic, self.topic_id = peer, topic, topic_id
@@ -88,7 +88,7 @@ class Fetcher:
         self.back_off()
 
     def abandon(self) -> None:
-        """Kafka stops a fetcher that has no partition left. Ours keep an idle one, so they must be released."""
+        """Release a held request for a partition that has left this fetcher."""
         self.label = None
         while self.peer.held and self.part_of(self.peer.held):
             if self.peer.held.api == "Fetch":

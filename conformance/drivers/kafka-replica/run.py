@@ -11,7 +11,7 @@ from fetchers import Fetcher
 from peers import ScriptedReplica
 from proposals import Proposals
 from replica import ReplicaFiles, StateChanges
-from vocabulary import BROKER, PEERS, Broken, Skipped
+from vocabulary import BROKER, PEERS, Broken, Skipped, wait_for
 from wire import Json
 
 TOPIC_RESOURCE = 2
@@ -24,11 +24,13 @@ class TooSlow(Exception):
 
 
 class Run:
-    def __init__(self, broker: Broker, configure: Json, name: str) -> None:
+    def __init__(self, broker: Broker, configure: Json, name: str, timeouts: dict[str, Json]) -> None:
+        """`timeouts` has the `max_wait_ms` of the requests that the trace lets expire. All others wait forever."""
         others = [other for other in configure["brokers"] if other != name]
         if len(others) > len(PEERS):
             raise Skipped(f"more than {len(PEERS) + 1} brokers")
         self.broker, self.name, self.configure = broker, name, configure
+        self.timeouts = timeouts
         self.ids = {name: BROKER} | dict(zip(others, PEERS, strict=False))
         self.names = {node: broker_name for broker_name, node in self.ids.items()}
         self.scripted = {other: ScriptedReplica(other, configure["min_isr"]) for other in others}
@@ -45,11 +47,19 @@ class Run:
     def forget_process(self) -> None:
         self.changes = StateChanges(self.broker.log_file, self.topic)
         self.proposals = Proposals(self.broker, self.topic_id)
-        self.fetcher: Fetcher | None = None
+        self.fetchers = {node: Fetcher(peer, self.topic, self.topic_id) for node, peer in self.broker.peers.items()}
         self.parked: dict[str, Pending] = {}
         self.has_led = self.has_lagging_followers = False
         # When the followers' lag was last zero or fully elapsed, as in the trace.
         self.lag_counts_since: float | None = None
+
+    @property
+    def fetcher(self) -> Fetcher | None:
+        """The current leader's fetcher. One for a former leader can still have a request in flight."""
+        return self.fetchers.get(self.changes.leader)
+
+    def sender_of(self, label: str) -> Fetcher | None:
+        return next((fetcher for fetcher in self.fetchers.values() if fetcher.label == label), None)
 
     def close(self) -> None:
         """Leave the broker as the next trace expects it."""
@@ -59,8 +69,8 @@ class Run:
             self.fetcher.fail()
         removal = [metadata_record("RemoveTopicRecord", 0, TopicId=self.topic_id)] * self.topic_exists
         self.broker.publish(removal + [self.broker.controller.broker_record(node) for node in self.ids.values()])
-        if self.fetcher:
-            self.fetcher.abandon()
+        for fetcher in self.fetchers.values():
+            fetcher.abandon()
         while self.proposals.held:
             self.proposals.reply({"error": "UNKNOWN_TOPIC_ID"}, self.ids)
             self.proposals.settle()
@@ -140,6 +150,9 @@ class Run:
         elif kind == "poll":
             if self.fetcher:
                 self.fetcher.poll()
+        elif kind == "expire":
+            if fields in self.parked:
+                wait_for("a request to time out", self.parked[fields].connection.has_response)
         elif kind == "checkpoint":
             self.files.checkpoint(self.high_watermark())
         elif kind in ("shrink_isr", "check_isr"):
@@ -190,12 +203,10 @@ class Run:
             raise Broken("the broker has logged no state change that the driver can read")
         if self.changes.role == "leader":
             self.has_led, self.lag_counts_since = True, self.lag_counts_since or began
-        peer = self.broker.peers.get(self.changes.leader)
-        if self.fetcher and self.fetcher.peer is not peer:
-            self.fetcher.abandon()
-            self.fetcher = None
-        if peer and self.changes.leader_epoch != epoch:
-            self.fetcher = self.fetcher or Fetcher(peer, self.topic, self.topic_id)
+        for fetcher in self.fetchers.values():
+            if fetcher is not self.fetcher and fetcher.label is None:
+                fetcher.abandon()
+        if self.fetcher and self.changes.leader_epoch != epoch:
             self.fetcher.backs_off_until = None
             self.fetcher.refresh()
 
@@ -207,11 +218,22 @@ class Run:
         self.broker_epoch = conditions.get("broker_epoch", self.broker_epoch)
         self.broker.launch()
         self.forget_process()
+        if not self.topic_exists:
+            self.broker.complete_start([])
+            return
         # A record from before the first election makes the broker load the log, and gives the replica no role.
-        no_role: Json = {"isr": [], "leader": None, "leader_epoch": -1, "partition_epoch": -1}
-        self.broker.complete_start([*self.topic_records(), self.partition_record(no_role)] if self.topic_exists else [])
+        no_role: Json = {"isr": [], "leader": None, "leader_epoch": -1}
+        self.broker.complete_start([*self.topic_records(), self.partition_record(no_role | {"partition_epoch": 0})])
+        # The broker ignores a record with the same partition epoch as the one before it, and the trace's next may be 0.
+        self.broker.publish([self.partition_record(no_role | {"partition_epoch": -1})])
+        self.changes = StateChanges(self.broker.log_file, self.topic)
+
+    def require_metadata(self) -> None:
+        if self.topic_exists and self.changes.role == "none":
+            raise Skipped("a request to a restarted broker that has no metadata yet")
 
     def serve(self, kind: str, fields: Any) -> Json:
+        self.require_metadata()
         if kind == "delete_records":
             # The followers are scripted, so the request would wait for them in vain.
             result = self.clients.call(kind, {"offset": fields})
@@ -219,6 +241,7 @@ class Run:
         if kind != "produce":
             result = self.clients.call(kind, fields, self.ids.get(fields.get("replica"), CLIENT))
             return result if "error" in result else {"answer": result}
+        fields = fields | self.timeouts.get(fields.get("id"), {})
         pending = self.clients.send(kind, fields | {"first_timestamp": self.clients.offset("latest") or 0})
         self.broker.settle()
         if fields["acks"] == "none":
@@ -236,10 +259,11 @@ class Run:
             request = message.get("reply_to")
             if request and request == self.proposals.label:
                 self.proposals.reply(content, self.ids)
-            elif request and self.fetcher and request == self.fetcher.label:
-                self.fetcher.respond(content)
+            elif request and (fetcher := self.sender_of(request)):
+                fetcher.respond(content)
             return {}
-        pending = self.clients.send(kind, content, self.ids[message["from"]])
+        self.require_metadata()
+        pending = self.clients.send(kind, content | self.timeouts.get(name, {}), self.ids[message["from"]])
         pending.sender = message["from"]
         self.broker.settle()
         if kind == "fetch" and not pending.connection.has_response():
@@ -253,8 +277,8 @@ class Run:
     def fail(self, message: Json) -> Json:
         if message["label"] == self.proposals.label:
             self.proposals.fail()
-        elif self.fetcher and message["label"] == self.fetcher.label:
-            self.fetcher.fail()
+        elif fetcher := self.sender_of(message["label"]):
+            fetcher.fail()
         return {}
 
     def check_lag(self, time_passes: bool) -> None:
