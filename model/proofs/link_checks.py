@@ -45,7 +45,7 @@ class LinkChecks:
             return [f"{' '.join(error.cmd)}: {error.stderr.strip()}"]
         unused = [rule.__name__ for rule in self.link.proof.steps if rule.__name__ not in self.taken]
         failures += [f"no transition of the model takes the step {name}" for name in unused]
-        print(f"  seed {self.seed}: " + ", ".join(f"{count:,} {what}" for what, count in self.counts.items()))
+        print(f"  seed: {self.seed}; " + "; ".join(f"{what}: {count:,}" for what, count in self.counts.items()))
         return failures
 
     def output(self, *arguments: str) -> str:
