@@ -146,7 +146,7 @@ impl Cluster {
     fn replay(&self, document: &Document) -> Annotated {
         match Some(document).filter(|document| Self::can_run(document)) {
             Some(Document::Fencing(Trace { header, body: Body::Behaviour(behaviour) })) => {
-                self.fencing(header.clone(), behaviour.clone())
+                self.fencing(header, behaviour.clone())
             }
             Some(Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.compaction(header.clone(), behaviour.clone())
@@ -158,7 +158,7 @@ impl Cluster {
         }
     }
 
-    fn fencing(&self, header: Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
+    fn fencing(&self, header: &Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
         let has_consumer_protocol = lock(&self.pool).has_consumer_protocol();
         lower_versions(&mut behaviour, &self.namespace.client, has_consumer_protocol);
         let mut annotated = self.group(header.clone(), behaviour.clone());

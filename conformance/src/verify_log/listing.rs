@@ -127,7 +127,7 @@ impl Listing {
         self.segments.first().map_or(0, |first| first.base).max(self.log_start.unwrap_or(0))
     }
 
-    /// True for the metadata log of KRaft.
+    /// True for the cluster's metadata log.
     pub(super) fn is_metadata_log(&self) -> bool {
         topic_partition(&self.path).is_some_and(|(topic, _)| topic == "__cluster_metadata")
             || self.path.join("quorum-state").exists()

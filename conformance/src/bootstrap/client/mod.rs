@@ -143,6 +143,11 @@ impl Client {
         Self { is_cleaning_up: true, ..self.clone() }
     }
 
+    /// A client that shares no connection with this one.
+    pub(super) fn with_own_connections(&self) -> Self {
+        Self { idle: Arc::default(), ..self.clone() }
+    }
+
     /// A client for a request whose response the broker may delay.
     pub(super) fn with_timeout(self, request_timeout: Duration) -> Self {
         Self { request_timeout, ..self }

@@ -98,7 +98,8 @@ impl Group<'_> {
             .with_generation_id_or_member_epoch(self.names.broker_epoch(&commit.member, commit.epoch))
             .with_group_instance_id(self.names.instance(commit.instance.as_ref()))
             .with_topics(topics.collect());
-        let response = self.client.send(&self.coordinator, &request, version..=version)?;
+        let own = self.classic.as_ref().map(|members| members.client_of(&request.member_id));
+        let response = own.as_ref().unwrap_or(&self.client).send(&self.coordinator, &request, version..=version)?;
         let (accepted, refused) = split(requested.codes(&response)?)?;
         Ok(Answer { committed: Some(accepted), refused, ..Answer::default() })
     }

@@ -18,6 +18,7 @@ use kafka_protocol::messages::SyncGroupRequest;
 use kafka_protocol::protocol::StrBytes;
 
 use super::names::Names;
+use crate::bootstrap::client::Client;
 use crate::bootstrap::client::error::{Error, Result, compared};
 use crate::protocols::adapter::Adapter as _;
 use crate::protocols::fencing::adapter::System;
@@ -94,6 +95,11 @@ impl Members {
             has_repeated: false,
             is_decisive: false,
         })
+    }
+
+    /// The client with this member's connection.
+    pub(super) fn client_of(&self, member_id: &str) -> Client {
+        self.link.client_of(member_id)
     }
 
     /// True if [`Self::step`] handles the operation.

@@ -1,6 +1,7 @@
 //! The requests of a classic group's members. They carry real subscriptions and assignments, which some brokers read.
 
 use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
@@ -23,6 +24,7 @@ use crate::bootstrap::client::response::Exchange;
 use crate::bootstrap::client::{Address, Client, text};
 use crate::bootstrap::fencing::names::Names;
 use crate::codec;
+use crate::replay::runner::lock;
 
 const PROTOCOL_TYPE: &str = "consumer";
 const ASSIGNOR: &str = "fencepost";
@@ -45,6 +47,8 @@ pub(crate) struct Link {
     group: GroupId,
     /// Every member id that the broker has given out.
     pub(super) joined: BTreeSet<StrBytes>,
+    /// Like real consumers, the members have their own connections. Some brokers know a member only by its connection.
+    clients: Arc<Mutex<Vec<(StrBytes, Client)>>>,
 }
 
 pub(super) enum Response {
@@ -79,7 +83,15 @@ impl Delayed {
 impl Link {
     pub(crate) fn new(client: &Client, coordinator: &str, group: &str) -> Result<Self> {
         client.require::<JoinGroupRequest>(1..=9)?;
-        Ok(Self { client: client.clone(), coordinator: coordinator.to_owned(), group: text(group), joined: [].into() })
+        let (coordinator, clients) = (coordinator.to_owned(), Arc::default());
+        Ok(Self { client: client.clone(), coordinator, group: text(group), joined: [].into(), clients })
+    }
+
+    /// A request without a known member uses the first member's connection, so that only its content can get it rejected.
+    pub(super) fn client_of(&self, member_id: &str) -> Client {
+        let clients = lock(&self.clients);
+        let found = clients.iter().find(|(id, _)| id.as_str() == member_id).or(clients.first());
+        found.map_or(&self.client, |(_, client)| client).clone()
     }
 
     /// Chooses a version from `oldest`. No trace needs one above `enough`, and some brokers offer newer versions that
@@ -89,10 +101,13 @@ impl Link {
         self.client.require::<R>(oldest..=enough).or_else(|_| self.client.require::<R>(oldest..=newest))
     }
 
-    fn delayed(&self, send: impl FnOnce(&Client, &str) -> Result<Response> + Send + 'static) -> Delayed {
+    fn delayed(
+        &self,
+        client: &Client,
+        send: impl FnOnce(&Client, &str) -> Result<Response> + Send + 'static,
+    ) -> Delayed {
         // After Ctrl-C, the clean-up still needs the member id in the response.
-        let (client, coordinator) =
-            (self.client.uninterruptible().with_timeout(DELAYED_TIMEOUT), self.coordinator.clone());
+        let (client, coordinator) = (client.uninterruptible().with_timeout(DELAYED_TIMEOUT), self.coordinator.clone());
         Delayed(thread::spawn(move || (send(&client, &coordinator), Instant::now(), Exchange::last())))
     }
 
@@ -131,7 +146,10 @@ impl Link {
             .with_group_instance_id(names.instance(join.instance.as_ref()))
             .with_protocol_type(text(PROTOCOL_TYPE))
             .with_protocols(vec![protocol]);
-        Ok(self.delayed(move |client, coordinator| {
+        let is_new = request.member_id.is_empty();
+        let own = if is_new { self.client.with_own_connections() } else { self.client_of(&request.member_id) };
+        let clients = Arc::clone(&self.clients);
+        Ok(self.delayed(&own.clone(), move |client, coordinator| {
             let send = |request: &JoinGroupRequest| client.send(coordinator, request, version..=version);
             let mut response = send(&request)?;
             if response.error_code == ResponseError::MemberIdRequired.code() {
@@ -145,6 +163,7 @@ impl Link {
             if response.error_code == ResponseError::InvalidSessionTimeout.code() {
                 return Err(Error::Unsupported(format!("the broker rejects a session timeout of {session:?}")));
             }
+            lock(&clients).extend((is_new && response.error_code == 0).then(|| (response.member_id.clone(), own)));
             Ok(Response::Join(response))
         }))
     }
@@ -181,7 +200,8 @@ impl Link {
         if version >= SYNC_NAMES_PROTOCOL_SINCE {
             (request.protocol_type, request.protocol_name) = (Some(text(PROTOCOL_TYPE)), Some(text(ASSIGNOR)));
         }
-        Ok(self.delayed(move |client, to| client.send(to, &request, version..=version).map(Response::Sync)))
+        let own = self.client_of(&request.member_id);
+        Ok(self.delayed(&own, move |client, to| client.send(to, &request, version..=version).map(Response::Sync)))
     }
 
     /// Returns the error code.
@@ -192,13 +212,14 @@ impl Link {
             .with_generation_id(generation)
             .with_member_id(member_id)
             .with_group_instance_id(instance);
-        Ok(self.client.send(&self.coordinator, &request, version..=version)?.error_code)
+        Ok(self.client_of(&request.member_id).send(&self.coordinator, &request, version..=version)?.error_code)
     }
 
     /// Returns the error code of the request, or else that of the member.
     pub(super) fn leave(&self, member_id: StrBytes, instance: Option<StrBytes>) -> Result<i16> {
         let oldest = oldest(instance.as_ref());
         let version = self.version::<LeaveGroupRequest>(oldest, oldest.max(1))?;
+        let own = self.client_of(&member_id);
         let request = LeaveGroupRequest::default().with_group_id(self.group.clone());
         let request = if version < STATIC_SINCE {
             request.with_member_id(member_id)
@@ -207,7 +228,7 @@ impl Link {
                 MemberIdentity::default().with_member_id(member_id).with_group_instance_id(instance),
             ])
         };
-        let response = self.client.send(&self.coordinator, &request, version..=version)?;
+        let response = own.send(&self.coordinator, &request, version..=version)?;
         let mut codes = std::iter::once(response.error_code).chain(response.members.iter().map(|it| it.error_code));
         Ok(codes.find(|code| *code != 0).unwrap_or(0))
     }
@@ -227,6 +248,7 @@ impl Link {
     /// Removes every member. If that fails, the group cannot be deleted, which the run reports.
     pub(super) fn remove_all(&mut self, mut waiting: Vec<Delayed>) {
         self.client = self.client.uninterruptible();
+        lock(&self.clients).iter_mut().for_each(|(_, client)| *client = client.uninterruptible());
         let start = Instant::now();
         loop {
             let is_reachable = std::mem::take(&mut self.joined).into_iter().all(|id| self.leave(id, None).is_ok());
