@@ -23,7 +23,7 @@ use crate::serve::group::Plan;
 use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME};
 
 /// A scenario mostly waits, so this may exceed the number of cores.
-const DEFAULT_JOBS: u8 = 4;
+const DEFAULT_JOBS: u8 = 6;
 
 /// Test an unmodified consumer against truncated logs and rebalances
 ///
@@ -57,9 +57,12 @@ pub(super) struct ServeArgs {
     /// Play each group scenario this many times, to reach more races [default: 1]
     #[arg(long, value_name = "N", requires = "group")]
     repeat: Option<NonZeroU16>,
-    /// How many group scenarios run at once [default: 4, or 1 with --port]
+    /// How many group scenarios run at once [default: 6, or 1 with --port]
     #[arg(long, value_name = "N", requires = "group", conflicts_with = "port")]
     jobs: Option<NonZeroU8>,
+    /// Accept a release without a commit, and a commit that falls, if the client's settings explain them
+    #[arg(long, requires = "group")]
+    allow_repeats: bool,
     /// Accept the known bugs of this release's Java client
     #[arg(long, value_name = "RELEASE", default_value_t = Release::baseline())]
     compatible_with: Release,
@@ -100,7 +103,11 @@ impl ServeArgs {
 fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let scenarios = scenarios::select(&arguments.traces)?;
     let jobs = arguments.jobs.map_or(if arguments.port.is_some() { 1 } else { DEFAULT_JOBS }, NonZeroU8::get);
-    let plan = Plan { repeat: arguments.repeat.map_or(1, NonZeroU16::get).into(), jobs: jobs.into() };
+    let plan = Plan {
+        repeat: arguments.repeat.map_or(1, NonZeroU16::get).into(),
+        jobs: jobs.into(),
+        allows_repeats: arguments.allow_repeats,
+    };
     let (bar, cancelled) = (ProgressBar::new(scenarios.len() as u64), interruption_flag());
     bar.tick();
     let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));

@@ -8,7 +8,7 @@ use fencepost_fixtures::{Trace, TraceId};
 
 use super::cause::{Cause, Severity};
 use super::reason::Reason;
-use super::replayer::{Replay, Verdict};
+use super::replayer::{PastStep, Replay, Verdict};
 use crate::protocols::playable::{Playable, step_lacks};
 use crate::protocols::with_trace;
 use crate::targets::{Feature, Hello, Place};
@@ -42,6 +42,8 @@ pub(crate) struct Annotation {
     pub(crate) explanation: Vec<String>,
     /// The number of steps that the text report shows before the failure, if it needs more than usual.
     pub(crate) steps_shown: Option<usize>,
+    /// What happened in a play of `serve`, whatever its verdict.
+    pub(crate) events: Vec<PastStep>,
     /// A broker broke this trace. Reports group such traces, and an expectation list may allow them.
     pub(crate) is_broker_fault: bool,
 }

@@ -24,7 +24,7 @@ struct Report<'a> {
 }
 
 /// Serializes the results one at a time. For a long run, building all JSON values first would take gigabytes.
-struct Traces<'a>(&'a Assessment, Vec<&'a TraceResult>);
+struct Traces<'a>(&'a Summary<'a>, Vec<&'a TraceResult>);
 
 impl Serialize for Traces<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -65,19 +65,19 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         "known_bugs": summary.known_bugs().iter().map(|result| &result.id).collect::<Vec<_>>(),
         "inconclusive_reasons": inconclusive.collect::<Vec<_>>(),
     });
-    let traces = Traces(assessment, assessment.planned().collect());
-    let faults = Traces(assessment, assessment.faults().collect());
+    let traces = Traces(summary, assessment.planned().collect());
+    let faults = Traces(summary, assessment.faults().collect());
     serde_json::to_string_pretty(&Report { head, traces, faults }).expect("all keys are strings") + "\n"
 }
 
-fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
+fn trace(summary: &Summary<'_>, result: &TraceResult) -> Value {
     let mut value = json!({
         "id": result.id,
         "title": result.title,
         "protocol": result.protocol,
         "holds_for": result.holds_for,
         "verdict": verdict(result.verdict.as_ref()),
-        "listed": assessment.is_listed(result),
+        "listed": summary.assessment.is_listed(result),
         "compared": result.compared,
         "not_compared": result.not_compared,
         "operations": result.operations,
@@ -102,6 +102,9 @@ fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
         }),
         Some(Verdict::Passed) | None => Value::Null,
     };
+    if let Some(annotation) = summary.annotations.get(&result.id).filter(|it| !it.events.is_empty()) {
+        value["events"] = json!(annotation.events);
+    }
     if !more.is_null() {
         value["why"] = more;
     }

@@ -111,7 +111,7 @@ impl<'a> Summary<'a> {
             result.verdict == Some(Verdict::Passed) || (result.was_compared() && !self.is_new(result))
         };
         if problems.is_empty() && !assessment.planned().any(counts) {
-            let other = if self.is_of_broker() { "the reasons in this report" } else { "the target's hello" };
+            let other = if self.target_noun == "driver" { "the target's hello" } else { "the reasons in this report" };
             let text = format!("Nothing was compared conclusively. Check the selected traces and {other}.");
             problems.push((Exit::Broken, text));
         }

@@ -1,10 +1,11 @@
-//! The shipped scenarios: the files in `conformance/scenarios`, and one fault at each request of a handover.
+//! The shipped scenarios: the files in `conformance/scenarios`, one fault at each request of a handover, and the
+//! combinations of a state and an event.
 
 use std::path::Path;
 use std::sync::LazyLock;
 
-use super::Scenario;
 use super::reading::parse;
+use super::{Scenario, combinations};
 use crate::pattern;
 
 macro_rules! files {
@@ -17,7 +18,8 @@ const WRITTEN: &[&str] = files!(
     "lost-revocation" "lost-ack" "lost-grant" "fenced" "removed" "busy-removed" "coordinator-moves" "coordinator-loads"
     "open-transaction" "stale-offset-fetch" "stale-commit" "leave" "leave-during-heartbeat" "poll-interval-expires"
     "static-restart" "static-crash" "static-removed" "join-coordinator-loads" "join-coordinator-moves"
-    "rejoin-coordinator-loads" "rejoin-unknown-member" "sync-overtaken"
+    "rejoin-coordinator-loads" "rejoin-unknown-member" "sync-overtaken" "sync-coordinator-loads"
+    "records-during-the-last-commit" "commit-overtakes-a-retry" "batch-handover" "batch-restart"
 );
 
 /// Each request of a handover: the half that it belongs to, its kind, and its name in a title.
@@ -62,15 +64,24 @@ fn generate((half, request, name): (&str, &str, &str), (fault, effect, title): (
 pub(crate) fn built_in() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         let generated = REQUESTS.into_iter().flat_map(|request| FAULTS.map(|fault| generate(request, fault)));
-        let texts = WRITTEN.iter().map(|&text| text.to_owned()).chain(generated);
+        let texts = WRITTEN.iter().map(|&text| text.to_owned()).chain(generated).chain(combinations::texts(true));
         texts.map(|text| parse(&text).expect("the shipped scenarios are valid")).collect()
     });
     &ALL
 }
 
+/// The combinations that are played only if an argument names them.
+pub(super) fn candidates(argument: &str) -> &'static [Scenario] {
+    static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
+        combinations::texts(false).iter().map(|text| parse(text).expect("every combination is valid")).collect()
+    });
+    if argument.starts_with("candidate/") { &ALL } else { &[] }
+}
+
 /// True if `argument` matches a built-in id. An existing path takes precedence.
 pub(crate) fn names_built_in(argument: &str) -> bool {
-    !Path::new(argument).exists() && built_in().iter().any(|scenario| pattern::matches(argument, scenario.id.as_str()))
+    let mut all = built_in().iter().chain(candidates(argument));
+    !Path::new(argument).exists() && all.any(|scenario| pattern::matches(argument, scenario.id.as_str()))
 }
 
 #[cfg(test)]
@@ -89,8 +100,9 @@ mod tests {
 
     #[test]
     fn titles_are_unique_and_short() {
-        let titles: BTreeSet<&str> = built_in().iter().map(|scenario| scenario.title.as_str()).collect();
-        assert_eq!(titles.len(), built_in().len());
+        let all = built_in().iter().chain(candidates("candidate/"));
+        let titles: BTreeSet<&str> = all.clone().map(|scenario| scenario.title.as_str()).collect();
+        assert_eq!(titles.len(), all.count());
         assert_eq!(titles.iter().find(|title| title.len() > 100), None);
     }
 }

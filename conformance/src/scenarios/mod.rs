@@ -4,6 +4,7 @@
 //! chooses its own requests. It has no expected responses either: the same rules judge every scenario.
 
 mod built_in;
+mod combinations;
 mod reading;
 
 use std::collections::BTreeSet;
@@ -44,6 +45,10 @@ pub(crate) struct Scenario {
     /// Gives the program this poll interval in `MAX_POLL_MS`.
     #[serde(default)]
     pub(crate) max_poll_ms: Option<u16>,
+    /// Makes each `produce` one record batch, and lets the other member commit in the middle of one. Default: a batch per
+    /// record.
+    #[serde(default)]
+    pub(crate) batches: bool,
     /// The race that the scenario aims at. If the client never gets this error, the scenario is not reached.
     #[serde(default)]
     pub(crate) reached_if: Option<Race>,
@@ -111,9 +116,9 @@ pub(crate) enum RaceError {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum Step {
     /// Makes these partitions the client's target, and starts a rebalance.
-    Assign(Partitions),
+    Assign(#[serde(deserialize_with = "listed")] Partitions),
     /// Assigns these partitions if the target differs. Waits until the client has read and committed a new record of each.
-    Settle(Partitions),
+    Settle(#[serde(deserialize_with = "listed")] Partitions),
     /// Appends records.
     Produce { partition: Partition, records: u8 },
     /// Keeps the application in the first record of this partition's latest `produce`.
@@ -128,6 +133,8 @@ pub(crate) enum Step {
     Remove,
     /// Another broker takes over the group.
     MoveCoordinator,
+    /// A clean election raises the leader epoch of every partition.
+    Elect,
     /// Holds the next such request before the broker handles it.
     HoldRequest(Selector),
     /// Holds the response to the next such request.
@@ -150,6 +157,12 @@ pub(crate) enum Step {
     Pause(u16),
     /// Plays these steps several times.
     Repeat { times: u8, steps: Vec<Step> },
+}
+
+/// YAML would read a missing value as an empty list, which takes every partition away.
+fn listed<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Partitions, D::Error> {
+    let partitions = Option::deserialize(deserializer)?;
+    partitions.ok_or_else(|| serde::de::Error::custom("the step has no value; write `[]` for no partitions"))
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
@@ -228,6 +241,8 @@ pub(crate) enum InjectedError {
 pub(crate) enum Condition {
     /// The client owns exactly its target.
     Stable,
+    /// The application has received every record of the client's target.
+    Read,
     /// The coordinator has given this partition to the client.
     Granted(Partition),
     /// The coordinator has taken this partition from the client.

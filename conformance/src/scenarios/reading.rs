@@ -7,12 +7,15 @@ use std::{fs, io};
 
 use fencepost_fixtures::yaml;
 
+use super::built_in::candidates;
 use super::{Condition, Effect, InjectedError, RequestKind, Scenario, Selector, Step, built_in, names_built_in};
 use crate::pattern;
 
 const SIZE_LIMIT: u64 = 1 << 20;
 /// The most steps in a scenario, with every `repeat` written out.
 const STEPS_LIMIT: usize = 1000;
+/// The deepest subfolder that is read. A loop of links has no end.
+const DEPTH_LIMIT: usize = 16;
 
 /// Reads the scenarios that `arguments` name, or all built-in ones. An argument is a file, a directory, or a built-in
 /// id or pattern. Returns every error.
@@ -21,10 +24,11 @@ pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>>
         let matches = |argument: &String| names_built_in(argument) && pattern::matches(argument, scenario.id.as_str());
         arguments.is_empty() || arguments.iter().any(matches)
     };
-    let mut scenarios: Vec<Scenario> = built_in().iter().filter(is_selected).cloned().collect();
+    let named = arguments.iter().map(|argument| candidates(argument)).find(|all| !all.is_empty()).unwrap_or_default();
+    let mut scenarios: Vec<Scenario> = built_in().iter().chain(named).filter(is_selected).cloned().collect();
     let (mut paths, mut errors) = (BTreeSet::new(), Vec::new());
     for argument in arguments.iter().filter(|argument| !names_built_in(argument)) {
-        match files(Path::new(argument)) {
+        match files(Path::new(argument), DEPTH_LIMIT) {
             Ok(found) if found.is_empty() => errors.push(format!("{argument}: the directory has no .yaml file")),
             Ok(found) => paths.extend(found),
             Err(error) => errors.push(format!("{argument}: no built-in scenario has this id, and as a path: {error}")),
@@ -42,13 +46,21 @@ pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>>
     if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
 }
 
-fn files(path: &Path) -> io::Result<Vec<PathBuf>> {
+fn files(path: &Path, depth: usize) -> io::Result<Vec<PathBuf>> {
     if !fs::metadata(path)?.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let mut files = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
-    files.retain(|file| file.extension().is_some_and(|extension| extension == "yaml" || extension == "yml"));
-    Ok(files)
+    let depth = depth.checked_sub(1).ok_or_else(|| io::Error::other("its subfolders are nested too deeply"))?;
+    let mut found = Vec::new();
+    for entry in fs::read_dir(path)? {
+        let (name, path) = entry.map(|entry| (entry.file_name(), entry.path()))?;
+        if path.is_dir() && !name.as_encoded_bytes().starts_with(b".") {
+            found.extend(files(&path, depth)?);
+        } else if path.extension().is_some_and(|extension| extension == "yaml" || extension == "yml") {
+            found.push(path);
+        }
+    }
+    Ok(found)
 }
 
 fn read(path: &Path) -> Result<Scenario, String> {
@@ -60,6 +72,9 @@ fn read(path: &Path) -> Result<Scenario, String> {
 /// Returns a scenario in which every `repeat` is written out.
 pub(super) fn parse(text: &str) -> Result<Scenario, String> {
     let mut scenario: Scenario = yaml::from_str(text).map_err(|error| match error.place {
+        Some(place) if error.message.contains("unit variant") => {
+            format!("line {}: this step or condition needs a value, as in `settle: [0]`", place.line)
+        }
         Some(place) => format!("line {}: {error}", place.line),
         None => error.message,
     })?;
@@ -166,6 +181,8 @@ mod tests {
         for (steps, error) in [
             ("", "no steps"),
             ("{assign: [3]}", "partition 3 is not 0, 1 or 2"),
+            ("{settle: }", "has no value"),
+            ("settle", "needs a value"),
             ("{asign: [0]}", "unknown variant `asign`"),
             ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
             ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),

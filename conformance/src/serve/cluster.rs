@@ -80,6 +80,7 @@ impl Cluster {
     }
 
     pub(super) fn commit(&mut self, place: Place) {
+        self.experience.commit(place);
         if self.committed.replace(place) != Some(place) {
             self.note(format!("OffsetCommit ({})", describe(place)), "ok".to_owned());
         }

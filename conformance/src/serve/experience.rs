@@ -56,6 +56,8 @@ pub(super) struct Experience {
     /// True if the client has learned that the group has no committed offset.
     pub(super) found_no_offset: bool,
     pub(super) error: Option<String>,
+    /// Describes the first commit that did not have the leader epoch of its last record.
+    pub(super) wrong_commit: Option<String>,
 }
 
 impl Experience {
@@ -72,6 +74,7 @@ impl Experience {
             reset_to: 0,
             found_no_offset: false,
             error: None,
+            wrong_commit: None,
         }
     }
 
@@ -109,6 +112,21 @@ impl Experience {
             if !self.fetched.contains(record) {
                 self.fetched.push(record.clone());
             }
+        }
+    }
+
+    /// After a truncation, a position may have the epoch of a broker's response instead.
+    pub(super) fn commit(&mut self, Place { offset, epoch }: Place) {
+        let was_sent = |record: &&Record| Read::of(record).is_some_and(|read| self.sent.contains(&read));
+        let mut last = self.fetched.iter().filter(|record| record.offset.next() == offset).filter(was_sent);
+        if let (Some(epoch), Some(record), None) = (epoch, last.next(), last.next())
+            && epoch != record.epoch
+            && self.truncated.is_empty()
+        {
+            self.wrong_commit.get_or_insert(format!(
+                "committed offset {offset} with leader epoch {}, although its last record has epoch {}",
+                epoch.0, record.epoch.0
+            ));
         }
     }
 
@@ -163,6 +181,7 @@ impl Experience {
             return Outcome::Skipped(skipped);
         }
         match (&self.error, truncated, self.policy) {
+            _ if self.wrong_commit.is_some() => Outcome::WrongCommitEpoch,
             (Some(_), Some(truncated), _) => Outcome::TruncationReported(truncated),
             (Some(_), None, ResetPolicy::None) if self.found_no_offset => Outcome::Correct,
             (Some(_), None, _) => Outcome::FalseAlarm,

@@ -47,18 +47,20 @@ use crate::targets::{Fault, FaultKind, Hello, Kind, Place};
 pub(crate) const TARGET_NAME: &str = "client";
 pub(crate) const FIXED_VARIANT: &str = "strict";
 pub(crate) const PLAIN_TRUNCATION: &str = "consumer/s20/goes-where-the-logs-part-earliest";
-pub(crate) const DEFAULT_TRACES: [&str; 14] = [
+pub(crate) const DEFAULT_TRACES: [&str; 16] = [
     // Controls: nothing that the consumer has read is truncated.
     "consumer/fetch/up-to-the-high-watermark",
     "consumer/regression/kafka-7747-position-is-validated",
     "consumer/late-answers/fetch-fenced",
     "consumer/s20/zombie-leader-refuses",
+    "consumer/regression/sarama-3418-commit-keeps-an-old-epoch",
     // The log is truncated while the consumer runs.
     PLAIN_TRUNCATION,
     "consumer/s20/goes-where-the-logs-part-latest",
     "consumer/s20/truncation-is-seen",
     "consumer/s20/same-leader-returns",
     "consumer/s15/replaced-record-accepted-earliest",
+    "consumer/three-brokers/kip-320",
     // The log is truncated while the consumer is down.
     "consumer/regression/librdkafka-5158-committed-pair-is-validated",
     "consumer/commit/pair-restarts-validated",
@@ -153,7 +155,8 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
             if let Some(reason) = verdict::obstacle(script, &play, &traffic, options) {
                 return Verdict::Inconclusive(reason.to_owned()).into();
             }
-            let judgement = verdict::judge(script, &play, options.variant, traffic.rejected.clone());
+            let mut judgement = verdict::judge(script, &play, options.variant, traffic.rejected.clone());
+            judgement.annotation.events.clone_from(&play.history);
             let gave_up = matches!(play.outcome, Outcome::Stalled(_) | Outcome::FalseAlarm);
             if judgement.verdict == Verdict::Passed || !gave_up || !traffic.may_need_more() {
                 return judgement;

@@ -20,6 +20,8 @@ pub(super) enum Outcome {
     Repeated(Offsets),
     /// The application printed records that were aborted, never sent, or sent in another order.
     WrongRecords(Offsets),
+    /// A commit did not have the leader epoch of its last record, so a later validation would be wrong.
+    WrongCommitEpoch,
     /// The application got an error although no broker response had shown a truncation.
     FalseAlarm,
     /// The consumer did not get past this offset.
@@ -53,6 +55,7 @@ impl fmt::Display for Outcome {
             Self::Skipped(offsets) => write!(out, "records skipped silently ({offsets})"),
             Self::Repeated(offsets) => write!(out, "records repeated ({offsets})"),
             Self::WrongRecords(offsets) => write!(out, "wrong records ({offsets})"),
+            Self::WrongCommitEpoch => write!(out, "committed a wrong leader epoch"),
             Self::FalseAlarm => write!(out, "false alarm"),
             Self::Stalled(Some(offset)) => write!(out, "stalled (offset {offset})"),
             Self::Stalled(None) => write!(out, "stalled (no position)"),

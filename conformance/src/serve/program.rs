@@ -40,7 +40,14 @@ fn interrupted() -> Fault {
 pub(super) fn not_started(program: &str, error: &io::Error) -> Fault {
     match error.kind() {
         io::ErrorKind::Interrupted => interrupted(),
-        _ => Fault::new(FaultKind::NotStarted, format!("cannot start {program}: {error}")),
+        // A whole command line in one word may contain a password.
+        _ => Fault::new(
+            FaultKind::NotStarted,
+            match program.split_once(char::is_whitespace) {
+                Some((first, _)) => format!("cannot start {first} ...: {error}; pass the arguments as separate words"),
+                None => format!("cannot start {program}: {error}"),
+            },
+        ),
     }
 }
 

@@ -41,7 +41,7 @@ fn each_rule_fails_on_its_planted_bug() {
         ("open-transaction", "consumer", "repeated records", "OffsetFetch (require_stable=false)"),
         ("handover --step-timeout 10", "eager never-rejoins", "stalled", "never reached the assignment [p0]"),
         ("lost-grant", "consumer new-member-id", "stalled", "joined under a new member id without leaving"),
-        ("lost-grant", "eager exits", "exited after an error", "printed `error the connection was closed`"),
+        ("handover", "eager gives-up", "exited after an error", "printed `error tired`"),
         ("handover", "eager invents", "printed a record that it never fetched", "p0 offset 102"),
     ];
     std::thread::scope(|scope| {
@@ -87,15 +87,45 @@ fn a_users_scenario_is_played_and_a_race_that_does_not_happen_is_not_reached() {
 }
 
 #[test]
+fn a_program_that_exits_after_an_injected_error_is_restarted() {
+    let sandbox = Sandbox::new();
+    let report = sandbox
+        .run(&format!("fencepost-conformance serve --group group/lost-grant --json r -- {MEMBER} eager exits"), 0);
+    assert_contains(&report, "group/lost-grant: restarts after an error that the scenario caused: 1");
+    assert_contains(&sandbox.read("r"), "and is restarted");
+}
+
+#[test]
+fn a_hold_that_catches_nothing_is_not_reached_also_in_a_subfolder() {
+    let sandbox = Sandbox::new();
+    sandbox.run("mkdir -p mine/holds", 0);
+    let steps = "[{hold_request: {request: commit}}, {deliver: commit}]";
+    sandbox.write("mine/holds/a.yaml", &format!("{{id: mine/a, title: A, steps: {steps}}}"));
+    let report = sandbox.run(&format!("fencepost-conformance serve --group mine -- {MEMBER} eager"), 2);
+    assert_contains(&report, "not reached: the client sent no commit request");
+}
+
+#[test]
+fn what_no_scenario_offers_is_named() {
+    for (program, expected) in [
+        (format!("env GROUP=mine {MEMBER} eager"), "uses the group `mine` instead of $GROUP"),
+        (format!("sh -c '{MEMBER} consumer never-waits >/dev/null & exec {MEMBER} consumer'"), "a second member"),
+    ] {
+        assert_contains(&serve(&format!("group/handover -- {program}"), 2), expected);
+    }
+    assert!(!serve("-- 'member --password sesame'", 2).contains("sesame"));
+}
+
+#[test]
 fn an_expectation_list_allows_exactly_the_recorded_outcome() {
     let sandbox = Sandbox::new();
     let command = "fencepost-conformance serve --group group/lost-grant --expect list.yaml";
-    sandbox.run(&format!("{command} --update-expect -- {MEMBER} eager exits"), 3);
+    sandbox.run(&format!("{command} --update-expect -- {MEMBER} eager gives-up"), 3);
     let list = sandbox.read("list.yaml");
     assert_contains(&list, "pinned");
     sandbox.write("list.yaml", &list.replace("not explained yet", "It gives up."));
     assert_contains(
-        &sandbox.run(&format!("{command} --repeat 2 -- {MEMBER} eager exits"), 0),
+        &sandbox.run(&format!("{command} --repeat 2 -- {MEMBER} eager gives-up"), 0),
         "failed in 2 of 2 plays",
     );
     assert_contains(&sandbox.run(&format!("{command} -- {MEMBER} eager"), 3), "group/lost-grant passes");

@@ -122,8 +122,11 @@ class Member:
         response = call(BOOTSTRAP, FETCH, 4, request + struct.pack(">qi", self.positions[partition], 9999))
         response.read(len(topic(partition)) + 30)
         start = self.positions[partition]
+        offsets: list[int] = []
         while base_offset := response.read(8):
-            offset, _ = int.from_bytes(base_offset, "big"), response.read(response.take("i"))
+            first, batch = int.from_bytes(base_offset, "big"), Response(response.read(response.take("i")))
+            offsets += range(max(first, start), first + batch.take("11xi") + 1)
+        for offset in offsets:
             if BUG == "commits-first":
                 self.commit(partition, offset + 1)
             print("read", partition, offset + {"invents": 100}.get(BUG, 0), flush=True)
@@ -134,6 +137,9 @@ class Member:
             self.commit(partition, self.positions[partition])
 
     def poll(self) -> None:
+        if BUG == "gives-up" and self.positions:
+            print("error tired", flush=True)
+            sys.exit(1)
         self.consumer_heartbeat() if PROTOCOL == "consumer" else self.classic_heartbeat()
         for partition in list(self.positions) if BUG == "keeps-reading" and self.positions else self.owned:
             self.consume(partition)

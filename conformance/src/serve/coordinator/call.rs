@@ -66,6 +66,17 @@ impl Call {
         }
     }
 
+    /// The member that takes part in the group through this request.
+    pub(in crate::serve) fn sender(&self) -> Option<&MemberId> {
+        match self {
+            Self::Heartbeat(request) if !self.is_leave() => Some(&request.member_id),
+            Self::Join(Join { member_id, .. })
+            | Self::Sync(Sync { member_id, .. })
+            | Self::ClassicHeartbeat(member_id, ..) => Some(member_id),
+            _ => None,
+        }
+    }
+
     /// The partitions that the sender says it owns, if the request has that field.
     pub(in crate::serve) fn owned(&self) -> Option<Partitions> {
         match self {

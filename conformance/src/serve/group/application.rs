@@ -29,8 +29,8 @@ pub(super) struct Application {
     partial_line: Vec<u8>,
     /// The application is kept busy with the first record of this partition at or above this offset.
     pub(super) trap: Option<(Partition, i64)>,
-    /// The partitions of the records that the application is kept busy with.
-    pub(super) busy_with: Vec<Partition>,
+    /// The records that the application is kept busy with.
+    pub(super) busy_with: Vec<(Partition, i64)>,
     pub(super) is_closing: bool,
     pub(super) has_joined: bool,
     pub(super) last_error: Option<String>,
@@ -79,20 +79,24 @@ impl Application {
         !self.busy_with.is_empty()
     }
 
-    /// Lets the application finish the record that it has printed, unless the scenario keeps it busy.
-    pub(super) fn process(&mut self, partition: Partition, offset: i64) {
+    /// Lets the application finish the record that it has printed, unless the scenario keeps it busy. Returns true if it
+    /// may finish.
+    pub(super) fn process(&mut self, partition: Partition, offset: i64) -> bool {
         let is_trapped = self.trap.take_if(|(trapped, from)| *trapped == partition && offset >= *from).is_some();
         if is_trapped || self.is_busy() {
-            self.busy_with.push(partition);
+            self.busy_with.push((partition, offset));
         } else {
             self.process.write(String::new());
         }
+        !self.is_busy()
     }
 
-    pub(super) fn resume(&mut self) {
-        for _ in self.busy_with.drain(..) {
+    /// Returns the records that the application may now finish.
+    pub(super) fn resume(&mut self) -> Vec<(Partition, i64)> {
+        for _ in &self.busy_with {
             self.process.write(if self.is_closing { "close" } else { "" }.to_owned());
         }
+        std::mem::take(&mut self.busy_with)
     }
 
     pub(super) fn exit_status(&mut self) -> Option<ExitStatus> {

@@ -5,11 +5,12 @@ use std::time::{Duration, Instant};
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
+use fencepost_reference::client::record::Record;
 use fencepost_reference::coordinator::ErrorCode;
 use fencepost_reference::replica::error::ErrorCode as ReadErrorCode;
 
 use super::history::describe_reply;
-use super::ledger::{LEADER_EPOCH, range};
+use super::ledger::range;
 use super::stage::Stage;
 use super::traps::{Message, Traits};
 use crate::scenarios::{Effect, InjectedError, PARTITIONS, Partition, RequestKind};
@@ -52,7 +53,7 @@ impl Brokers {
         let held = if message == Message::Request { "request" } else { "response" };
         stage.history.add(traits.partitions.clone(), "the network", format!("delays the {kind} {held}"));
         stage.advance();
-        self.wait_while(stage, |stage| stage.traps.holds(ticket))
+        self.wait_while(stage, |stage| stage.traps.holds(ticket) && !stage.progress.needs_start)
     }
 }
 
@@ -70,7 +71,11 @@ impl Backend for Brokers {
     }
 
     fn deliver_metadata(&self) -> Leader {
-        Leader { broker: LEADER, epoch: Some(LEADER_EPOCH) }
+        Leader { broker: LEADER, epoch: lock(&self.0).ledgers.values().next().map(super::ledger::Ledger::leader_epoch) }
+    }
+
+    fn batches(&self, partition: Partition, records: &[Record]) -> Vec<Vec<Record>> {
+        lock(&self.0).ledger(partition).batches(records)
     }
 
     fn peek(&self, _: usize, partition: Partition, request: &Question) -> Answer {
@@ -88,7 +93,8 @@ impl Backend for Brokers {
             (Question::Fetch(fetch), Answer::Fetched(Ok(fetched))) if !fetched.records.is_empty() => {
                 let request = format!("Fetch ({partition} offset {})", fetch.offset);
                 stage.history.add([partition], &request, range(fetch.offset.0, fetched.high_watermark.0));
-                let traits = Traits { kinds: vec![RequestKind::Fetch], partitions: [partition].into() };
+                let traits =
+                    Traits { kinds: vec![RequestKind::Fetch], partitions: [partition].into(), lowers: [].into() };
                 drop(self.pass(stage, &traits, Message::Response));
             }
             (_, Answer::Offset(Ok(found))) => {
@@ -119,13 +125,18 @@ impl Backend for Brokers {
             return None;
         }
         let effect = if is_served(&stage) { stage.traps.strike(&traits) } else { None };
+        stage.is_disturbed |= effect.is_some();
+        stage.may_exit |= effect.is_some();
         if effect == Some(Effect::MoveCoordinator) {
             stage.move_coordinator();
+        }
+        if matches!(effect, Some(Effect::LoseRequest | Effect::Error(_))) || !is_served(&stage) {
+            stage.overhear(call);
         }
         let reply = match effect {
             Some(Effect::LoseRequest) => None,
             Some(Effect::Error(error)) => Some(inject(call, error)),
-            _ if is_served(&stage) => Some(stage.handle(call)),
+            _ if is_served(&stage) => Some(stage.handle(call, &traits)),
             _ => Some(Reply::Error(ErrorCode::NotCoordinator)),
         };
         let is_lost = effect == Some(Effect::LoseResponse);
@@ -149,7 +160,6 @@ impl Backend for Brokers {
 fn inject(call: &Call, error: InjectedError) -> Reply {
     match (error, call) {
         (InjectedError::CoordinatorLoadInProgress, Call::ClassicHeartbeat(..)) => Reply::ClassicHeartbeat,
-        (InjectedError::CoordinatorLoadInProgress, Call::Sync(_)) => Reply::Error(ErrorCode::RebalanceInProgress),
         (InjectedError::CoordinatorLoadInProgress, _) => Reply::Error(ErrorCode::CoordinatorLoadInProgress),
         (InjectedError::CoordinatorNotAvailable, _) => Reply::Error(ErrorCode::CoordinatorNotAvailable),
         (InjectedError::NotCoordinator, _) => Reply::Error(ErrorCode::NotCoordinator),

@@ -10,22 +10,25 @@
 //! ```
 
 use std::collections::BTreeSet;
+use std::ops::Range;
+use std::time::{Duration, Instant};
 
 use fencepost_reference::client::leader::{Broker, BrokerSetup};
 use fencepost_reference::client::message::{Answer, Fetch, Question};
 use fencepost_reference::client::names::{BrokerId, LeaderEpoch};
-use fencepost_reference::client::record::Entry;
+use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
 use super::rules::{Harm, Violation};
 use crate::scenarios::Partition;
 use crate::serve::phase::log_end;
 
-pub(super) const LEADER_EPOCH: LeaderEpoch = LeaderEpoch(0);
 /// The records that the other member adds and commits in a handover. It adds as many that it leaves unread.
 const HANDOVER_RECORDS: u8 = 2;
 /// The client may have sent this many fetches before it released the partition. They find no records.
 const FETCHES_IN_FLIGHT: u8 = 2;
+/// How long after its answer the application may still be telling its library about a record.
+const STORE_TIME: Duration = Duration::from_secs(1);
 
 /// The client's knowledge of whether it owns the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,6 +57,20 @@ pub(super) struct Ledger {
     pub(super) is_staged: bool,
     /// The first offset that no application has received.
     pub(super) next: i64,
+    /// The first offset whose line has not been answered.
+    pub(super) processed: i64,
+    /// When the last record was answered, unless the scenario had kept the application busy with it.
+    answered_at: Option<Instant>,
+    /// The offsets that the running process has received.
+    received: BTreeSet<i64>,
+    /// The lowest offset that the application has received twice. A seek explains a commit from there on.
+    sought: Option<i64>,
+    /// A commit that fell. Only a seek, which the next record would show, can still explain it.
+    fall: Option<(i64, Violation)>,
+    /// The offset that the last release should have committed.
+    owed: i64,
+    /// The first offset of each batch, if an append is one batch. Otherwise each record is one.
+    batches: Option<BTreeSet<i64>>,
     sent: BTreeSet<i64>,
     fetches_in_flight: u8,
     /// The first offset of the latest `produce` step.
@@ -61,7 +78,7 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    pub(super) fn new(partition: Partition) -> Self {
+    pub(super) fn new(partition: Partition, has_batches: bool) -> Self {
         let setup = BrokerSetup {
             broker: BrokerId(0),
             rules: Rules::STRICT,
@@ -70,7 +87,7 @@ impl Ledger {
             preferred: None,
         };
         let mut broker = Broker::new(setup);
-        broker.lead(LEADER_EPOCH, true);
+        broker.lead(LeaderEpoch(0), true);
         Self {
             partition,
             broker,
@@ -80,6 +97,13 @@ impl Ledger {
             floor: 0,
             is_staged: false,
             next: 0,
+            processed: 0,
+            answered_at: None,
+            received: BTreeSet::new(),
+            sought: None,
+            fall: None,
+            owed: 0,
+            batches: has_batches.then(BTreeSet::new),
             sent: BTreeSet::new(),
             fetches_in_flight: 0,
             produced_at: 0,
@@ -90,8 +114,37 @@ impl Ledger {
         log_end(&self.broker).0
     }
 
+    pub(super) fn leader_epoch(&self) -> LeaderEpoch {
+        self.broker.view().leader_epoch
+    }
+
+    /// A clean election, after which the same broker leads.
+    pub(super) fn elect(&mut self) {
+        self.broker.lead(LeaderEpoch(self.leader_epoch().0 + 1), true);
+    }
+
+    /// The offsets of the batch that contains `offset`.
+    fn batch_of(&self, offset: i64) -> Range<i64> {
+        let Some(starts) = &self.batches else { return offset..offset + 1 };
+        let end = starts.range(offset + 1..).next().copied().unwrap_or(self.end());
+        starts.range(..=offset).next_back().map_or(offset, |start| *start)..end
+    }
+
+    /// The whole batches that contain `records`. Like Kafka's, the first may start below the fetch offset.
+    pub(super) fn batches(&self, records: &[Record]) -> Vec<Vec<Record>> {
+        let mut ranges: Vec<_> = records.iter().map(|record| self.batch_of(record.offset.0)).collect();
+        ranges.dedup();
+        let log = self.broker.view().log;
+        let index = |offset| usize::try_from(offset).expect("the log has no gaps");
+        ranges.into_iter().map(|range| log[index(range.start)..index(range.end)].to_vec()).collect()
+    }
+
     pub(super) fn append(&mut self, count: u8) {
-        let records = (self.end()..).take(count.into()).map(|offset| Entry::Value(format!("r{offset}")));
+        let end = self.end();
+        if let Some(starts) = &mut self.batches {
+            starts.insert(end);
+        }
+        let records = (end..).take(count.into()).map(|offset| Entry::Value(format!("r{offset}")));
         self.broker.append(records.collect(), None).expect("the broker leads");
     }
 
@@ -128,13 +181,43 @@ impl Ledger {
     }
 
     pub(super) fn release(&mut self) {
+        if !self.is_released() && self.sought.is_none() && self.fall.is_none() {
+            // The next owner starts at this commit, even if it is the same client.
+            self.floor = self.floor.max(self.committed);
+        }
         self.knowledge = Knowledge::Released;
+    }
+
+    /// The client has just released the partition of its own accord, and nothing has kept it from committing.
+    pub(super) fn require_commit(&mut self) {
+        let may_be_storing = self.answered_at.is_some_and(|at| at.elapsed() < STORE_TIME);
+        if self.sought.is_none() {
+            self.owed = self.processed - i64::from(may_be_storing);
+        }
+    }
+
+    /// Call this when the records above the commit are about to be processed again, and at the end of a play.
+    pub(super) fn check_commit(&mut self) -> Result<(), Violation> {
+        if let Some((_, violation)) = self.fall.take() {
+            return Err(violation);
+        }
+        let Self { partition, committed, owed, .. } = *self;
+        if committed >= owed {
+            return Ok(());
+        }
+        let again = range(committed, self.processed.max(owed));
+        let detail =
+            format!("the client released {partition} at offset {committed}, so the next owner repeats {again}");
+        Err(Harm::Uncommitted.at(partition, detail))
     }
 
     /// The program restarts. The new process must start from the commit of the old one.
     pub(super) fn restart(&mut self) {
         self.release();
         self.floor = self.floor.max(self.committed);
+        // A record whose line was not answered is lost with the process.
+        (self.next, self.sought) = (self.processed, None);
+        self.received.clear();
     }
 
     pub(super) fn is_due_to_other(&self) -> bool {
@@ -143,9 +226,10 @@ impl Ledger {
 
     /// Lets the other member read. Returns the offset that it must commit.
     pub(super) fn hand_over(&mut self) -> i64 {
-        self.append(HANDOVER_RECORDS);
-        (self.floor, self.next, self.committed) = (self.end(), self.end(), self.end());
-        self.append(HANDOVER_RECORDS);
+        let commit = self.end() + i64::from(HANDOVER_RECORDS);
+        self.append(2 * HANDOVER_RECORDS);
+        (self.floor, self.next, self.processed, self.committed) = (commit, commit, commit, commit);
+        (self.sought, self.answered_at) = (None, None);
         self.is_due_to_other = false;
         self.fetches_in_flight = if self.sent.is_empty() { 0 } else { FETCHES_IN_FLIGHT };
         self.floor
@@ -153,7 +237,7 @@ impl Ledger {
 
     pub(super) fn peek(&self, request: &Question) -> Answer {
         let Question::Fetch(fetch) = *request else { return self.broker.answer(request) };
-        // The log has one epoch, so it cannot diverge.
+        // Every election is clean, so the log cannot diverge.
         let mut response = self.broker.answer(&Question::Fetch(Fetch { last_epoch: None, ..fetch }));
         if let Answer::Fetched(Ok(fetched)) = &mut response
             && self.fetches_in_flight > 0
@@ -168,7 +252,8 @@ impl Ledger {
     pub(super) fn respond(&mut self, request: &Question) -> Answer {
         let response = self.peek(request);
         let (Question::Fetch(fetch), Answer::Fetched(Ok(fetched))) = (request, &response) else { return response };
-        self.sent.extend(fetched.records.iter().map(|record| record.offset.0));
+        let batches = self.batches(&fetched.records);
+        self.sent.extend(batches.iter().flatten().map(|record| record.offset.0));
         if fetch.offset.0 < self.floor {
             self.fetches_in_flight = self.fetches_in_flight.saturating_sub(1);
         }
@@ -193,9 +278,23 @@ impl Ledger {
             (Harm::Skip, format!("although nobody had processed {}", range(next, offset)))
         } else {
             self.next = next.max(offset + 1);
-            return Ok(());
+            self.fall.take_if(|(fallen_to, _)| offset <= *fallen_to);
+            if !self.received.insert(offset) {
+                self.sought = self.sought.or(Some(offset)).min(Some(offset));
+            }
+            if offset == next {
+                // The client has kept its position, and no longer is behind its commit.
+                self.owed = 0;
+            }
+            return self.check_commit();
         };
         Err(harm.at(partition, format!("the application got {partition} offset {offset}, {context}")))
+    }
+
+    /// The line for `offset` is answered, so the record counts as processed.
+    pub(super) fn answer(&mut self, offset: i64, was_busy: bool) {
+        self.processed = self.processed.max(offset + 1);
+        self.answered_at = (!was_busy).then(Instant::now);
     }
 
     /// True if the commit includes only one record more than the application has printed. The library may just have
@@ -204,20 +303,32 @@ impl Ledger {
         committed == self.next + 1 && self.sent.contains(&self.next)
     }
 
-    /// The coordinator accepts a commit of the client.
-    pub(super) fn commit(&mut self, offset: i64) -> Result<(), Violation> {
-        let Self { partition, floor, next, .. } = *self;
+    /// The coordinator accepts a commit of the client. `may_fall` excuses one that is below the client's previous commit.
+    pub(super) fn commit(&mut self, offset: i64, leader_epoch: i32, may_fall: bool) -> Result<(), Violation> {
+        let Self { partition, floor, next, processed, committed, .. } = *self;
+        let violation = |harm: Harm, context| {
+            harm.at(partition, format!("the client committed {partition} offset {offset}, {context}"))
+        };
+        let last = self.broker.view().log.iter().find(|record| record.offset.next().0 == offset);
+        let last_epoch = last.filter(|last| self.received.contains(&last.offset.0)).map(|last| last.epoch.0);
         let (harm, context) = if offset < floor && !self.is_staged {
             (Harm::Rewind, format!("although the previous owner had committed offset {floor}"))
         } else if offset > next && !self.sent.contains(&next) {
             (Harm::Skip, format!("although nobody had fetched or processed {}", range(next, offset)))
         } else if offset > next {
             (Harm::Ahead, format!("before the application got {}; a crash would lose data", range(next, offset)))
+        } else if offset > processed {
+            (Harm::Ahead, format!("while the application was processing offset {processed}; a crash would lose it"))
+        } else if let Some(epoch) = last_epoch.filter(|epoch| leader_epoch >= 0 && leader_epoch != *epoch) {
+            (Harm::WrongEpoch, format!("with leader epoch {leader_epoch}, although its last record has epoch {epoch}"))
         } else {
+            if offset < committed && !may_fall && !self.is_staged && self.sought.is_none_or(|sought| offset < sought) {
+                self.fall.get_or_insert((offset, violation(Harm::Fall, format!("after it had committed {committed}"))));
+            }
             self.committed = offset;
             return Ok(());
         };
-        Err(harm.at(partition, format!("the client committed {partition} offset {offset}, {context}")))
+        Err(violation(harm, context))
     }
 }
 
@@ -234,7 +345,7 @@ mod tests {
 
     /// The client has been granted the partition, and has fetched offsets 2 and 3.
     fn fetched() -> Ledger {
-        let mut ledger = Ledger::new(0.try_into().unwrap());
+        let mut ledger = Ledger::new(0.try_into().unwrap(), true);
         ledger.hand_over();
         ledger.grant();
         let fetch = Fetch { offset: Offset(2), current_leader_epoch: None, last_epoch: None, topic: None };
@@ -258,10 +369,50 @@ mod tests {
         assert_eq!(ledger.read(3).unwrap_err().harm, Harm::ReleasedRead);
     }
 
-    #[test]
-    fn an_owner_may_repeat_its_own_records_and_lower_its_own_commit() {
+    /// The application has processed offsets 2 and 3 long ago, and the client has committed `offset`.
+    fn processed(offset: i64) -> Ledger {
         let mut ledger = fetched();
-        let results = [ledger.read(2), ledger.read(3), ledger.commit(4), ledger.commit(3), ledger.read(2)];
+        for offset in [2, 3] {
+            ledger.read(offset).unwrap();
+            ledger.answer(offset, true);
+        }
+        ledger.commit(offset, 0, false).unwrap();
+        ledger
+    }
+
+    #[test]
+    fn a_seek_explains_a_lower_commit_whichever_comes_first() {
+        let (mut one, mut other) = (processed(4), processed(4));
+        let results = [one.commit(3, 0, false), one.read(3), other.read(2), other.commit(3, 0, false)];
         assert!(results.iter().all(Result::is_ok), "{results:?}");
+        assert_eq!((one.check_commit(), other.check_commit()), (Ok(()), Ok(())));
+    }
+
+    #[test]
+    fn a_lower_commit_without_a_seek_has_fallen_even_if_a_later_one_rises() {
+        let mut ledger = processed(4);
+        assert_eq!((ledger.commit(3, 0, false), ledger.commit(4, 0, false)), (Ok(()), Ok(())));
+        assert_eq!(ledger.check_commit().unwrap_err().harm, Harm::Fall);
+    }
+
+    #[test]
+    fn a_record_that_was_just_answered_need_not_be_committed_in_a_release() {
+        for (was_busy, expected) in [(false, None), (true, Some(Harm::Uncommitted))] {
+            let mut ledger = processed(3);
+            ledger.answer(3, was_busy);
+            ledger.release();
+            ledger.require_commit();
+            assert_eq!(ledger.check_commit().err().map(|violation| violation.harm), expected);
+        }
+    }
+
+    #[test]
+    fn a_restart_forgets_a_record_whose_line_was_not_answered() {
+        let mut ledger = fetched();
+        ledger.read(2).unwrap();
+        assert_eq!(ledger.commit(3, -1, false).unwrap_err().harm, Harm::Ahead);
+        ledger.restart();
+        ledger.grant();
+        assert_eq!(ledger.read(3).unwrap_err().harm, Harm::Skip);
     }
 }

@@ -18,7 +18,7 @@ mod traps;
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use fencepost_fixtures::Protocol;
 
@@ -41,6 +41,10 @@ use crate::targets::{Fault, FaultKind, Place};
 
 /// The number of events that the text report shows before a violation.
 const EVENTS_SHOWN: usize = 12;
+/// The most restarts of a program that exits after each error.
+const RESTARTS_LIMIT: usize = 50;
+/// The time that a second member gets to show that it is still there.
+const SECOND_MEMBER_TIME: Duration = Duration::from_secs(4);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Plan {
@@ -48,12 +52,17 @@ pub(crate) struct Plan {
     pub(crate) repeat: usize,
     /// The number of scenarios that run at once.
     pub(crate) jobs: usize,
+    /// Accepts a release without a commit, and a commit that falls.
+    pub(crate) allows_repeats: bool,
 }
 
 struct Play {
     end: End,
     step: usize,
+    /// The events that concern the violation.
     events: Vec<PastStep>,
+    all_events: Vec<PastStep>,
+    restarts: usize,
     /// The last error that the program printed, and any request that the brokers rejected.
     remarks: Vec<String>,
 }
@@ -68,7 +77,7 @@ pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_
             return false;
         };
         let begin = Instant::now();
-        let judgement = judge(scenario, plan.repeat, || play(scenario, options, &protocol));
+        let judgement = judge(scenario, plan.repeat, || play(scenario, options, plan, &protocol));
         let goes_on = lock(&served).record(index, judgement, begin.elapsed(), options);
         is_hopeless.fetch_or(!goes_on, Ordering::Relaxed);
         on_played();
@@ -90,12 +99,13 @@ fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {
     Some(End::Inconclusive(format!("applies only to the {needed} protocol")))
 }
 
-fn play(scenario: &Scenario, options: &Options<'_>, protocol: &OnceLock<GroupProtocol>) -> Play {
-    let unplayed = |end| Play { end, step: 0, events: Vec::new(), remarks: Vec::new() };
+fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, protocol: &OnceLock<GroupProtocol>) -> Play {
+    let unplayed =
+        |end| Play { end, step: 0, events: Vec::new(), all_events: Vec::new(), restarts: 0, remarks: Vec::new() };
     if let Some(end) = skip_for(scenario, protocol.get().copied()) {
         return unplayed(end);
     }
-    let server = match listen(Brokers(Mutex::new(Stage::new(scenario, options))), options) {
+    let server = match listen(Brokers(Mutex::new(Stage::new(scenario, options, plan.allows_repeats))), options) {
         Ok(server) => server,
         Err(fault) => return unplayed(End::Broken(fault)),
     };
@@ -105,13 +115,24 @@ fn play(scenario: &Scenario, options: &Options<'_>, protocol: &OnceLock<GroupPro
         }
         std::thread::sleep(TICK);
     };
+    // Two members in one program look like one that breaks the rules, until the first sends its next request.
+    let (ended, may_have_second) = (Instant::now(), !lock(&server.backend().0).superseded.is_empty());
+    while may_have_second
+        && matches!(end, End::Failed(_))
+        && unsupported(&server).is_none()
+        && ended.elapsed() < SECOND_MEMBER_TIME
+    {
+        std::thread::sleep(TICK);
+    }
+    let unsupported = unsupported(&server);
     let traffic = std::mem::take(&mut *server.traffic());
     let mut stage = lock(&server.backend().0);
     let mut application = stage.application.take();
     let error = application.as_ref().and_then(|application| application.last_error.as_ref());
     let remarks =
         error.map(|error| format!("printed `error {error}`")).into_iter().chain(traffic.rejected.clone()).collect();
-    let mut end = match end {
+    let is_supported = unsupported.is_none();
+    let mut end = match unsupported.unwrap_or(end) {
         End::Failed(Violation { harm: Harm::Stall | Harm::Exit, detail, .. }) if traffic.may_need_more() => {
             let kind = if traffic.has_reached_a_partition { FaultKind::Broken } else { FaultKind::NotStarted };
             End::Broken(application.as_ref().expect("the program has run").fault(kind, &detail))
@@ -119,22 +140,40 @@ fn play(scenario: &Scenario, options: &Options<'_>, protocol: &OnceLock<GroupPro
         end => end,
     };
     if let (End::Broken(fault), Some(application)) = (&mut end, &mut application) {
-        traffic.explain(fault);
+        if is_supported {
+            traffic.explain(fault);
+        }
         fault.standard_error = application.kill();
     }
     if let Some(used) = stage.group.protocol() {
         protocol.get_or_init(|| used);
     }
     let partition = if let End::Failed(violation) = &end { violation.partition } else { None };
-    Play { end, step: stage.history.step, events: stage.history.about(partition), remarks }
+    let (events, all_events) = (stage.history.about(partition), stage.history.about(None));
+    Play { end, step: stage.history.step, events, all_events, restarts: stage.restarts, remarks }
+}
+
+/// Ends the run if the program needs something that no scenario offers.
+fn unsupported(server: &Server<Brokers>) -> Option<End> {
+    let second = "the program has a second member in $GROUP; only one member is supported";
+    let second = lock(&server.backend().0).has_second_member().then(|| second.to_owned());
+    let traffic = server.traffic();
+    let other_group =
+        traffic.other_group.as_ref().map(|id| format!("the program uses the group `{id}` instead of $GROUP"));
+    let message = traffic.unsupported.map(str::to_owned).or(other_group).or(second)?;
+    Some(End::Broken(Fault::new(FaultKind::NotStarted, message)))
 }
 
 /// Does what no request triggers: timeouts, and the start and exit of the program. Returns the end of the play.
 fn supervise(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>) -> Option<End> {
+    let unsupported = unsupported(server);
     let mut stage = server.backend().enter();
-    if options.cancelled.load(Ordering::Relaxed) {
+    if let Some(end) = unsupported {
+        stage.finish(end);
+    } else if options.cancelled.load(Ordering::Relaxed) {
         stage.finish(End::Broken(Fault::new(FaultKind::Interrupted, "interrupted")));
     } else if stage.end.is_none() && stage.progress.needs_start {
+        let trap = stage.application.as_ref().and_then(|application| application.trap);
         if let Some(application) = &mut stage.application {
             application.kill();
             stage.catch_up();
@@ -144,14 +183,22 @@ fn supervise(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_
             stage.forget_process();
         }
         match Application::start(options, &environment(server, scenario)) {
-            Ok(application) => (stage.application, stage.progress.needs_start) = (Some(application), false),
+            Ok(mut application) => {
+                application.trap = trap;
+                (stage.application, stage.progress.needs_start) = (Some(application), false);
+            }
             Err(fault) => stage.finish(End::Broken(fault)),
         }
-        stage.progress.start_waiting();
+        stage.progress.note_progress();
     } else if let Some(status) =
         stage.application.as_mut().filter(|it| !it.is_closing).and_then(Application::exit_status)
     {
         stage.catch_up();
+        if stage.may_exit && stage.restarts < RESTARTS_LIMIT {
+            stage.history.add([], "the application", format!("exits ({status}), and is restarted"));
+            (stage.restarts, stage.progress.needs_start) = (stage.restarts + 1, true);
+            return stage.end.clone();
+        }
         let application = stage.application.as_ref().expect("it has just exited");
         let message = format!("the program ended early ({status})");
         let end = match (application.has_joined, &application.last_error) {
@@ -186,7 +233,25 @@ fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> Judgeme
         End::Passed => 2,
         End::Inconclusive(_) => 3,
     };
-    let Play { end, step, events, remarks } = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
+    let restarts: usize = plays.iter().map(|play| play.restarts).sum();
+    let mut play = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
+    let events = std::mem::take(&mut play.all_events);
+    let mut judgement = describe(scenario, play, count, failed);
+    judgement.annotation.events = events;
+    if restarts > 0 {
+        let note = format!("restarts after an error that the scenario caused: {restarts}");
+        judgement.outcome = Some(judgement.outcome.map_or(note.clone(), |outcome| format!("{outcome}; {note}")));
+    }
+    judgement
+}
+
+/// The verdict for the worst of `count` plays, of which `failed` failed.
+fn describe(
+    scenario: &Scenario,
+    Play { end, step, events, remarks, .. }: Play,
+    count: usize,
+    failed: usize,
+) -> Judgement {
     let Violation { harm, mut detail, .. } = match end {
         End::Failed(violation) => violation,
         End::Passed => return Verdict::Passed.into(),

@@ -12,6 +12,12 @@ pub(super) enum Harm {
     Rewind,
     #[strum(serialize = "committed ahead of the application")]
     Ahead,
+    #[strum(serialize = "lowered its own commit")]
+    Fall,
+    #[strum(serialize = "released a partition without committing")]
+    Uncommitted,
+    #[strum(serialize = "committed a wrong leader epoch")]
+    WrongEpoch,
     #[strum(serialize = "skipped records")]
     Skip,
     #[strum(serialize = "repeated records")]
@@ -29,7 +35,10 @@ impl Harm {
         match self {
             Self::ReleasedRead => "The application gets no record of a partition that the client has released",
             Self::Rewind => "No commit moves an offset below the previous owner's commit",
-            Self::Ahead => "No commit includes a record that the application has not received",
+            Self::Ahead => "No commit includes a record that the application has not processed",
+            Self::Fall => "A client's commits never fall, unless it reads those records again",
+            Self::Uncommitted => "An undisturbed release commits what the application has processed",
+            Self::WrongEpoch => "A commit has the leader epoch of its last record, or none",
             Self::Skip => "The application gets every record that nobody has processed",
             Self::Repeat => "The application gets no record below the previous owner's commit",
             Self::Stall | Self::Exit => "The client reaches its assignment, and reads and commits all of it",

@@ -1,12 +1,12 @@
 //! The state of one play: the group, the partitions and the application. Every event changes it under one lock, and
 //! then plays the scenario as far as it can. So no request can slip in between two steps that do not wait.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use fencepost_fixtures::variants::Release;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
-use fencepost_reference::coordinator::{ErrorCode, Rules};
+use fencepost_reference::coordinator::{ErrorCode, MemberId, Rules};
 
 use super::application::{Application, Line};
 use super::history::History;
@@ -22,6 +22,7 @@ use crate::targets::FaultKind;
 /// A client must know that it owns nothing after this many heartbeats in a row were fenced, even if it does not rejoin.
 const FENCED_HEARTBEATS_LIMIT: usize = 4;
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Stage {
     pub(super) scenario: Scenario,
     pub(super) group: Group,
@@ -39,10 +40,21 @@ pub(super) struct Stage {
     fenced_heartbeats: usize,
     /// True if the client has used its KIP-848 member id, and has no reason to believe that the member is gone.
     relies_on_member_id: bool,
+    /// True if something since the last `settle` may have kept the client from committing.
+    pub(super) is_disturbed: bool,
+    /// True if the scenario has caused an error since the last `settle` or start, after which a program may exit.
+    pub(super) may_exit: bool,
+    /// The number of restarts after such an exit.
+    pub(super) restarts: usize,
+    allows_repeats: bool,
+    /// The member ids that the running process seemed to give up by joining under another one.
+    pub(super) superseded: BTreeSet<MemberId>,
+    /// The number of later heartbeats and joins with one of those ids.
+    superseded_requests: usize,
 }
 
 impl Stage {
-    pub(super) fn new(scenario: &Scenario, options: &Options<'_>) -> Self {
+    pub(super) fn new(scenario: &Scenario, options: &Options<'_>, allows_repeats: bool) -> Self {
         let rules = match scenario.coordinator.0 {
             Release::V4_0 => Rules::kafka_4_0(),
             Release::V4_2 => Rules::kafka_4_2(),
@@ -51,7 +63,7 @@ impl Stage {
         };
         let mut group = Group::new(rules, PARTITIONS, Partition::initial());
         let mut ledgers: BTreeMap<_, _> =
-            Partition::all().map(|partition| (partition, Ledger::new(partition))).collect();
+            Partition::all().map(|partition| (partition, Ledger::new(partition, scenario.batches))).collect();
         for (partition, ledger) in &mut ledgers {
             group.commit_as_other(*partition, ledger.hand_over());
         }
@@ -68,6 +80,30 @@ impl Stage {
             reported: Partitions::new(),
             fenced_heartbeats: 0,
             relies_on_member_id: false,
+            is_disturbed: false,
+            may_exit: false,
+            restarts: 0,
+            allows_repeats,
+            superseded: BTreeSet::new(),
+            superseded_requests: 0,
+        }
+    }
+
+    /// One request may have been under way when its sender gave up its id.
+    pub(super) fn has_second_member(&self) -> bool {
+        self.superseded_requests > 1
+    }
+
+    /// Judges the commits that nothing else has shown to be harmful or harmless.
+    pub(super) fn check_commits(&mut self) {
+        let result = self.ledgers.values_mut().try_for_each(Ledger::check_commit);
+        self.judge(result);
+    }
+
+    /// Lets the application finish the records that it is kept busy with.
+    pub(super) fn resume(&mut self) {
+        for (partition, offset) in self.application.as_mut().map(Application::resume).unwrap_or_default() {
+            self.ledger(partition).answer(offset, true);
         }
     }
 
@@ -120,19 +156,24 @@ impl Stage {
         };
         self.history.add([partition], "the application", format!("read {partition} offset {offset}"));
         self.fenced_heartbeats = 0;
+        if offset >= self.ledger(partition).next {
+            self.progress.note_record();
+        }
         let result = self.ledger(partition).read(offset);
         self.judge(result);
         let application = self.application.as_mut().expect("the line came from it");
-        if application.busy_with.contains(&partition) {
+        if application.busy_with.iter().any(|(busy, _)| *busy == partition) {
             self.finish(End::not_reached("the program does not wait for a line on standard input after each record"));
-        } else {
-            application.process(partition, offset);
+        } else if application.process(partition, offset) && self.end.is_none() {
+            self.ledger(partition).answer(offset, false);
         }
     }
 
     /// The old process is gone, and its requests have been handled.
     pub(super) fn forget_process(&mut self) {
         self.ledgers.values_mut().for_each(Ledger::restart);
+        self.check_commits();
+        (self.superseded, self.superseded_requests, self.may_exit) = (BTreeSet::new(), 0, false);
         (self.reported, self.fenced_heartbeats, self.relies_on_member_id) = (Partitions::new(), 0, false);
         // Only a static member survives its process. Under KIP-848, it must have left to be replaced.
         let is_classic = self.group.protocol() == Some(GroupProtocol::Classic);
@@ -143,7 +184,7 @@ impl Stage {
     }
 
     pub(super) fn move_coordinator(&mut self) {
-        self.coordinator = 3 - self.coordinator;
+        (self.coordinator, self.is_disturbed, self.may_exit) = (3 - self.coordinator, true, true);
         self.history.add([], "the coordinator", format!("moves to broker {}", self.coordinator));
     }
 
@@ -151,6 +192,8 @@ impl Stage {
     pub(super) fn hand_over(&mut self) {
         for partition in self.group.owned_by_other().clone() {
             if self.ledger(partition).is_due_to_other() {
+                let result = self.ledger(partition).check_commit();
+                self.judge(result);
                 let offset = self.ledger(partition).hand_over();
                 self.group.commit_as_other(partition, offset);
                 self.history.add([partition], "the other member", format!("commits {partition} offset {offset}"));
@@ -164,6 +207,11 @@ impl Stage {
             self.progress.count_heartbeat(Instant::now());
         }
         self.relies_on_member_id &= !call.is_leave();
+        self.superseded_requests += usize::from(call.sender().is_some_and(|id| self.superseded.contains(id)));
+        let mut lowers = Partitions::new();
+        if let Call::Commit(request) = call {
+            lowers.extend(offsets(request).filter(|(one, to)| *to < self.ledgers[one].committed).map(|(one, _)| one));
+        }
         let partitions: Partitions = match call {
             Call::Commit(request) => {
                 offsets(request).filter(|(one, to)| *to > self.ledgers[one].committed).map(|(one, _)| one).collect()
@@ -190,7 +238,16 @@ impl Stage {
             (RequestKind::OffsetFetch, matches!(call, Call::OffsetFetch(_))),
             (RequestKind::Leave, call.is_leave()),
         ];
-        Traits { kinds: kinds.into_iter().filter_map(|(kind, fits)| fits.then_some(kind)).collect(), partitions }
+        let kinds = kinds.into_iter().filter_map(|(kind, fits)| fits.then_some(kind)).collect();
+        Traits { kinds, partitions, lowers }
+    }
+
+    /// A join says what the client owns, even if the coordinator never handles it.
+    pub(super) fn overhear(&mut self, call: &Call) {
+        if call.is_join() {
+            let owned = call.owned().filter(|_| !call.is_fresh_join()).unwrap_or_default();
+            self.ledgers.iter_mut().filter(|(one, _)| !owned.contains(one)).for_each(|(_, ledger)| ledger.release());
+        }
     }
 
     /// True if `call` commits a record that an idle application may be just about to print.
@@ -200,10 +257,13 @@ impl Stage {
     }
 
     /// Passes the request to the coordinator, and notes what it says about the client.
-    pub(super) fn handle(&mut self, call: &Call) -> Reply {
+    pub(super) fn handle(&mut self, call: &Call, traits: &Traits) -> Reply {
         if call.is_fresh_join() {
             self.ledgers.values_mut().for_each(Ledger::release);
-            if self.group.expire_predecessor(call) && self.relies_on_member_id {
+            let predecessor = self.group.client().map(|client| client.id);
+            let has_expired = self.group.expire_predecessor(call);
+            self.superseded.extend(predecessor.filter(|_| has_expired));
+            if has_expired && self.relies_on_member_id {
                 let detail = "the client joined under a new member id without leaving, so its partitions stay with the \
                               old id until that session expires";
                 self.judge(Err(Violation { harm: Harm::Stall, partition: None, detail: detail.to_owned() }));
@@ -216,17 +276,22 @@ impl Stage {
             _ => self.group.handle(call),
         };
         match (call, &reply) {
-            (Call::Commit(request), Reply::Committed(response)) => self.commit(request, response),
+            (Call::Commit(request), Reply::Committed(response)) => self.commit(request, response, &traits.lowers),
             (_, Reply::Heartbeat(_) | Reply::Joined(_) | Reply::Left(_)) => self.report(call),
             _ => {}
         }
         reply
     }
 
-    fn commit(&mut self, request: &OffsetCommitRequest, response: &CommitResponse) {
+    fn commit(&mut self, request: &OffsetCommitRequest, response: &CommitResponse, lowers: &Partitions) {
         for (one, (.., error)) in request.partitions.iter().zip(&response.partitions) {
             if let (Ok(partition), ErrorCode::None) = (one.partition.try_into(), error) {
-                let result = self.ledger(partition).commit(one.offset);
+                if one.offset > self.ledger(partition).committed {
+                    self.progress.note_progress();
+                }
+                // The client is not to blame if a later commit overtook this one while the scenario held it.
+                let may_fall = self.allows_repeats || !lowers.contains(&partition);
+                let result = self.ledger(partition).commit(one.offset, one.leader_epoch, may_fall);
                 self.judge(result);
             }
         }
@@ -238,13 +303,22 @@ impl Stage {
         self.relies_on_member_id = call.is_heartbeat();
         let client = self.group.client().filter(|_| !call.is_leave());
         let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
+        // A client that exceeds its poll interval leaves in the middle of a record.
+        let has_timed_out = call.is_leave() && self.is_busy();
+        self.is_disturbed |= has_timed_out;
+        self.may_exit |= has_timed_out;
+        let must_commit = !(self.is_disturbed || self.allows_repeats || self.is_busy() || self.traps.is_holding());
         for (partition, ledger) in &mut self.ledgers {
+            let was_owned = !ledger.is_released();
             match (self.reported.contains(partition), call.is_heartbeat()) {
                 (true, _) => ledger.claim(),
                 // Only a heartbeat that has the field can end a revocation.
                 (false, true) if pending.contains(partition) => {}
                 (false, true) => ledger.omit(),
                 (false, false) => ledger.release(),
+            }
+            if was_owned && ledger.is_released() && must_commit {
+                ledger.require_commit();
             }
             if assigned.contains(partition) {
                 ledger.grant();
@@ -290,6 +364,8 @@ impl Stage {
             Some(ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch | ErrorCode::IllegalGeneration)
         );
         self.relies_on_member_id &= !is_fenced;
+        self.is_disturbed |= is_fenced || (matches!(call, Call::Commit(_)) && error.is_some());
+        self.may_exit |= is_fenced;
         if call.is_heartbeat() {
             // A busy application may hold records that the client can no longer take back.
             self.fenced_heartbeats = if is_fenced && !self.is_busy() { self.fenced_heartbeats + 1 } else { 0 };

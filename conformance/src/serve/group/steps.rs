@@ -1,7 +1,7 @@
 //! Plays a scenario's steps, and decides when a wait has lasted too long.
 //!
-//! A slow machine must not look like a stalled client. So a stall is counted in the client's own heartbeats, and wall
-//! time decides only if it sends none. A fixed wait only gives a client the chance to break a rule: load can hide a bug
+//! A slow machine must not look like a stalled client. So a stall is counted in the client's own heartbeats since
+//! its last progress, and wall time alone decides only if it sends none. A fixed wait only gives a client the chance to break a rule: load can hide a bug
 //! there, but cannot invent one.
 
 use std::collections::VecDeque;
@@ -20,8 +20,11 @@ use crate::targets::FaultKind;
 /// The length of an `allow` step.
 const CHANCE: Duration = Duration::from_millis(1500);
 const STALL_HEARTBEATS: usize = 60;
-/// Those heartbeats must also take this share of `--step-timeout`, because a client may retry them without a pause.
-const STALL_SHARE: f64 = 0.4;
+/// The share of `--step-timeout` that a scenario waits for something that a correct client may never do.
+const HOPE_SHARE: f64 = 0.4;
+/// A client without progress gets one more record after this time. It shows whether the client has skipped the others,
+/// or still reads a partition that it has released.
+const PROBE_DELAY: Duration = Duration::from_secs(2);
 /// A client that has not committed gets another record this often. Some commit only when they get the next one.
 const FEED_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -49,6 +52,9 @@ pub(super) struct Progress {
     steps: usize,
     started: Instant,
     fed: Instant,
+    /// When the current wait started, or the client last came closer to its end.
+    progressed: Instant,
+    is_probed: bool,
     heartbeats: usize,
     last_heartbeat: Instant,
     start_timeout: Duration,
@@ -71,6 +77,8 @@ impl Progress {
             steps,
             started: now,
             fed: now,
+            progressed: now,
+            is_probed: false,
             heartbeats: 0,
             last_heartbeat: now,
             start_timeout: options.start_timeout,
@@ -87,19 +95,37 @@ impl Progress {
 
     pub(super) fn start_waiting(&mut self) {
         let now = Instant::now();
-        (self.started, self.fed, self.last_heartbeat, self.heartbeats) = (now, now, now, 0);
+        (self.started, self.fed, self.is_probed) = (now, now, false);
+        self.note_progress();
+    }
+
+    pub(super) fn note_progress(&mut self) {
+        let now = Instant::now();
+        (self.progressed, self.last_heartbeat, self.heartbeats) = (now, now, 0);
+    }
+
+    /// The application has got a new record. That is no progress while new records only remind the client to commit.
+    pub(super) fn note_record(&mut self) {
+        if !matches!(self.actions.front(), Some((_, Action::CommitUpTo(_)))) {
+            self.note_progress();
+        }
+    }
+
+    fn is_start_overdue(&self) -> bool {
+        self.progressed.elapsed() > self.start_timeout
     }
 
     fn is_silent(&self) -> bool {
         self.last_heartbeat.elapsed() > self.step_timeout
     }
 
-    fn has_lasted(&self) -> bool {
-        self.started.elapsed() > self.step_timeout.mul_f64(STALL_SHARE)
+    fn has_lasted(&self, share: f64) -> bool {
+        self.progressed.elapsed() > self.step_timeout.mul_f64(share)
     }
 
-    fn has_waited_enough(&self) -> bool {
-        (self.heartbeats >= STALL_HEARTBEATS && self.has_lasted()) || self.is_silent()
+    /// The heartbeats must also take some time, because a client may retry them without a pause.
+    fn has_waited(&self, share: f64) -> bool {
+        (self.heartbeats >= STALL_HEARTBEATS && self.has_lasted(share)) || self.is_silent()
     }
 }
 
@@ -121,23 +147,30 @@ impl Stage {
         while self.end.is_none() && !self.progress.needs_start {
             let Some((step, action)) = self.progress.actions.pop_front() else { return self.conclude() };
             self.history.step = step;
+            let is_starting = !self.running().has_joined && !self.progress.is_start_overdue();
             let next = match self.attempt(&action) {
                 Status::Done => Vec::new(),
                 Status::Becomes(actions) => actions,
-                Status::Due(partition, duty) if self.progress.has_waited_enough() => {
+                Status::Due(..) | Status::Hoped(_) if is_starting => {
+                    return self.progress.actions.push_front((step, action));
+                }
+                Status::Due(partition, duty) if self.progress.has_waited(1.0) => {
                     self.stall(partition, &duty);
                     Vec::new()
                 }
                 // Some clients send no heartbeats while the application is busy.
                 Status::Hoped(reason)
-                    if self.progress.has_waited_enough() || (self.is_busy() && self.progress.has_lasted()) =>
+                    if self.progress.has_waited(HOPE_SHARE)
+                        || (self.is_busy() && self.progress.has_lasted(HOPE_SHARE)) =>
                 {
                     self.skip_to_the_end(reason);
                     Vec::new()
                 }
-                Status::Waits | Status::Due(..) | Status::Hoped(_) => {
+                Status::Due(partition, _) => {
+                    self.probe(partition);
                     return self.progress.actions.push_front((step, action));
                 }
+                Status::Waits | Status::Hoped(_) => return self.progress.actions.push_front((step, action)),
             };
             for action in next.into_iter().rev() {
                 self.progress.actions.push_front((step, action));
@@ -146,10 +179,24 @@ impl Stage {
         }
     }
 
+    /// Without a `partition`, probes those that the client should own and has released.
+    fn probe(&mut self, partition: Option<Partition>) {
+        if !self.progress.is_probed && self.progress.progressed.elapsed() > PROBE_DELAY {
+            self.progress.is_probed = true;
+            for one in self.group.target().clone() {
+                if partition.map_or(self.ledgers[&one].is_released(), |partition| partition == one) {
+                    self.ledger(one).append(1);
+                }
+            }
+        }
+    }
+
     fn conclude(&mut self) {
+        self.check_commits();
         let race = self.scenario.reached_if.filter(|_| !self.progress.has_raced);
         let race = race.map(|race| format!("no {} request got {}", race.request, race.error));
-        let missed = self.progress.missed.take().or(race).or(self.traps.pending_fault().map(never_sent));
+        let unused = self.traps.pending_fault().or(self.traps.unused_hold);
+        let missed = self.progress.missed.take().or(race).or(unused.map(never_sent));
         self.finish(missed.map_or(End::Passed, |reason| End::not_reached(&reason)));
     }
 
@@ -182,8 +229,9 @@ impl Stage {
             Action::Join if self.running().has_joined => Status::Done,
             Action::Join => {
                 let limit = self.progress.start_timeout;
-                if self.progress.started.elapsed() > limit {
-                    let message = format!("the program did not join $GROUP within {} s", limit.as_secs_f64());
+                if self.progress.is_start_overdue() {
+                    let message =
+                        format!("the program did not join $GROUP within {} s (--start-timeout)", limit.as_secs_f64());
                     let fault = self.running().fault(FaultKind::NotStarted, &message);
                     self.finish(End::Broken(fault));
                 }
@@ -205,9 +253,13 @@ impl Stage {
             }
             Action::CommitUpTo(ends) => {
                 let Some(&(partition, end)) = ends.iter().find(|(one, end)| self.ledgers[one].committed < *end) else {
+                    let is_obstructed = self.traps.obstruct();
+                    self.is_disturbed &= is_obstructed;
+                    self.may_exit &= is_obstructed;
                     return Status::Done;
                 };
-                if self.progress.fed.elapsed() > FEED_INTERVAL {
+                let has_read_all = self.ledgers[&partition].next == self.ledgers[&partition].end();
+                if has_read_all && self.progress.fed.elapsed() > FEED_INTERVAL {
                     self.progress.fed = Instant::now();
                     self.ledger(partition).append(1);
                 }
@@ -251,7 +303,11 @@ impl Stage {
                 ledger.append(records);
             }
             Step::Busy(partition) => {
-                self.running().resume();
+                self.resume();
+                // The application may exceed its poll interval, after which the client cannot commit.
+                let may_time_out = self.scenario.max_poll_ms.is_some();
+                self.is_disturbed |= may_time_out;
+                self.may_exit |= may_time_out;
                 self.running().trap = Some((partition, self.ledgers[&partition].produced_at));
                 return Status::Becomes(vec![Action::Trap(partition)]);
             }
@@ -262,7 +318,7 @@ impl Stage {
                         if matches!(step, Step::Close) { "closes the consumer" } else { "finishes its slow record" };
                     self.history.add([], "the application", event.to_owned());
                 }
-                self.running().resume();
+                self.resume();
             }
             Step::Restart => {
                 self.history.add([], "the application", "restarts".to_owned());
@@ -272,8 +328,13 @@ impl Stage {
             }
             Step::Remove => {
                 self.history.add([], "the coordinator", "expires the client's session".to_owned());
+                (self.is_disturbed, self.may_exit) = (true, true);
                 self.group.remove_client();
                 self.hand_over();
+            }
+            Step::Elect => {
+                self.history.add([], "the controller", "raises the leader epoch".to_owned());
+                self.ledgers.values_mut().for_each(super::ledger::Ledger::elect);
             }
             Step::MoveCoordinator => self.move_coordinator(),
             Step::HoldRequest(selector) => self.traps.hold(selector, Message::Request),
@@ -324,6 +385,7 @@ impl Stage {
                 Status::Done
             }
             Condition::Stable => unreached(),
+            Condition::Read => self.attempt(&Action::ReadAll),
             Condition::Granted(partition) if owns(partition) => Status::Done,
             Condition::Released(partition) if !owns(partition) => Status::Done,
             Condition::Granted(partition) if target.contains(&partition) => unreached(),

@@ -6,6 +6,8 @@ use crate::scenarios::{Effect, Fault, Partitions, RequestKind, Selector};
 pub(super) struct Traits {
     pub(super) kinds: Vec<RequestKind>,
     pub(super) partitions: Partitions,
+    /// The partitions for which a commit was below the committed offset when it arrived.
+    pub(super) lowers: Partitions,
 }
 
 impl Traits {
@@ -36,6 +38,8 @@ pub(super) struct Traps {
     tickets: usize,
     /// Each fault, and whether it has happened. A fault that is not lasting is removed when it happens.
     faults: Vec<(Fault, bool)>,
+    /// The request of the first hold that ended without having caught anything.
+    pub(super) unused_hold: Option<RequestKind>,
 }
 
 impl Traps {
@@ -61,11 +65,22 @@ impl Traps {
     }
 
     pub(super) fn deliver(&mut self, kind: RequestKind) {
-        self.holds.retain(|hold| hold.selector.request != kind);
+        self.end_holds(&|held| held == kind);
     }
 
     pub(super) fn deliver_all(&mut self) {
-        self.holds.clear();
+        self.end_holds(&|_| true);
+    }
+
+    fn end_holds(&mut self, ends: &dyn Fn(RequestKind) -> bool) {
+        for hold in self.holds.extract_if(.., |hold| ends(hold.selector.request)).filter(|hold| hold.caught.is_none()) {
+            self.unused_hold.get_or_insert(hold.selector.request);
+        }
+    }
+
+    /// True if a request or response is held.
+    pub(super) fn is_holding(&self) -> bool {
+        self.holds.iter().any(|hold| hold.caught.is_some())
     }
 
     pub(super) fn add_fault(&mut self, fault: Fault) {
@@ -93,6 +108,6 @@ impl Traps {
 
     /// True if the scenario may be preventing the client's progress.
     pub(super) fn obstruct(&self) -> bool {
-        self.holds.iter().any(|hold| hold.caught.is_some()) || self.faults.iter().any(|(fault, _)| fault.lasting)
+        self.is_holding() || self.faults.iter().any(|(fault, _)| fault.lasting)
     }
 }

@@ -14,14 +14,14 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::Request;
 
-use super::{Node, Shared, WIRE_TOPIC_ID, sessions};
+use super::{Node, Shared, WIRE_TOPIC_ID, admin, sessions};
 use crate::codec::{self, CodecError};
 use crate::serve::coordinator::TOPIC;
 use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
 /// What Kafka 4.1 offers a consumer.
-pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 14] = [
+pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 16] = [
     // `Produce` is advertised but never served. librdkafka infers the message format from its versions.
     (ApiKey::Produce, 3..=13),
     (ApiKey::Fetch, 4..=18),
@@ -35,7 +35,9 @@ pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 14] = [
     (ApiKey::LeaveGroup, 0..=5),
     (ApiKey::SyncGroup, 0..=5),
     (ApiKey::ApiVersions, 0..=4),
+    (ApiKey::InitProducerId, 0..=5),
     (ApiKey::OffsetForLeaderEpoch, 2..=4),
+    (ApiKey::DescribeConfigs, 1..=4),
     (ApiKey::ConsumerGroupHeartbeat, 0..=1),
 ];
 
@@ -76,6 +78,8 @@ pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Resul
         (ApiKey::LeaveGroup, true) => handle(&header, frame, |request| node.leave(request)),
         (ApiKey::OffsetCommit, true) => handle(&header, frame, |request| node.commit(request)),
         (ApiKey::OffsetFetch, true) => handle(&header, frame, |request| node.fetch_offsets(request)),
+        (ApiKey::DescribeConfigs, true) => handle(&header, frame, |request| Some(admin::describe_configs(request))),
+        (ApiKey::InitProducerId, true) => handle(&header, frame, |request| Some(node.init_producer_id(request))),
         _ => Err(unserved(CodecError::Malformed(format!("{api:?} version {version} is not served")))),
     }
 }

@@ -13,11 +13,16 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 
+use super::admin::NO_TRANSACTIONS;
 use super::{Node, WIRE_TOPIC_ID};
 use crate::serve::coordinator::{Call, GROUP, Reply, TOPIC};
 use crate::serve::phase::node_id;
+use crate::serve::player::lock;
 
 const BATCHED_FIND_COORDINATOR: i16 = 4;
+const TRANSACTION_KEY: i8 = 1;
+/// The assignor of Kafka Streams, which must lead its group.
+const STREAMS_ASSIGNOR: &str = "stream";
 const BATCHED_LEAVE: i16 = 3;
 const NULLABLE_PROTOCOL_NAME: i16 = 7;
 
@@ -38,7 +43,16 @@ impl Node<'_> {
         self.shared.backend.call(self.broker, call)
     }
 
+    pub(super) fn note_group(&self, id: &str) {
+        if id != GROUP {
+            lock(&self.shared.traffic).other_group = Some(id.to_owned());
+        }
+    }
+
     pub(super) fn find_coordinator(&self, request: &FindCoordinatorRequest) -> Option<FindCoordinatorResponse> {
+        if request.key_type == TRANSACTION_KEY {
+            lock(&self.shared.traffic).unsupported = Some(NO_TRANSACTIONS);
+        }
         let reply = self.call(&Call::FindCoordinator)?;
         let (node, host, port) = match reply {
             Reply::Coordinator(broker) => {
@@ -60,6 +74,7 @@ impl Node<'_> {
         &self,
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Option<ConsumerGroupHeartbeatResponse> {
+        self.note_group(&request.group_id);
         let names = request.subscribed_topic_names.as_ref().map(|names| names.iter().map(|name| name.as_str().into()));
         // Every pattern is taken to match the only topic.
         let has_pattern = request.subscribed_topic_regex.as_ref().is_some_and(|pattern| !pattern.is_empty());
@@ -98,6 +113,10 @@ impl Node<'_> {
     }
 
     pub(super) fn join(&self, request: &JoinGroupRequest) -> Option<JoinGroupResponse> {
+        if request.protocols.iter().any(|protocol| protocol.name.as_str() == STREAMS_ASSIGNOR) {
+            lock(&self.shared.traffic).unsupported = Some("the program uses Kafka Streams, which is not supported");
+        }
+        self.note_group(&request.group_id);
         let protocols = request.protocols.iter();
         let protocols =
             protocols.map(|one| ClassicProtocol { name: one.name.to_string(), metadata: one.metadata.to_vec() });

@@ -1,5 +1,6 @@
 //! Serves a [`Backend`] on loopback, with a port per broker and a thread per connection.
 
+mod admin;
 mod apis;
 mod group;
 mod offsets;
@@ -19,6 +20,7 @@ use std::time::Duration;
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
+use fencepost_reference::client::record::Record;
 use uuid::Uuid;
 
 pub(super) use self::scripted::Scripted;
@@ -46,6 +48,10 @@ pub(super) trait Backend: Send + Sync + 'static {
     /// The response that `broker` would give now.
     fn peek(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
     fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
+    /// The batches in which a fetch response carries `records`.
+    fn batches(&self, _: Partition, records: &[Record]) -> Vec<Vec<Record>> {
+        records.iter().map(|record| vec![record.clone()]).collect()
+    }
     fn high_watermark(&self, broker: usize, partition: Partition) -> Offset;
     /// Handles a request about the group. `None` closes the connection without a response.
     fn call(&self, broker: usize, call: &Call) -> Option<Reply>;
@@ -84,6 +90,10 @@ pub(super) struct Traffic {
     pub(super) is_unserved: bool,
     /// True if the client has sent a request for the records or offsets of a partition.
     pub(super) has_reached_a_partition: bool,
+    /// Names a feature that the client needs and the brokers lack.
+    pub(super) unsupported: Option<&'static str>,
+    /// A group id other than `$GROUP` that the client has used.
+    pub(super) other_group: Option<String>,
     producer_ids: BTreeMap<String, i64>,
 }
 
@@ -95,6 +105,9 @@ impl Traffic {
 
     /// Adds what may have kept the client from working.
     pub(super) fn explain(&self, fault: &mut Fault) {
+        if let Some(unsupported) = self.unsupported {
+            return fault.message.extend(["; ", unsupported]);
+        }
         fault.message.extend(self.rejected.as_ref().map(|rejected| format!("; {rejected}")));
         fault.message.extend(
             (self.is_unserved || self.has_client && self.may_need_more()).then(|| format!(". {}", apis::served())),

@@ -51,6 +51,7 @@ impl Node<'_> {
                 ..CommitPartition::new(&topic.name, partition.partition_index, partition.committed_offset)
             })
         });
+        self.note_group(&request.group_id);
         let epoch = request.generation_id_or_member_epoch;
         let reply = self.call(&Call::Commit(request::OffsetCommitRequest {
             api_version: self.version,
@@ -77,6 +78,7 @@ impl Node<'_> {
         };
         let response = OffsetFetchResponse::default();
         if self.version < BATCHED_FETCH {
+            self.note_group(&request.group_id);
             let topics =
                 request.topics.as_ref().map(|all| named(all.iter().map(|one| (&one.name, &one.partition_indexes))));
             let (code, offsets) = self.offsets(anonymous(topics))?;
@@ -84,6 +86,7 @@ impl Node<'_> {
             return Some(response.with_error_code(code).with_topics(topics));
         }
         let groups = request.groups.iter().map(|group| {
+            self.note_group(&group.group_id);
             let topics =
                 group.topics.as_ref().map(|all| named(all.iter().map(|one| (&one.name, &one.partition_indexes))));
             let (code, offsets) = self.offsets(request::OffsetFetchRequest {

@@ -75,14 +75,16 @@ impl Node<'_> {
         }
         let partition = self.find_fetched(topic, wanted.partition);
         match (self.respond(partition, &fetch_of(wanted)), partition) {
-            (Answer::Fetched(Ok(fetched)), _) => self.partition_data(&fetched, Offset(wanted.fetch_offset)),
+            (Answer::Fetched(Ok(fetched)), Some(partition)) => {
+                self.partition_data(partition, &fetched, Offset(wanted.fetch_offset))
+            }
             // Kafka sends the log's offsets with a diverging epoch too (`Partition#readRecords`).
             (Answer::EpochEnd(Ok(end)), Some(partition)) => {
                 let high_watermark = self.shared.backend.high_watermark(self.broker, partition);
                 let empty = Fetched { records: Vec::new(), high_watermark, aborted: Vec::new(), preferred: None };
                 let end =
                     fetch_response::EpochEndOffset::default().with_epoch(end.epoch.0).with_end_offset(end.end_offset.0);
-                self.partition_data(&empty, high_watermark).with_diverging_epoch(end)
+                self.partition_data(partition, &empty, high_watermark).with_diverging_epoch(end)
             }
             (error, _) => refused(code(&error)),
         }
@@ -105,7 +107,7 @@ impl Node<'_> {
         FetchResponse::default().with_responses(topics.collect())
     }
 
-    fn partition_data(&self, fetched: &Fetched, fetch_offset: Offset) -> PartitionData {
+    fn partition_data(&self, partition: Partition, fetched: &Fetched, fetch_offset: Offset) -> PartitionData {
         let aborted = fetched.aborted.iter().map(|(producer, first)| {
             AbortedTransaction::default().with_producer_id(self.producer_id(producer).into()).with_first_offset(first.0)
         });
@@ -113,10 +115,13 @@ impl Node<'_> {
         let readable_end = fetched.records.last().map_or(fetch_offset, |last| last.offset.next());
         let preferred = fetched.preferred.filter(|_| self.version >= FETCH_WITH_PREFERRED_REPLICA);
         let mut batches = BytesMut::new();
-        for record in &fetched.records {
+        for batch in self.shared.backend.batches(partition, &fetched.records) {
+            // The encoder starts a new batch unless the sequence numbers rise with the offsets.
+            let numbered = (records::NO_SEQUENCE..).zip(&batch);
+            let batch: Vec<_> =
+                numbered.map(|(sequence, record)| records::Record { sequence, ..self.wire_record(record) }).collect();
             let options = RecordEncodeOptions { version: 2, compression: Compression::None };
-            RecordBatchEncoder::encode(&mut batches, [&self.wire_record(record)], &options)
-                .expect("one small record fits a batch");
+            RecordBatchEncoder::encode(&mut batches, &batch, &options).expect("small records fit a batch");
         }
         PartitionData::default()
             .with_high_watermark(fetched.high_watermark.0)

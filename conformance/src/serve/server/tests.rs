@@ -33,6 +33,9 @@ fn valid_frames() -> Vec<Bytes> {
     let list = ListOffsetsTopic::default().with_name(topic()).with_partitions(vec![ListOffsetsPartition::default()]);
     let epoch = OffsetForLeaderTopic::default().with_partitions(vec![OffsetForLeaderPartition::default()]);
     let commit = OffsetCommitRequestTopic::default().with_partitions(vec![OffsetCommitRequestPartition::default()]);
+    let resource = describe_configs_request::DescribeConfigsResource::default()
+        .with_resource_type(2)
+        .with_resource_name(TOPIC.into());
     let consumer_join = ConsumerGroupHeartbeatRequest::default()
         .with_member_id("a".into())
         .with_rebalance_timeout_ms(1)
@@ -52,6 +55,8 @@ fn valid_frames() -> Vec<Bytes> {
         in_every_version(&HeartbeatRequest::default()),
         in_every_version(&LeaveGroupRequest::default()),
         in_every_version(&consumer_join),
+        in_every_version(&InitProducerIdRequest::default().with_transactional_id(None)),
+        in_every_version(&DescribeConfigsRequest::default().with_resources(vec![resource])),
     ]
     .concat()
 }
