@@ -1,0 +1,89 @@
+#!/usr/bin/env python3
+"""Measure `serve` against these members: each wrong one must fail with its outcome, and the correct ones must pass.
+
+By default, each wrong member gets only the scenario that it names, and the correct member only a few.
+"""
+
+import argparse
+import importlib
+import json
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+PROGRAM = HERE.parents[1] / "drivers/fencepost-conformance"
+PROTOCOLS = ["consumer", "cooperative", "eager"]
+QUICK = ["busy-kept/revoke", "busy-kept/elect", "busy-released/close", "batch-restart", "commit-overtakes-a-retry"]
+
+
+def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: str) -> dict[str, str]:
+    """Return the outcome of each scenario that failed, or that a broken program could not finish."""
+    folder, mode = ("consumer", []) if protocol == "truncation" else ("group", ["--group"])
+    ids = [name if name.startswith("candidate/") else f"{folder}/{name}" for name in scenarios]
+    start = f"import sys; sys.path[:0] = sys.argv[1:]; from {file.stem} import {name}; {name}({protocol!r}).run()"
+    member = [sys.executable, "-S", "-c", start, str(HERE), str(file.parent)]
+    command = [str(PROGRAM), "serve", *mode, *ids, "--format=json", *options, "--", *member]
+    report = json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=False).stdout)
+    notes = dict(note.split(": ", 1) for note in report["notes"] if ": " in note)
+    outcomes = {"the run": str(report["problems"])} if report["problems"] else {}
+    for trace in report["traces"]:
+        if trace["verdict"] == "failed":
+            outcomes[trace["id"]] = f"{trace['why']['differences'][0]['got']}: {notes[trace['id']]}"
+        elif trace["verdict"] == "broken":
+            outcomes[trace["id"]] = f"broken: {trace['why']['message']} {trace['why']['standard_error']}"
+    return outcomes
+
+
+def check_wrong(file: Path, name: str, case: tuple[str, str, str]) -> str | None:
+    protocol, scenario, outcome = case
+    # A stall takes the whole time limit.
+    found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' else 30}")
+    is_caught = any(text.startswith(outcome) for text in found.values())
+    return None if is_caught else f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
+
+
+def check_correct(name: str, protocol: str, scenarios: list[str]) -> str | None:
+    found = play(HERE / "flaws.py", name, protocol, scenarios)
+    return f"the correct {name} ({protocol}) fails: {json.dumps(found, indent=1)}" if found else None
+
+
+def cases_in(file: Path) -> dict[str, tuple[str, str, str]]:
+    sys.path.append(str(file.parent))
+    classes = vars(importlib.import_module(file.stem)).items()
+    return {name: found.case for name, found in classes if hasattr(found, "case")}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", help="wrong members; default: all, and the correct ones")
+    parser.add_argument("--all", action="store_true", help="play every scenario and candidate to the correct member")
+    parser.add_argument("--matrix", action="store_true", help="print every default scenario that catches each member")
+    parser.add_argument("--file", type=Path, help="print that for the subclasses of Member in another file")
+    parser.add_argument("--jobs", type=int, default=12, help="how many members run at once")
+    arguments = parser.parse_args()
+    files = [arguments.file.resolve()] if arguments.file else [HERE / "flaws.py", HERE / "blind.py"]
+    classes = {name: (file, case) for file in files for name, case in cases_in(file).items()}
+    cases = {name: found for name, found in classes.items() if name in arguments.names or not arguments.names}
+    if not cases or set(arguments.names) - set(cases):
+        parser.error(f'the classes that have a `case`, such as ("eager", "", ""), are: {", ".join(classes)}')
+    if arguments.matrix or arguments.file:
+        for name, (file, (protocol, *_)) in cases.items():
+            print(f"{name}: {', '.join(play(file, name, protocol, [])) or 'NOT CAUGHT'}", flush=True)
+        return
+
+    subprocess.run([PROGRAM, "--version"], stdout=subprocess.DEVNULL, check=True)
+    correct: list[tuple[str, str, list[str]]] = [("Reader", "truncation", []), ("Seeks", "consumer", ["handover"])]
+    correct += [("Member", protocol, ["*", "candidate/*"] if arguments.all else QUICK) for protocol in PROTOCOLS]
+    with ThreadPoolExecutor(arguments.jobs) as pool:
+        checks = [pool.submit(check_correct, *control) for control in correct if not arguments.names]
+        slow_first = sorted(cases.items(), key=lambda item: item[1][1][2] != "stalled")
+        checks += [pool.submit(check_wrong, file, name, case) for name, (file, case) in slow_first]
+    if problems := [problem for check in checks if (problem := check.result())]:
+        sys.exit("\n".join(problems))
+    print(f"All {len(cases)} wrong members are caught.")
+
+
+if __name__ == "__main__":
+    main()
