@@ -11,6 +11,8 @@ SKIP = "skipped records"
 REPEAT = "repeated records"
 STALL = "stalled"
 EXIT = "exited after an error"
+FALL = "lowered its own commit"
+UNCOMMITTED = "released a partition without committing"
 
 
 class Kind(Enum):
@@ -33,6 +35,10 @@ class Cause:
     """A scenario that must fail. A race has none."""
     confirmed: bool = False
     """True if a real broker has shown it."""
+    source: str = ""
+    """The place in the library's source."""
+    is_fixed: bool = False
+    """True if the library's pinned version no longer has it."""
 
     def applies_to(self, program: str) -> bool:
         return any(fnmatchcase(program, pattern) for pattern in self.programs)
@@ -58,16 +64,18 @@ CAUSES = [
         " it. A crash then loses the batch. It is a race, and can show in any scenario "
         "([finding](findings/early-auto-commit.md)).",
         confirmed=True,
+        source="AsyncKafkaConsumer#collectFetch",
     ),
     Cause(
         "ignored offset error",
         Kind.BUG,
-        ("aiokafka",),
+        ("aiokafka*",),
         OFFSET_FETCH_ERRORS,
         (SKIP,),
         "aiokafka ignores the group's error in an OffsetFetch response. It concludes that nothing is committed, and "
         "applies its reset policy.",
         "coordinator-moves",
+        source="group_coordinator.py: _do_fetch_commit_offsets",
     ),
     Cause(
         "offset fetch not retried",
@@ -78,6 +86,16 @@ CAUSES = [
         "librdkafka reports a coordinator error in OffsetFetch once, and never fetches that partition. It stays in "
         "the group, so no other member gets the partition (librdkafka issue 5586).",
         "coordinator-moves",
+        source="rd_kafka_assignment_handle_OffsetFetch",
+    ),
+    Cause(
+        "older commit retried",
+        Kind.BUG,
+        ("librdkafka *",),
+        ("*",),
+        (FALL,),
+        "librdkafka retries a failed auto-commit after a newer one has succeeded, which lowers the committed offset.",
+        source="rd_kafka_handle_OffsetCommit_error",
     ),
     Cause(
         "stuck after fencing",
@@ -87,45 +105,61 @@ CAUSES = [
         (STALL,),
         "librdkafka stops reading and never rejoins if a heartbeat gets FENCED_MEMBER_EPOCH and a commit in flight "
         "gets STALE_MEMBER_EPOCH. It is a race that needs a delayed or lost heartbeat response.",
+        source="rdkafka_cgrp.c",
     ),
     Cause(
         "old position kept",
         Kind.BUG,
-        ("kafka-python",),
-        ("rejoin-unknown-member",),
+        ("kafka-python*",),
+        ("rejoin-unknown-member", "*/revoke-all"),
         (REWIND, REPEAT),
         "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does"
-        " not fetch the offsets that another member has committed since.",
+        " not fetch the offsets that another member has committed since. That also happened after an empty "
+        "assignment.",
         "rejoin-unknown-member",
+        source="subscription_state.py: _apply_assignment",
     ),
     Cause(
         "old assignment kept",
         Kind.BUG,
-        ("kafkajs",),
-        ("lost-revocation", "lost-grant", "*/assignment/*"),
+        ("kafkajs*",),
+        ("lost-revocation", "lost-grant", "*/assignment/*", "sync-coordinator-loads"),
         (READ, STALL, REWIND),
         "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It "
         "reads a revoked partition, and never reads a granted one.",
-        "lost-revocation",
+        "lost-grant",
+        source="consumerGroup.js: PRIVATE.JOIN",
     ),
     Cause(
         "join not retried",
         Kind.BUG,
-        ("kafkajs",),
-        ("join-coordinator-*",),
-        (STALL,),
-        "KafkaJS stops without an error if its new join gets COORDINATOR_LOAD_IN_PROGRESS.",
+        ("kafkajs*",),
+        ("*join-coordinator-*",),
+        (READ, STALL),
+        "If its new join gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. It delivers "
+        "the next record, and only then rejoins.",
         "join-coordinator-loads",
+        source="consumerGroup.js: joinAndSync",
     ),
     Cause(
         "old commit, new generation",
         Kind.BUG,
-        ("kafka-go",),
-        ("busy-*", "commit-fails*", "removed", "revoke/commit/*"),
+        ("kafka-go*",),
+        ("busy-*", "buffered-*", "commit-fails*", "removed", "revoke/*", "grant/*", "records-during-the-last-commit"),
         (REWIND, READ, REPEAT),
         "kafka-go commits a record from before a rebalance under the new generation, so the coordinator accepts it "
         "(kafka-go issue 1308).",
         "busy-revoke",
+        source="reader.go: CommitMessages",
+    ),
+    Cause(
+        "old offsets committed",
+        Kind.BUG,
+        ("aiokafka manual",),
+        ("*",),
+        (REWIND,),
+        "aiokafka's `commit` sends the offsets of an earlier assignment under the current generation.",
+        source="group_coordinator.py: _do_commit_offsets",
     ),
     Cause(
         "released partitions used",
@@ -154,6 +188,8 @@ CAUSES = [
         (REWIND,),
         "franz-go 1.22.3 retries a commit after its partition was revoked and granted again. 1.22.4 fixes it.",
         "commit-fails-regrant",
+        source="consumer_group.go: commit",
+        is_fixed=True,
     ),
     Cause(
         "partitions kept",
@@ -163,16 +199,19 @@ CAUSES = [
         (REPEAT, READ, REWIND),
         "A cooperative member of franz-go 1.22.3 keeps its partitions after UNKNOWN_MEMBER_ID. 1.22.4 fixes it.",
         "rejoin-unknown-member",
+        source="consumer_group.go: handleJoinResp",
+        is_fixed=True,
     ),
     Cause(
         "no stable offsets",
         Kind.MISSING,
-        ("aiokafka", "kafkajs", "kafka-go", "platformatic *"),
+        ("aiokafka*", "kafkajs*", "kafka-go*", "platformatic *"),
         ("open-transaction",),
         (REPEAT,),
         "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous "
         "owner commits in a transaction.",
         "open-transaction",
+        source="OffsetFetch below version 7",
     ),
     Cause(
         "no automatic rejoin",
@@ -186,10 +225,40 @@ CAUSES = [
         "unchecked manual commit",
         Kind.DOCUMENTED,
         ("franz-go * manual unchecked",),
-        ("busy-*",),
+        ("busy-*", "buffered-*", "records-during-the-last-commit"),
         (REWIND,),
         "Without `BlockRebalanceOnPoll`, franz-go's `CommitRecords` can commit a partition that has moved. Its "
         "documentation warns of this.",
         "busy-removed",
+        source="consumer_group.go: CommitRecords",
+    ),
+    Cause(
+        "commit on delivery",
+        Kind.DOCUMENTED,
+        ("aiokafka", "librdkafka * default", "kafka-go default", "platformatic * default"),
+        ("*",),
+        (AHEAD,),
+        "With its default offset handling, the library commits a record that the application is still processing.",
+        "slow-application",
+        source="enable_auto_commit, enable.auto.offset.store, ReadMessage",
+    ),
+    Cause(
+        "periodic commit only",
+        Kind.DOCUMENTED,
+        ("kafka-go auto",),
+        ("*",),
+        (UNCOMMITTED,),
+        "With `CommitInterval`, kafka-go commits asynchronously, and a rebalance can leave processed records out.",
+        source="reader.go: CommitMessages",
+    ),
+    Cause(
+        "last poll not committed",
+        Kind.DOCUMENTED,
+        ("franz-go consumer", "franz-go cooperative", "franz-go eager"),
+        ("*",),
+        (UNCOMMITTED,),
+        "franz-go auto-commits a record only after the next poll, so an earlier close or revocation repeats it.",
+        "leave",
+        source="consumer_group.go: defaultRevoke",
     ),
 ]

@@ -2,7 +2,7 @@
 """Run the member programs against `serve --group`, and generate the page docs/rebalances.md from the results.
 
 The results are kept in rebalances.json, so a run of some programs keeps those of the others. Every failure needs an
-entry in rebalance_causes.py.
+entry in rebalance_causes.py. The page names the programs that have no results, and `--check` plays them only if named.
 """
 
 import argparse
@@ -11,6 +11,7 @@ import subprocess
 import sys
 from fnmatch import fnmatchcase
 from string import Template
+from typing import Any
 
 from rebalance_causes import CAUSES, Cause, Kind
 from survey import CLIENTS, DRIVERS, HERE, executable, pinned
@@ -19,26 +20,36 @@ RESULTS = HERE / "rebalances.json"
 PAGE = HERE.parents[1] / "docs/rebalances.md"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 PROGRAMS = [
-    *(f"java {arguments}" for arguments in ["consumer", "consumer manual", "cooperative", "eager"]),
-    *(f"{client} {protocol}" for client in ["librdkafka", "franz-go"] for protocol in PROTOCOLS),
-    *(f"{client} {protocol} manual" for client in ["franz-go", "franz-go-1.22.3"] for protocol in PROTOCOLS[:2]),
-    "franz-go cooperative manual unchecked",
-    *["kafka-python", "sarama", "kafka-go", "kafkajs", "aiokafka", "platformatic consumer", "platformatic eager"],
+    *(f"{client} {protocol}" for client in ["java", "librdkafka", "franz-go"] for protocol in PROTOCOLS),
+    *(f"{client} {kind} manual" for client in ["java", "franz-go", "franz-go-1.22.3"] for kind in PROTOCOLS[:2]),
+    *["librdkafka cooperative manual", "librdkafka cooperative default", "franz-go cooperative manual unchecked"],
+    *(f"{client}{mode}" for client in ["kafka-python", "sarama", "kafkajs", "aiokafka"] for mode in ["", " manual"]),
+    *["kafka-go", "kafka-go auto", "kafka-go default"],
+    *["platformatic consumer", "platformatic eager", "platformatic eager default"],
 ]
+PROGRAMS.sort(key=lambda program: program.split()[0])
 PASSED, NOT_REACHED = "passed", "not reached"
 
 # The outcome of each scenario that applies to one program.
 Outcomes = dict[str, str]
 
 
-def run(program: str, scenarios: list[str], jobs: int) -> Outcomes:
+def serve(program: str, scenarios: list[str], *options: str) -> list[str]:
     client, *arguments = program.split()
-    serve = [str(DRIVERS / "fencepost-conformance"), "serve", "--group", "--format=json", f"--jobs={jobs}"]
-    command = [*serve, *(f"group/{pattern}" for pattern in scenarios), "--", executable(f"{client}-member"), *arguments]
+    command = [str(DRIVERS / "fencepost-conformance"), "serve", "--group", *options]
+    return [*command, *(f"group/{pattern}" for pattern in scenarios), "--", executable(f"{client}-member"), *arguments]
+
+
+def run(program: str, scenarios: list[str], jobs: int) -> Outcomes:
+    command = serve(program, scenarios, "--format=json", f"--jobs={jobs}")
     process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     if process.returncode not in (0, 1):
         sys.exit(f"{process.stdout}\nserve could not test {program}")
-    report, outcomes = json.loads(process.stdout), {}
+    return outcomes_in(program, json.loads(process.stdout))
+
+
+def outcomes_in(program: str, report: dict[str, Any]) -> Outcomes:
+    outcomes = {}
     totals = report["totals"]
     print(f"{program}: {totals['passed']} passed, {totals['failed']} failed, {report['seconds']:.0f} s")
     for trace in report["traces"]:
@@ -72,33 +83,57 @@ def problems(program: str, outcomes: Outcomes) -> list[str]:
 
 def label(cause: Cause) -> str:
     if not cause.loses_records():
-        return cause.name
+        return cause.name + (" (confirmed on a real broker)" if cause.confirmed else "")
     return f"**{cause.name}** ({'confirmed' if cause.confirmed else 'not confirmed'} on a real broker)"
+
+
+def sightings(results: dict[str, Outcomes], cause: Cause) -> list[tuple[str, str]]:
+    """Return each program and scenario that failed for this cause."""
+    found = ((program, name, outcome) for program in results for name, outcome in failures(results[program]).items())
+    return [(program, name) for program, name, outcome in found if cause_of(program, name, outcome) is cause]
+
+
+def reproduce(results: dict[str, Outcomes], name: str) -> int:
+    seen = {cause.name: (cause, found) for cause in CAUSES if (found := sightings(results, cause))}
+    if name not in seen:
+        sys.exit(f"the causes are: {', '.join(seen)}")
+    cause, found = seen[name]
+    program, scenario = next((one for one in found if one[1] == cause.witness), found[0])
+    install([program])
+    return subprocess.call(serve(program, [scenario], f"--repeat={1 if cause.witness else 5}"))
+
+
+def install(programs: list[str]) -> None:
+    if subprocess.call([HERE / "install", *{program.split()[0]: None for program in programs}]) != 0:
+        sys.exit("cannot install the clients")
 
 
 def render(results: dict[str, Outcomes]) -> str:
     rows = [["Program", "Passed", "Failed", "Not reached", *(kind.value for kind in Kind)]]
     rows.append(["---", *["---:"] * 3, *["---"] * len(Kind)])
-    seen: dict[Cause | None, dict[str, None]] = {}
+    seen = {cause: found for cause in CAUSES if (found := sightings(results, cause))}
     for program in (program for program in PROGRAMS if program in results):
-        outcomes = results[program]
-        causes = {name: cause_of(program, name, outcome) for name, outcome in failures(outcomes).items()}
-        for name, found in causes.items():
-            seen.setdefault(found, {})[f"`{name}`"] = None
-        counts = [list(outcomes.values()).count(PASSED), len(causes), list(outcomes.values()).count(NOT_REACHED)]
-        shown = [cause for cause in CAUSES if cause in causes.values()]
+        outcomes = list(results[program].values())
+        counts = [outcomes.count(PASSED), len(failures(results[program])), outcomes.count(NOT_REACHED)]
+        shown = [cause for cause, found in seen.items() if program in dict(found)]
         cells = [", ".join(label(cause) for cause in shown if cause.kind is kind) for kind in Kind]
         rows.append([f"`{program}`", *map(str, counts), *cells])
     sections = []
     for kind in Kind:
-        sections += [f"## {kind.value}", "", "| Cause | What happens | Failed scenarios |", "| --- | --- | --- |"]
-        for cause in (cause for cause in CAUSES if cause.kind is kind):
-            names = list(seen.get(cause, ["none in this run"]))
-            more = f" and {len(names) - 4} more" if names[4:] else ""
-            sections.append(f"| {label(cause)} | {cause.text} | {', '.join(names[:4])}{more} |")
+        sections += [f"## {kind.value}", "", "| Cause | What happens | Source | Failed scenarios |", "| --- " * 4 + "|"]
+        for cause in (cause for cause in seen if cause.kind is kind):
+            names = ", ".join({f"`{name}`": None for _, name in seen[cause]})
+            sections.append(f"| {label(cause)} | {cause.text} | {cause.source and f'`{cause.source}`'} | {names} |")
         sections.append("")
+    bugs = [cause for cause in seen if cause.kind is Kind.BUG and not cause.is_fixed]
+    libraries = {program.split()[0] for program in results} & {*CLIENTS, "platformatic"}
+    buggy = {program.split()[0] for cause in bugs for program, _ in seen[cause]}
+    missing = ", ".join(f"`{program}`" for program in PROGRAMS if program not in results)
     pins = [*CLIENTS.values(), ("@platformatic/kafka", "node/platformatic/package.json")]
     return Template((HERE / "rebalances.template").read_text(encoding="utf-8")).substitute(
+        headline=f"The runs show {len(bugs)} open bugs in {len(buggy)} of {len(libraries)} libraries. "
+        f"Confirmed on a real broker: {sum(cause.confirmed for cause in bugs)} of them.",
+        missing=missing and f"\nThese programs have no results yet: {missing}.\n",
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
         causes="\n".join(sections),
         versions=", ".join(pinned(*pin) for pin in pins),
@@ -107,20 +142,23 @@ def render(results: dict[str, Outcomes]) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", nargs="*", default=["*"], help="patterns, such as 'java *'; default: all")
+    parser.add_argument("programs", nargs="*", help="patterns, such as 'java *'; default: all")
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if the page is out of date")
     parser.add_argument("--scenarios", nargs="+", default=[], help="patterns without `group/`; needs --check")
-    parser.add_argument("--jobs", type=int, default=4, help="how many scenarios run at once")
+    parser.add_argument("--jobs", type=int, default=6, help="how many scenarios run at once")
+    parser.add_argument("--cause", help="show the events of one failure with this cause, and write nothing")
     arguments = parser.parse_args()
-    programs = [name for name in PROGRAMS if any(fnmatchcase(name, pattern) for pattern in arguments.programs)]
+    results: dict[str, Outcomes] = json.loads(RESULTS.read_text())
+    if arguments.cause:
+        sys.exit(reproduce(results, arguments.cause))
+    patterns = arguments.programs or (list(results) if arguments.check else ["*"])
+    programs = [name for name in PROGRAMS if any(fnmatchcase(name, pattern) for pattern in patterns)]
     if not programs or (arguments.scenarios and not arguments.check):
         parser.error(f"--scenarios needs --check, and the programs are: {', '.join(PROGRAMS)}")
-    if subprocess.call([HERE / "install", *{program.split()[0]: None for program in programs}]) != 0:
-        sys.exit("cannot install the clients")
+    install(programs)
 
     fresh = {program: run(program, arguments.scenarios, arguments.jobs) for program in programs}
     found = [problem for program, outcomes in fresh.items() for problem in problems(program, outcomes)]
-    results: dict[str, Outcomes] = json.loads(RESULTS.read_text())
     if not arguments.check:
         RESULTS.write_text(json.dumps(results | fresh, indent=1) + "\n")
         PAGE.write_text(render(results | fresh), encoding="utf-8")

@@ -37,6 +37,7 @@ SCENARIOS = {
     "s20/truncation-is-seen": "Truncated while running, `none`",
     "s20/same-leader-returns": "Truncated while running, the same broker leads again, `none`",
     "s15/replaced-record-accepted-earliest": "An old leader returns with other records, `earliest`",
+    "three-brokers/kip-320": "Two unclean elections, `earliest`",
     RESTART: "Restart, the log has grown past the commit, `none`",
     "commit/pair-restarts-validated": "Restart, the log ends below the commit, `none`",
     "commit/pair-restarts-after-growth": "Restart, the log has grown past the client's own commit, `none`",
@@ -46,6 +47,7 @@ SCENARIOS = {
     "regression/kafka-7747-position-is-validated": "Control: clean election",
     "late-answers/fetch-fenced": "Control: the leader's epoch increases",
     "s20/zombie-leader-refuses": "Control: metadata is ahead of the leader",
+    "regression/sarama-3418-commit-keeps-an-old-epoch": "Control: records of a newer epoch than the commit",
 }
 # The topics of DemoTruncation: the scenario that each repeats, and the offset at which its replicas diverge.
 REAL_CASES = {"running": (TRUNCATION, 3), "restarted": (RESTART, 2)}

@@ -1,8 +1,10 @@
-// A group member for `serve --group` on KafkaJS. It auto-commits.
+// A group member for `serve --group` on KafkaJS. It auto-commits, or with `manual` commits each record.
 
 const readline = require("node:readline");
 // @ts-ignore: the package is installed outside the source tree.
 const { Kafka, logLevel } = require("kafkajs");
+
+const manual = process.argv.includes("manual");
 
 /** @param {{payload: {error: Error, restart: boolean}}} crash */
 function printCrash({ payload }) {
@@ -19,14 +21,16 @@ async function consume({ BOOTSTRAP = "", GROUP = "", TOPIC = "" }) {
   /** @param {{partition: number, message: {offset: string}}} delivery */
   async function eachMessage({ partition, message }) {
     console.log(`read ${partition} ${message.offset}`);
+    const order = await orders.next();
+    if (manual) await consumer.commitOffsets([{ topic: TOPIC, partition, offset: `${Number(message.offset) + 1}` }]);
     // `disconnect` waits for this function, so this function must not wait for it.
-    if ((await orders.next()).value === "close") consumer.disconnect().then(() => process.exit(0));
+    if (order.value === "close") consumer.disconnect().then(() => process.exit(0));
   }
 
   consumer.on(consumer.events.CRASH, printCrash);
   await consumer.connect();
   await consumer.subscribe({ topics: [TOPIC] });
-  await consumer.run({ eachMessage });
+  await consumer.run({ eachMessage, autoCommit: !manual });
 }
 
 consume(process.env);

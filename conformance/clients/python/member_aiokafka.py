@@ -1,11 +1,11 @@
-"""A group member for `serve --group` on aiokafka. It auto-commits."""
+"""A group member for `serve --group` on aiokafka. It auto-commits, or with `manual` commits each record."""
 
 import asyncio
 from os import environ
 
 from aiokafka import AIOKafkaConsumer  # type: ignore[import-not-found, unused-ignore]
 from aiokafka.errors import KafkaError  # type: ignore[import-not-found, unused-ignore]
-from member_settings import SETTINGS
+from member_settings import MANUAL, SETTINGS
 
 
 async def main() -> None:
@@ -17,6 +17,8 @@ async def main() -> None:
                 record = await consumer.getone()
                 print("read", record.partition, record.offset, flush=True)
                 order = await asyncio.to_thread(input)
+                if MANUAL:
+                    await consumer.commit()
             except KafkaError as error:
                 print("error", repr(error), flush=True)
                 await asyncio.sleep(0.1)

@@ -1,10 +1,10 @@
-"""A group member for `serve --group` on kafka-python. It auto-commits."""
+"""A group member for `serve --group` on kafka-python. It auto-commits, or with `manual` commits each batch."""
 
 from os import environ
 
 from kafka import KafkaConsumer  # type: ignore[import-not-found, import-untyped, unused-ignore]
 from kafka.errors import KafkaError  # type: ignore[import-not-found, import-untyped, unused-ignore]
-from member_settings import SETTINGS
+from member_settings import MANUAL, SETTINGS
 
 
 def main() -> None:
@@ -12,10 +12,13 @@ def main() -> None:
     closing = False
     while not closing:
         try:
-            for records in consumer.poll(200).values():
+            batch = consumer.poll(200)
+            for records in batch.values():
                 for record in records:
                     print("read", record.partition, record.offset, flush=True)
                     closing |= input() == "close"
+            if MANUAL and batch:
+                consumer.commit()
         except KafkaError as error:
             print("error", repr(error), flush=True)
     consumer.close()

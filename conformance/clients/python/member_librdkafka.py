@@ -1,4 +1,8 @@
-"""A group member for `serve --group` on librdkafka. Usage: member_librdkafka.py consumer|cooperative|eager"""
+"""A group member for `serve --group` on librdkafka. Usage: member_librdkafka.py consumer|cooperative|eager [MODE]
+
+It auto-commits the offsets that it stores after processing. In the mode `manual` it commits each record, and in
+`default` the library stores the offsets.
+"""
 
 import sys
 from os import environ
@@ -8,14 +12,15 @@ from confluent_kafka import Consumer, KafkaException  # type: ignore[import-not-
 ASSIGNORS = {"cooperative": "cooperative-sticky", "eager": "range"}
 
 
-def configure(protocol: str) -> dict[str, str]:
+def configure(protocol: str, mode: str) -> dict[str, str]:
     config = {
         "bootstrap.servers": environ["BOOTSTRAP"],
         "group.id": environ["GROUP"],
         "auto.offset.reset": "latest",
         "auto.commit.interval.ms": "200",
         # By default, librdkafka may commit a record before the application has processed it.
-        "enable.auto.offset.store": "false",
+        "enable.auto.offset.store": str(mode == "default"),
+        "enable.auto.commit": str(mode != "manual"),
     }
     if "INSTANCE" in environ:
         config["group.instance.id"] = environ["INSTANCE"]
@@ -31,8 +36,8 @@ def configure(protocol: str) -> dict[str, str]:
     }
 
 
-def main(protocol: str = "consumer") -> None:
-    consumer = Consumer(configure(protocol))
+def main(protocol: str = "consumer", mode: str = "") -> None:
+    consumer = Consumer(configure(protocol, mode))
     consumer.subscribe([environ["TOPIC"]])
     order = ""
     while order != "close":
@@ -43,7 +48,10 @@ def main(protocol: str = "consumer") -> None:
             print("read", record.partition(), record.offset(), flush=True)
             order = input()
             try:
-                consumer.store_offsets(record)
+                if mode == "manual":
+                    consumer.commit(record, asynchronous=False)
+                elif mode != "default":
+                    consumer.store_offsets(record)
             except KafkaException as error:
                 print("error", error, flush=True)
     consumer.close()

@@ -1,4 +1,5 @@
-// A group member for `serve --group` on Sarama. It auto-commits the records that it has marked.
+// A group member for `serve --group` on Sarama. It auto-commits the records that it has marked, or with `manual`
+// commits each one.
 package main
 
 import (
@@ -7,6 +8,7 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -14,6 +16,8 @@ import (
 )
 
 const interval = 200 * time.Millisecond
+
+var manual = slices.Contains(os.Args, "manual")
 
 // Sarama runs a goroutine per partition, and they take turns on standard input.
 type application struct {
@@ -31,6 +35,9 @@ func (a *application) ConsumeClaim(session sarama.ConsumerGroupSession, claim sa
 		fmt.Println("read", record.Partition, record.Offset)
 		a.input.Scan()
 		session.MarkMessage(record, "")
+		if manual {
+			session.Commit()
+		}
 		if a.input.Text() == "close" {
 			a.stop()
 		}
@@ -46,6 +53,7 @@ func main() {
 	config.Consumer.Return.Errors = true
 	config.Consumer.Group.Heartbeat.Interval = interval
 	config.Consumer.Group.InstanceId = os.Getenv("INSTANCE")
+	config.Consumer.Offsets.AutoCommit.Enable = !manual
 	config.Consumer.Offsets.AutoCommit.Interval = interval
 	group, err := sarama.NewConsumerGroup([]string{os.Getenv("BOOTSTRAP")}, os.Getenv("GROUP"), config)
 	if err != nil {

@@ -1,5 +1,6 @@
-// A group member for `serve --group` on @platformatic/kafka. Usage: member.js consumer|eager
+// A group member for `serve --group` on @platformatic/kafka. Usage: member.js consumer|eager [default]
 // It commits each record itself, because the library's auto-commit commits a record when it is fetched.
+// `default` uses that auto-commit.
 
 const readline = require("node:readline");
 // @ts-ignore: the package is installed outside the source tree.
@@ -21,11 +22,12 @@ async function consume({ BOOTSTRAP = "", GROUP = "", TOPIC = "", INSTANCE }) {
     ...(process.argv[2] === "eager" ? { heartbeatInterval: 200 } : { groupProtocol: "consumer" }),
   });
   consumer.on("error", printError);
-  const settings = { mode: "committed", fallbackMode: "latest", isolationLevel: 1, autocommit: false };
+  const autocommit = process.argv.includes("default");
+  const settings = { mode: "committed", fallbackMode: "latest", isolationLevel: 1, autocommit };
   for await (const record of await consumer.consume({ topics: [TOPIC], ...settings })) {
     console.log(`read ${record.partition} ${record.offset}`);
     const order = await orders.next();
-    await record.commit().catch(printError);
+    if (!autocommit) await record.commit().catch(printError);
     if (order.value === "close") break;
   }
   await consumer.close(true);
