@@ -1,4 +1,4 @@
-"""Ten wrong members, written by a model from `member.py` and `consumer_wire.py` alone, without the scenarios or other flaws.
+"""Ten wrong members, written by a model from `member.py` and its requests alone, without the scenarios or other flaws.
 
 Each docstring names the protocol that the flaw concerns. `Member` does not check for log truncation, so the three
 truncation flaws extend `_Validating`, which adds that check and has no intended flaw. Each `case` was added afterwards.
@@ -6,9 +6,9 @@ Those three have none, because `serve --group` truncates no log.
 """
 
 import consumer_wire as wire
+from consumer_wire import Batch, Position
 from flaws import READ, REPEAT, REWIND, SKIP, STALL
 from member import Member
-from consumer_wire import Batch, Position
 
 # The classic protocol.
 

@@ -8,9 +8,9 @@ import sys
 import time
 
 import consumer_wire as wire
+from consumer_wire import Batch, Leader, Position, Record
 from member import Member
 from reader import Reader
-from consumer_wire import Batch, Leader, Position, Record
 
 AHEAD = "committed ahead of the application"
 EPOCH = "committed a wrong leader epoch"
