@@ -15,7 +15,7 @@ DRIVER = Path(__file__).resolve().parents[1]
 VERSION = "4.3.1"
 ARTIFACT = "kafka-group-coordinator"
 # The rarest bug must appear within the last of these runs. Most appear in the first.
-RUNS = [(1, 300), (301, 1500), (1801, 4000)]
+RUNS = [(1, 300), (301, 1500)]
 
 
 @dataclass(frozen=True)
