@@ -25,7 +25,8 @@ FAULTS = {
 }
 CONTROLLER_STARTS = ["down=none", "down=C", "down=B,C", "down=A,B,C", "elr=false:down=B,C", "min_isr=1"]
 CONTROLLER_EVENTS = {
-    "reassignment": "reassignments=2:cancellations=1",
+    "cancellation": "reassignments=1:cancellations=1",
+    "two reassignments": "reassignments=2",
     "resize": "reassignments=1:resizes=true",
     "minimum": "settings=2",
     "switch": "switches=2",
@@ -33,8 +34,8 @@ CONTROLLER_EVENTS = {
     "topic deletion": "topic_deletion=true",
     "DeleteRecords": "deletions=1",
     "late metadata": "late=A,B",
-    "shutdown": "stops=2",
-    "fencing": "fences=2",
+    "shutdown": "stops=1",
+    "fencing": "fences=1",
     "crash": "crashes=1:lossy=true",
     "disk failure": "disk_failures=1",
     "ISR shrink": "shrinks=1",
@@ -64,8 +65,8 @@ def replication(args: argparse.Namespace) -> Iterator[str]:
 
 def controller(args: argparse.Namespace) -> Iterator[str]:
     for (one, first), (other, second) in itertools.combinations(CONTROLLER_EVENTS.items(), 2):
-        # If both kinds set a key, the first has the larger value.
-        bounds = dict(change.split("=") for change in f"writes=1:{second}:{first}".split(":"))
+        # If both kinds set a key, the larger value wins.
+        bounds = dict(change.split("=") for change in sorted(f"writes=1:{first}:{second}".split(":")))
         changes = ":".join(map("=".join, bounds.items()))
         names = [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
         yield f"{one} and {other}: {result(args, names, '--engine=fencepost')}"

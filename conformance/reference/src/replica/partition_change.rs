@@ -161,11 +161,11 @@ impl Controller {
         let default = if self.setup.unclean_election { ElectionKind::Unclean } else { ElectionKind::Any };
         let elected = elect(target, change.election.unwrap_or(default), &acceptable, has_elr, self.setup.slip);
         target.leader = elected.leader;
-        let Some(leader) = elected.leader.filter(|leader| Some(*leader) != self.state.leader) else { return Ok(()) };
         // Kafka looks up a candidate's directory in the old replica list, and throws if it is not there.
-        if !self.state.replicas.contains(&leader) {
+        if elected.leader.is_some_and(|leader| !self.state.replicas.contains(&leader)) {
             return Err(ErrorCode::UnknownServerError);
         }
+        let Some(leader) = elected.leader.filter(|leader| Some(*leader) != self.state.leader) else { return Ok(()) };
         match elected.from {
             ElectedFrom::Isr | ElectedFrom::Nowhere => {}
             // The ISR was empty, so the new leader moves from the ELR into it.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use fencepost_reference::replica::administration::{ControllerFixes, Request};
 use fencepost_reference::replica::controller::{Controller, ControllerSetup};
 use fencepost_reference::replica::election::ElectionKind;
+use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::AlterPartitionRequest;
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, LeaderEpoch};
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
@@ -63,4 +64,20 @@ fn a_leader_that_registers_after_its_session_has_expired_first_loses_its_leaders
         let state = controller.state();
         assert_eq!((state.leader, state.leader_epoch, &state.isr[..]), (Some(B), LeaderEpoch(1), &[B, C][..]));
     }
+}
+
+/// Kafka 4.4.0's classes give these results.
+#[test]
+fn a_leader_outside_the_replica_list_fails_a_reassignment_that_adds_it() {
+    let setup = ControllerSetup { replicas: vec![A, B, C], min_isr: 2, elr: true, unclean_election: true, slip: None };
+    let mut controller = Controller::new(setup);
+    controller.extend(&[D], 2, ControllerFixes::default());
+    let outage = [Request::Elect(ElectionKind::Preferred), Request::Stop(A), Request::Stop(B)];
+    let restart = [Request::Reassign(vec![D]), Request::ExpireSession(C), registration(C, false)];
+    let returns = [Request::Heartbeat { broker: C, failed_directory: None }, Request::AssignDirectory(D, 2)];
+    for request in outage.iter().chain(&restart).chain(&returns) {
+        controller.request(request).expect("the request is accepted");
+    }
+    assert_eq!((controller.state().leader, &controller.state().replicas[..]), (Some(C), &[D][..]));
+    assert_eq!(controller.request(&Request::Reassign(vec![A, B, C])), Err(ErrorCode::UnknownServerError));
 }
