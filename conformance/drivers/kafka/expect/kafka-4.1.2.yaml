@@ -1032,8 +1032,104 @@
   step: '4'
   message: 'answer: expected committed t-0, got error STALE_MEMBER_EPOCH; committed: expected t-0 = 10, got nothing'
   reason: Before 4.3 only the member epoch itself may commit, also for the owner (KIP-1251).
+- trace: fencing/late-commit-after-a-static-return
+  step: '7'
+  message: 'answer: expected committed t-0, got error STALE_MEMBER_EPOCH; committed: expected t-0 = 10, got nothing'
+  reason: not explained yet
+- trace: fencing/static/return-revives-a-stale-commit
+  step: '14'
+  message: 'answer: expected committed t-0, got error STALE_MEMBER_EPOCH; committed: expected t-0 = 50, got t-0 = 100'
+  reason: same cause as fencing/late-commit-after-a-static-return
+- trace: replication/controller/model/finding/changed-reassignment-twin
+  step: '3'
+  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {C, D}, removing {B, C}, got A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {D}, removing {B, C}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/deleted-replica-elected-twin
+  step: '5'
+  message: 'answer: expected error NEW_LEADER_ELECTED, got A leads epoch 0, ISR {A, D}, partition epoch 4, replicas [B, C, D, A], adding {D}, removing {A}, fenced {B, C}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/deleted-topic-blocks-heartbeat-twin
+  step: '7'
+  message: 'answer: expected no partition, fenced {A, B, C}, got error UNKNOWN_SERVER_ERROR'
+  reason: not explained yet
+- trace: replication/controller/model/finding/deleted-topic-blocks-registration-twin
+  step: '7'
+  message: 'answer: expected no partition, fenced {B, C}, got error UNKNOWN_SERVER_ERROR'
+  reason: same cause as replication/controller/model/finding/deleted-topic-blocks-heartbeat-twin
+- trace: replication/controller/model/finding/dropped-disk-elected-twin
+  step: '6'
+  message: 'answer: expected (nobody) leads epoch 2, ISR {}, ELR {A}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1, got (nobody) leads epoch 2, ISR {}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1'
+  reason: not explained yet
+- trace: replication/controller/model/finding/elr-off-strands-partition-twin
+  step: '9'
+  message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A, B}, partition epoch 3, last known leader A, replicas [A, B, C], fenced {A, B}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A, B}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/elr-on-strands-partition-twin
+  step: '10'
+  message: 'answer: expected (nobody) leads epoch 1, ISR {}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, replicas [A, B, C], fenced {A}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/elr-outlives-the-feature-twin
+  step: '7'
+  message: 'answer: expected A leads epoch 0, ISR {A}, partition epoch 3, replicas [A, B, C], fenced {C}, got A leads epoch 0, ISR {A}, ELR {B}, partition epoch 2, replicas [A, B, C], fenced {C}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/failed-disk-elected-twin
+  step: '6'
+  message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A, B}, partition epoch 3, last known leader A, replicas [A, B, C], fenced {A, B, C}, got A leads epoch 2, ISR {A}, ELR {B}, partition epoch 4, replicas [A, B, C], fenced {B, C}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/minimum-change-strands-partition-twin
+  step: '9'
+  message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A, B}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, replicas [A, B, C], fenced {A, B}'
+  reason: not explained yet
+- trace: replication/controller/model/finding/minimum-raised-twin
+  step: '2'
+  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
+  reason: same cause as replication/controller/model/mutant/partition-epoch-ignored-twin
+- trace: replication/controller/model/finding/reassignment-waits-after-election-twin
+  step: '7'
+  message: 'answer: expected A leads epoch 2, ISR {A}, partition epoch 5, replicas [A], fenced {B, C}, got A leads epoch 2, ISR {A}, ELR {B}, partition epoch 5, replicas [A, B, C], removing {B, C}, fenced {B, C}'
+  reason: not explained yet
+- trace: replication/controller/model/mutant/completion-needs-all-twin
+  step: '4'
+  message: 'answer: expected A leads epoch 1, ISR {A, D}, partition epoch 3, replicas [A, C, D], fenced {C}, got A leads epoch 0, ISR {A, B, D}, partition epoch 3, replicas [A, C, D, B], adding {D}, removing {B}, fenced {C}'
+  reason: not explained yet
+- trace: replication/controller/model/mutant/partition-epoch-ignored-twin
+  step: '2'
+  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
+  reason: not explained yet
+- trace: replication/gaps/cleaner/header-copied
+  step: '9'
+  message: 'state of A: expected leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 1}, epochs {e0 from 0, e1 from 1}, fetcher not failed, got leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 2}, epochs {e0 from 0, e1 from 1}, fetcher not failed; state of B: expected follows epoch 1, log empty, log start 0, log end 2, high watermark 2, epochs {e1 from 0}, fetcher not failed, got follows epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, epochs {e1 from 2}, fetcher not failed'
+  reason: not explained yet
+- trace: replication/gaps/compaction-hides-divergence-twin
+  step: '13'
+  message: 'state of B: expected leads epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, ISR {B}, remote ends {A: -1, C: 1}, epochs {e0 from 0, e1 from 1}, fetcher not failed, got leads epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, ISR {B}, remote ends {A: -1, C: 2}, epochs {e0 from 0, e1 from 1}, fetcher not failed; state of C: expected follows epoch 1, log 0:x0e0/e0, log start 0, log end 2, high watermark 2, epochs {e0 from 0, e1 from 1}, fetcher not failed, got follows epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, epochs {e0 from 0, e1 from 2}, fetcher not failed'
+  reason: same cause as replication/gaps/cleaner/header-copied
+- trace: replication/gaps/crash-forgets-log-start-twin
+  step: '9'
+  message: 'state of B: expected leads epoch 2, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed, got leads epoch 2, log 0:x0e1/e1, log start 0, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed'
+  reason: not explained yet
+- trace: replication/gaps/deleted-records-rejoin-twin
+  step: '6'
+  message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'
+  reason: not explained yet
+- trace: replication/gaps/log-start-hides-divergence-twin
+  step: '7'
+  message: 'state of A: expected follows epoch 1, log empty, log start 1, log end 1, high watermark 1, epochs {}, fetcher not failed, got follows epoch 1, log empty, log start 1, log end 1, high watermark 1, epochs {e0 from 1}, fetcher not failed; state of B: expected leads epoch 1, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: 1}, epochs {e1 from 1}, fetcher not failed, got leads epoch 1, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {A: 1}, epochs {e1 from 1}, fetcher not failed'
+  reason: not explained yet
+- trace: replication/gaps/log-start-stops-follower-twin
+  step: '7'
+  message: 'state of A: expected follows epoch 1, log 1:x1e1/e1, log start 1, log end 2, high watermark 2, epochs {e1 from 1}, fetcher not failed, got follows epoch 1, log 0:x0e0/e0, log start 0, log end 1, high watermark 0, epochs {e0 from 0}, fetcher failed'
+  reason: not explained yet
+- trace: replication/gaps/mutant/log-start-ignored-twin
+  step: '6'
+  message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'
+  reason: same cause as replication/gaps/deleted-records-rejoin-twin
+- trace: replication/gaps/watermark-below-log-start-twin
+  step: '11'
+  message: 'state of A: expected leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 1, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed, got leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 0, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed'
+  reason: not explained yet
 - pinned:
-    count: 2233
+    count: 2349
     compared:
     - compaction/*
     - consumer/*
@@ -1075,6 +1171,7 @@
     - fencing/records/load-list-too-long
     - fencing/records/load-marker-after-a-newer-commit
     - fencing/records/load-noncanonical-fields
+    - fencing/records/load-offsets-after-their-streams-group
     - fencing/records/load-one-topic-without-epochs
     - fencing/records/load-pending-with-epochs
     - fencing/records/load-share-group
@@ -1096,6 +1193,7 @@
     - fencing/regression/classic-records-in-the-offsets-log-fails
     - fencing/regression/consumer-group-records-alone
     - fencing/regression/kafka-15449-late-commit-after-its-marker
+    - fencing/regression/kafka-20254-streams-group-after-its-offsets
     - fencing/regression/kafka-20254-streams-group-in-the-log
     - fencing/regression/load-of-a-member-after-its-group
     - fencing/regression/load-of-tombstones-alone
@@ -1115,17 +1213,7 @@
     - fencing/transaction/late-commit-has-an-old-producer-epoch
     - fencing/transaction/late-commit-joins-the-next-transaction
     - fencing/transaction/late-commit-of-version-3
-    - replication/controlled-shutdown/*
-    - replication/controller/*
     - replication/format-goes-back/*
-    - replication/in-sync-set/earlier-process-is-proposed
-    - replication/joins-at-high-watermark/proposal-kept/*
-    - replication/known-record/kafka-4.4/violates-p1c
-    - replication/known-record/proposal-kept/4.7-a-broker-is-unfenced
-    - replication/last-known-leader/*
-    - replication/last-replica-standing/proposal-kept/4.7-check-0-the-requesters-broker-epoch
-    - replication/last-replica-standing/proposal-kept/4.7-the-eligible-replicas-are-cleared
-    - replication/last-replica-standing/proposal-kept/4.7-the-first-that-is-eligible
     - replication/lost-message-in-an-old-format/kip-320/violates-p1b
     - replication/lost-message-in-an-old-format/kip-320/violates-p1c
     - replication/lost-message-in-an-old-format/kip-320/violates-p1d
@@ -1134,7 +1222,6 @@
     - replication/lost-message-in-an-old-format/proposal-kept/violates-p1c
     - replication/lost-message-in-an-old-format/proposal-kept/violates-p4b
     - replication/lost-message-in-an-old-format/proposal-kept/violates-p7b
-    - replication/lost-message/proposal-kept/4.7-a-broker-is-fenced
     - replication/middle-of-a-batch/batch-base-after-cut/*
     - replication/middle-of-a-batch/goes-on-at-the-base-of-the-batch
     - replication/middle-of-a-batch/goes-on-at-the-cut
@@ -1162,72 +1249,68 @@
     - replication/protocol-raised-at-a-fast-fail-over/kip-320-below-ibp-2.0/violates-p3
     - replication/protocol-raised-at-a-lost-message/*
     - replication/regression/kafka-7601-old-format-append
-    - replication/skipped-epoch/proposal-kept/4.7-the-preferred-replica
-    - replication/two-brokers-crash/proposal-kept/4.7-the-last-insync-replica-stays-in-the-set
-    - replication/unclean-elections/*
-    - replication/wiped-replica/broker-epoch-unchecked/*
     known: |
-      0012ec3a 00239ec9 0029e77e 004f8553 009236ba 009a30d5 009d68d1 009fc14d 00ce3136 00daa696 00e08662 012473ba 012b6610 0169e7ef 01738092 019331b2 01a8dfa8 01bb11bd 01bc84cc 01d48f88 01d532f6 01dcc473 022748c7 022a1db5 0237f60e 024228ad 0287e039 0289629d 029d5118 02c35d90 02fa2654 03048ab2 031040ff 032b4bee 03334fdb 03406184 03842245 0389ecfa 03e2cc50 03f63be0
-      043cbe2a 04726c67 049876ed 04d5fa27 05010b36 050aba2d 0558f471 057d30e0 059b97ba 05ab4d5f 05b1df6d 05b78181 05ca6a16 06049183 06848459 069a7822 069d11b0 06f0e03f 072dba02 0772f2f6 0777e705 07986802
-      08015f77 080c6e92 0837bed0 086af870 088a397c 08d0dc73 0913fe01 093f0d07 09632610 0985d430 09b6ff8c 09d34f7b 0a017a7d 0a0f2508 0a14d542 0a1dfa6f 0a64fb91 0a678f0d 0a719437 0a719d26 0a7adc20 0a9ad270 0ab5eb1c 0abbcef3 0acbaacb 0b59647d 0b6859ff 0b8d0b51 0bbf0781 0be7ae8e 0bf496ac
-      0c0f128b 0c0fa17a 0c483333 0c49761a 0c4a1092 0c6a80f8 0c6c1e4f 0c6da020 0c90ed3b 0c9ab104 0cc2e1d5 0cc69d70 0ce2e45b 0d0850c0 0d106526 0d21a44b 0d2e2a28 0d314dc5 0d551825 0d78dc2b 0d98906e 0e0a7273 0e0f3d6d 0e3b71c9 0e53d24f 0e5f0f16 0e7693eb 0e80defb 0e84d13f 0e88493a 0eef2d49 0f189771 0f260e7a 0f393ad2 0f3a2216 0f89a668 0f97e874 0fa21f27 0fd8cef8 0ffdf2d8
-      105a051e 1066f6ce 106c7d4c 1080ddb9 10a002e6 10dbe1ff 1136df69 114642eb 115f946e 119c1482 11c395ae 11d424b8 11f3fa5b 11f6ee2a 123fd507 124a8229 124e2838 1267b0c9 12709af2 127c2f31 129557fa 12bda36b 12be803d 12ce45a5 12fe03ad 1328ee1d 132de664 1341c7aa 135f566a 1361d8ca 138cea02 139f111d 13a00e5e 13b7a077 13c2c54e 13d01d46 13dbe9bb 13e41598 13e7f4cb 13ff1d8b
-      14d3460a 151eb73c 15214d6e 15748e96 15b85e1e 15fb280c 161a2cc8 1621787c 1639618b 16660cb7 16b3f8cb 16bc64ce 16c4804b 16cc8af7 16eb9b70 172d2335 173efc1b 1755707e 17884216 179f6799 179ff314 17db8254 17f6691b
-      180b98b4 184ecc82 18528b7e 187c6aac 1894a603 18b693c2 18d2576a 18f95fc7 19286ead 193f45b3 19592d99 197045ec 1975aafe 19dadcea 19dfbed4 1a0ab122 1a2662f1 1a547dcf 1a580d53 1aab6b0c 1ab68b9e 1ac70cfc 1ac7cfde 1ae02f47 1afdb17e 1b127bb4 1b2151bb 1b4d4bc6 1b54f35d 1b6b7a32 1b792f5a 1b96860d 1ba54753 1bb6b26e 1bc47a86 1bd1ede3 1befdead
-      1c054c5d 1c25ea6e 1c2ca47e 1c302ccf 1c3880f4 1c47f98e 1c5dcd2a 1c6caa12 1c74f17d 1c7f0916 1c9ff12e 1ca83ce3 1cd3d001 1ce1265c 1d1b6853 1d3d0710 1d4a153f 1d60c0d6 1d70eabf 1db3c81f 1dc162f1 1dcdcd3e 1de57eeb 1e0672cc 1e2a513e 1e407b13 1e4a9e12 1e55f4d5 1e90571d 1ea7b4bd 1eb9201b 1efe2dca 1f091fbf 1f3cedbb 1f4066ac 1f4a12df 1f6169d5 1f75bf6f 1f823285 1fc01ecf
+      0012ec3a 00239ec9 0029e77e 00406893 004f8553 009236ba 009a30d5 009d68d1 009fc14d 00ce3136 00daa696 00e08662 012473ba 012b6610 0169e7ef 01738092 019331b2 01a8dfa8 01bb11bd 01bc84cc 01d48f88 01d532f6 01dcc473 022748c7 022a1db5 0237f60e 024228ad 0287e039 0289629d 029d5118 02c35d90 02fa2654 03048ab2 031040ff 032b4bee 03334fdb 03406184 03842245 0389ecfa 03a81134 03e2cc50 03f63be0
+      043cbe2a 04726c67 049876ed 04d5fa27 05010b36 050aba2d 0558f471 057d30e0 059b97ba 05ab4d5f 05b1df6d 05b78181 05ca6a16 06049183 06848459 069a7822 069d11b0 06f0e03f 072dba02 0772f2f6 0777e705 07986802 079f3961
+      08015f77 080c6e92 0837bed0 086af870 088a397c 08d0dc73 0913fe01 093f0d07 09632610 0985d430 09b6ff8c 09d34f7b 0a017a7d 0a0f2508 0a14d542 0a1dfa6f 0a4af97b 0a64fb91 0a678f0d 0a719437 0a719d26 0a7adc20 0a9ad270 0ab5eb1c 0abbcef3 0acbaacb 0adcd4e7 0b59647d 0b6859ff 0b8d0b51 0bbf0781 0be7ae8e 0bf496ac
+      0c0f128b 0c0fa17a 0c483333 0c49761a 0c4a1092 0c6a80f8 0c6c1e4f 0c6da020 0c90ed3b 0c9ab104 0cc2e1d5 0cc69d70 0ce2e45b 0d0850c0 0d106526 0d21a44b 0d2e2a28 0d314dc5 0d551825 0d78dc2b 0d98906e 0e074c43 0e0a7273 0e0f3d6d 0e3b71c9 0e53d24f 0e5f0f16 0e7693eb 0e80defb 0e84d13f 0e88493a 0eef2d49 0f189771 0f260e7a 0f393ad2 0f3a2216 0f89a668 0f97e874 0fa21f27 0fd8cef8 0fe3d43b 0ffdf2d8
+      105a051e 1066f6ce 106c7d4c 1080ddb9 10a002e6 10dbe1ff 1136df69 114642eb 115f946e 119c1482 11c395ae 11c78abe 11d424b8 11f3fa5b 11f6ee2a 123fd507 124a8229 124e2838 1267b0c9 12709af2 127c2f31 129557fa 12bda36b 12be803d 12ce45a5 12fe03ad 1328ee1d 132de664 1341c7aa 135f566a 1361d8ca 138cea02 139f111d 13a00e5e 13b7a077 13b8b115 13c2c54e 13d01d46 13dbe9bb 13e41598 13e7f4cb 13ff1d8b
+      14d3460a 1517dd2a 151eb73c 15214d6e 15748e96 15b85e1e 15fb280c 161a2cc8 1621787c 1639618b 16660cb7 16b3f8cb 16bc64ce 16c4804b 16cc8af7 16d4ae5f 16eb9b70 172d2335 173efc1b 1755707e 17884216 179f6799 179ff314 17db8254 17f6691b
+      180b98b4 184ecc82 18528b7e 187c6aac 1894a603 18b693c2 18d2576a 18f95fc7 19286ead 193f45b3 19592d99 197045ec 1975aafe 19dadcea 19dfbed4 1a0ab122 1a2662f1 1a547dcf 1a580d53 1aab6b0c 1ab68b9e 1ac70cfc 1ac7cfde 1aca9f90 1ae02f47 1afdb17e 1b127bb4 1b2151bb 1b3760af 1b4d4bc6 1b54f35d 1b65c789 1b6b7a32 1b792f5a 1b96860d 1ba54753 1bb6b26e 1bc47a86 1bd1ede3 1befdead
+      1c054c5d 1c25ea6e 1c2ca47e 1c302ccf 1c3880f4 1c47f98e 1c5dcd2a 1c6caa12 1c74f17d 1c7f0916 1c9ff12e 1ca83ce3 1cd3d001 1ce1265c 1d1164d1 1d1b6853 1d3d0710 1d4a153f 1d60c0d6 1d70eabf 1d9d5294 1db3c81f 1dc162f1 1dcdcd3e 1de57eeb 1e0672cc 1e2a513e 1e407b13 1e4a9e12 1e55f4d5 1e90571d 1ea10229 1ea7b4bd 1eb9201b 1efe2dca 1f091fbf 1f279ced 1f3cedbb 1f4066ac 1f4a12df 1f6169d5 1f75bf6f 1f823285 1fbe74bd 1fc01ecf 1fc7c734
       201cc43d 2021e45a 2025034b 2026d2a6 2048591e 207f107d 2092612f 209f95e6 20a875b1 20aa8dea 20c22565 20cb0c08 20cbab97 20e0c38b 20e723c5 20e932cf 20ea1dab 20fd4ad1 211d8b1b 213170ea 2146721c 214a512c 215c8d0a 21683ed1 21b307d7 21b760cf 21c5e65e 21ed6924 21eef417 227be9e2 22b1612f 22c816dd 22cffa88 22d8f078 22e48282 22ea0931 2311a3eb 231d8a6c 231f620b 23349a5b 233f8bf3 233f900f 237e2128 23958fd1 2396efc4 23af10ed 23f85146
-      240f8d4f 24492bbc 248bf060 24e81e97 2542f403 2548c9c8 2575f778 2584eaee 25885abf 258f1a85 25a74e64 25c43eba 25cbee91 25dab471 25dcc924 25f9752b 2623c685 26472f4a 264a8b33 265f3c5b 26bdd2ea 26db7b13 2754e291 275db9fb 2773879e 2782567a 278a81f8 27df1d34 27fca1f9
+      240f8d4f 244181b0 24492bbc 248bf060 24e81e97 2542f403 2548c9c8 2575f778 2584eaee 25885abf 258f1a85 25a74e64 25c43eba 25cbee91 25dab471 25dcc924 25f9752b 2623c685 26472f4a 264a8b33 265f3c5b 26bdd2ea 26db7b13 26dd4bcd 2754e291 275db9fb 2773879e 2782567a 278a81f8 27df1d34 27fca1f9
       282fb1e4 28455668 2852d1bf 2864ca1f 28cc65a6 28e5dc6f 28e9faf4 2907a5cd 290a8f40 290ebe2a 2911f938 29215ce2 2928ea4b 293a796e 293a871a 2960ad4f 2996832a 29ad18b2 29d5066d 29d9f27d 29e67375 2a1855c3 2a27a90f 2a57c049 2a71aa51 2ab326c6 2abf80ba 2acf24a6 2ad27233 2ae9e058 2b2e3524 2b4962a1 2b4eccbd 2ba507b1 2bdab51a 2bdb4522 2be271e5 2bf2ee43
-      2c0e7071 2c290271 2c7bb9c9 2c7c10b8 2c8c670c 2c9f9198 2cb401ea 2cb8dcf5 2cc857fc 2d04e7fa 2d12d1fc 2d166392 2d171ec2 2d291b3c 2d3c4b68 2d455f19 2d546761 2d557144 2d6dfe3b 2d719d27 2d781bb2 2d819421 2d8bd566 2d8d1a44 2dafe30b 2db93df3 2de0dee8 2deced77 2e07153a 2e08859f 2e31665b 2e493e6e 2e65a56b 2e7c56e0 2e9934a1 2ec10d65 2edec5e8 2ee515da 2ef35d1c 2f03d7ec 2f1891db 2f8ecc7c 2fdec215 2fe6aa70 2ff980eb
-      30022713 300c29b3 3047f4ba 307a9ad9 3090a46d 30afad31 30c61c30 30ca298f 30d88109 30ecc800 30effdde 314c8e88 315c09f8 315d7f11 31627917 3178dd66 317cef5e 318581da 3188bf9a 31926ece 31d4cd84 3209e70a 32136b59 32170916 321a5d6b 32297cac 3249761b 325a5cdc 32bc2209 32cfd043 32d3f6d3 330010c6 33078a03 331d2e15 33416e8c 3373a580 337793b9 33bf50d4 33da8ebd
-      340b145c 3421aa4e 34682837 347fdd5b 34ad8416 34dbacfe 34ec2f4d 34f55f2d 35115808 352b5850 3532f167 3549b672 356fe472 359634ba 35db3668 35e33ea2 3618f59e 365cc255 3683bef2 36a04605 36a4b4c2 36a8de1b 36cd0e93 36e02021 36f0b97c 36f29c4d 374f6cc9 377d0888 378b9dcc 37963728 37a3b3aa 37c529eb 37fca9e3
-      383d1423 3862dadb 386c50e7 3878e06e 387daacd 3887ffcf 388bb6d6 388dba9b 38b19b19 38b28211 38c55b75 38c5d91f 38cbc93a 38d7df67 38ddf258 38e082e1 38e52f9c 38f57789 3906f055 395c7e86 395e471c 3996c114 3997070c 39a6c028 39b9893e 39bf2aac 39eaa3d8 39f29ad2 3a016f18 3a3ecbad 3a841a7e 3a9061ed 3a94e858 3aa2dbfd 3ab36ae5 3aba4634 3acdb7bb 3ad513cf 3ad79d47 3b24792f 3b4ba8ec 3b6ae02f 3b6ff85b 3b968c56 3ba5d06d 3bb9a8b0 3bc2e432 3bd813fe 3bf2af04
-      3c468e5a 3c4b8430 3c760ef3 3c8959f8 3c8b183d 3cbd94ad 3cd063a0 3cd22d5b 3cdd4ed9 3d21b0f2 3d2bd5fa 3d430229 3d49219b 3d711467 3d7248a0 3d98ac21 3dfcafbb 3e09b4bb 3e12847a 3e2e3e11 3e3544f0 3e7018f5 3ef13b5b 3f339705 3f55f573 3f6b68f9 3f6ce9f6 3f9b5ce2 3f9fb0f5 3facc603 3fcb8995 3fe292cf
-      400a5d6e 400f21a8 404ab007 405cd887 406325cf 407199de 408b21b9 4095bf7c 40b06817 40e9cb03 411186b1 41346aa7 4152cad1 415fbafa 417d7336 41e02a92 42054de1 425fa591 42ca9fc7 42eec87d 4304a4d8 43408da8 43b9486e 43ce267a
+      2c0e7071 2c290271 2c7bb9c9 2c7c10b8 2c8c670c 2c9f9198 2cb401ea 2cb8dcf5 2cc857fc 2cfe8433 2d04e7fa 2d12d1fc 2d166392 2d171ec2 2d291b3c 2d3c4b68 2d455f19 2d546761 2d557144 2d6dfe3b 2d719d27 2d781bb2 2d819421 2d8bd566 2d8d1a44 2dafe30b 2db93df3 2de0dee8 2deced77 2e07153a 2e08859f 2e31665b 2e493e6e 2e65a56b 2e7c56e0 2e9934a1 2ec10d65 2edec5e8 2ee515da 2ef35d1c 2f03d7ec 2f1891db 2f8ecc7c 2fbf4662 2fdec215 2fe6aa70 2ff980eb
+      30022713 300c29b3 303955c4 3047f4ba 307a9ad9 3090a46d 30afad31 30c61c30 30ca298f 30d88109 30ecc800 30effdde 30f70328 314c8e88 315c09f8 315d7f11 31627917 3178dd66 317cef5e 318581da 3188bf9a 31926ece 31d4cd84 3209e70a 32136b59 32170916 321a5d6b 32297cac 3249761b 325a5cdc 32bc2209 32cfd043 32d3f6d3 330010c6 33078a03 331d2e15 33416e8c 3373a580 337793b9 33bf50d4 33da8ebd
+      340b145c 3421aa4e 34682837 347fdd5b 34ad8416 34dbacfe 34ec2f4d 34f55f2d 35115808 352b5850 3532f167 3549b672 356fe472 359634ba 35b0a628 35db3668 35e33ea2 3618f59e 365cc255 3683bef2 36a04605 36a4b4c2 36a8de1b 36cd0e93 36e02021 36f0b97c 36f29c4d 374f6cc9 377d0888 3787d0b6 378b9dcc 37963728 37a3b3aa 37c529eb 37fca9e3
+      3806d5f1 383d1423 3862dadb 386c50e7 3878e06e 387daacd 3887ffcf 388bb6d6 388dba9b 38aff9ab 38b19b19 38b28211 38c55b75 38c5d91f 38cbc93a 38d7df67 38ddf258 38e082e1 38e52f9c 38f57789 3906f055 395c7e86 395e471c 3996c114 3997070c 39a6c028 39b9893e 39bf2aac 39eaa3d8 39f29ad2 3a016f18 3a18d52f 3a3ecbad 3a691d7d 3a841a7e 3a9061ed 3a94e858 3aa2dbfd 3ab36ae5 3aba4634 3acdb7bb 3ad513cf 3ad79d47 3b24792f 3b4ba8ec 3b6ae02f 3b6ff85b 3b968c56 3ba5d06d 3bb9a8b0 3bc2e432 3bd813fe 3bf2af04
+      3c468e5a 3c4b8430 3c760ef3 3c8959f8 3c8b183d 3cbd94ad 3cd063a0 3cd22d5b 3cdd4ed9 3d21b0f2 3d2bd5fa 3d430229 3d49219b 3d711467 3d7248a0 3d98ac21 3dfcafbb 3e09b4bb 3e12847a 3e2e3e11 3e3544f0 3e7018f5 3e9b4c59 3ef13b5b 3f339705 3f55f573 3f6b68f9 3f6ce9f6 3f9b5ce2 3f9fb0f5 3facc603 3fcb8995 3fe292cf
+      400a5d6e 400f21a8 404ab007 405cd887 406325cf 407199de 408b21b9 4095bf7c 40b06817 40d2092f 40e9cb03 411186b1 41346aa7 4152cad1 415fbafa 417d7336 41e02a92 42054de1 425fa591 42ca9fc7 42eec87d 4304a4d8 430f021d 43408da8 43b9486e 43ce267a
       44080a93 441be7d8 4439c3f1 44432cc1 44543738 44642ff8 44e0262e 452d4d82 4534a1d6 457e28bd 458988f5 45a72052 45bae7ef 45fa86a6 4610dc66 46145f67 46157822 46289c7f 4630db07 46329d42 465127e2 4659ee03 46657aed 4692d43a 46fb56e3 4729dc46 47a4911d 47d65b3a 47f4f15c 47ff884b
-      4827cbda 48364e97 48453215 4860808c 48962d48 48e91662 49260a37 493299b7 499ce85e 49a7e92b 49e8f236 49f4ba1c 4a0a2c35 4a23d1e7 4a3f4785 4a5622ee 4a7258d7 4a7f9813 4a81d514 4a89d7ef 4ae6b5c0 4af7dccf 4b1b62c3 4b305ce8 4b33117c 4b61a1eb 4b6b8d65 4b898b7d 4b971450 4bc74b89 4bd2e606
-      4c00361f 4c1e89c1 4c63a025 4c76e4e3 4c8c085a 4c949636 4cb4ed29 4cdc02ae 4ceb107a 4d049f02 4d48d8fe 4d75d9dd 4dc685c2 4dc9d07a 4de0bacc 4debe63e 4e13d8c2 4e7060b1 4e8d97e5 4e930cc4 4e9f7dfa 4eb2c820 4ec4fcef 4ec6718d 4ee6529c 4f6452ff 4f7c9049 4f85f882 4f964a01 4fa2eca7 4fac25ce 4fad2b9d 4fafabdb 4fc1d32f 4fd56c72 4ff7d40d
-      503adb03 50410f76 5041470c 504927ec 50513e0a 506e6f32 5070a07f 5082bea3 50e4ddc8 511f9c10 512c8215 5138950c 513a9331 5156c8c0 516f3c41 517d966f 51a0cf16 51be482a 51c8868e 51cf745e 51da8a22 51eefe99 5214dfad 52289357 522cb346 524b4fcb 524c9737 5272a726 527503d1 5287e8ab 52884c81 528c0ab6 5297547d 52b19934 52d1b0a2 531c6ee9 53339c60 53344f8c 53369fb5 5354d5cc 5375a7b0 537ad5bd 537bd7fd 5381c447 53a79e50 53aa4e7c
-      541ff077 5454d919 54571f40 54761ab7 5485c19a 549ad5aa 54a19d59 54cca2b4 54e25452 550791ff 552e21d3 556ecfc3 5598477f 55d6a864 55dbe906 55f368e5 560e0316 566624b5 567da6b8 568a324a 56cf1301 56da5ae2 56dc6f07 56e795ff 56fdca22 5713dbc2 57717260 57a4e80a 57cf9f3c 57ffb868
-      5817db7b 5836bf5a 5848f619 587fa353 58a02b7a 5901d367 5927bc92 594a7266 595f9c03 59602246 596a5f5e 596d91e1 5996aac7 5998e8d6 599eda4a 59ab49a3 59c5befe 59c6c9ce 59cd6193 59efae0f 5a7b80bb 5aab770b 5acfd16f 5ad0654f 5ad81d7b 5af12840 5b22de29 5b2fcc72 5b3c605f 5b7034b7 5b8385d9 5ba78c5b 5bb647f7 5bca7410 5bca9dfc 5bdcf725
-      5c039fbb 5c06e947 5c0c9622 5c76fa45 5c8b5996 5ca06015 5cc0c52d 5cd90139 5d060699 5d0cf136 5d344f89 5d49b5ef 5d5507c6 5d61276a 5da98135 5ddff93d 5deca9a5 5defbdb8 5df571b6 5df78d66 5dff52fc 5e30c4ca 5e50fadc 5e546cf6 5e800256 5eb51829 5ebf4727 5ed7c5a5 5eeb676e 5ef800b8 5f8ffc4a 5f9f3229 5fa2fcb1 5fb0463d 5ffd4cbb
-      603a6b86 6054089d 6068e4d1 60995359 60c2460e 60dd1c90 60eeeab0 60f4ab7a 6107dd37 61162fdb 61241100 614ac90c 615e79e4 619133fd 6193fb40 619bc2ca 61c65556 61d541c0 61d69c6f 61e1cc46 61f519f8 6218ab22 624f755e 626a7808 62982419 629f6da3 62cd8a46 62fe3f94 6304d0a8 632f2753 633364d1 63470af8 635e4014 638b3344 63beead1 63ce3fdf 63ec3d53 63ec3ee4 63f2bc9b
-      640c5c04 64286b3b 644cb77c 64680409 648164f8 64ce11ef 64d4bca9 64d5b631 64ed1449 64f91c2f 64fd54d3 6564e9cb 6565da73 65671b8a 65683b0d 656e5d5c 6579b42f 65b1cf06 65c76162 65e935b2 65fca7a5 66154557 6615e3ff 661f6664 662961c4 665943d8 66807aae 66bf145d 66ea2f9c 67001630 670db5dc 671716f3 67cbfcf1 67d2c723 67d5d6b2
-      68243bb0 682ef873 6844f8f8 688a5a04 68dae010 68eae855 693018ae 69310d11 694f7c10 695a097d 696513d8 6a137ef8 6a34b375 6a54e0b4 6a69d8ba 6a69f938 6a714389 6ab4ab81 6af18b2e 6afa7a57 6b15da65 6b4b867e 6b5ae475 6b830b0c 6b888aec 6b8df717 6ba4a62f 6bcf19db 6be4bc6b 6bf25cf7 6bf2f4fe
-      6c47cfb6 6c59f6f3 6c7f8914 6d26185b 6d501e92 6d505d1c 6d6cd7e9 6d716ea7 6d72ef63 6d8892b6 6d96a1f3 6daf1249 6dbd559e 6dc7f4bb 6dd44dbc 6e0fb9aa 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991 6ecd1005 6ed1c58b 6f11ed37 6f1f0bf9 6f46a2af 6f56753c 6f6d9070 6f755b5f 6f9a9674 6fad21dd 6fb43d52 6fb6f12c 6feb011e 6ff4862e 6ff4f9c3 6ff7c264
-      70025beb 702deeaf 707d88ef 70800137 70853a2c 70a26592 70a681d1 70bd454f 70f879ce 7162ec8e 7184e441 71c01a02 71d6d4c1 71d6feee 720e7200 7213caaa 729e1166 72b4aec0 72bc7e79 72bded32 72da3731 72dbcb79 72f52de0 72fde4a4 73004ee4 73090822 7310cfbd 732dea7b 739d8e41 739f2657 73a027f2 73d6f000 73d88055 73eb1aa5 73f5a5a6
-      741a5569 742147ff 7448a3d8 74617ff3 747016b0 74936537 74a0ac13 74a22dfb 750fb3a9 751d36b9 75226aef 75346c18 75672be7 756f56b6 75a1c54f 75a40089 75b3d99c 75bba41b 75ee19ec 75f78952 7605d016 761f2f05 7625e55b 7647f91b 76536a39 765dd801 767a6664 76827eea 76a95cd3 76b37006 76c80ee5 76c84d7f 76df2f28 771400ca 77275917 7754e363 777af343 777ec9e3 779ce6c7 77a5d39a 77a6cdfe
+      4827cbda 48364e97 48453215 4860808c 489484f2 48962d48 48987292 48e91662 49260a37 493299b7 4937d4b3 499ce85e 49a7e92b 49e8f236 49f4ba1c 4a0a2c35 4a23d1e7 4a3f4785 4a5622ee 4a7258d7 4a7f9813 4a81d514 4a89d7ef 4ae6b5c0 4af7dccf 4b1b62c3 4b305ce8 4b33117c 4b61a1eb 4b6b8d65 4b898b7d 4b971450 4bc74b89 4bd2e606
+      4c00361f 4c1e89c1 4c63a025 4c76e4e3 4c8c085a 4c949636 4cb4ed29 4cdc02ae 4ceb107a 4d049f02 4d48d8fe 4d75d9dd 4dc143c9 4dc685c2 4dc9d07a 4de0bacc 4debe63e 4e073e41 4e13d8c2 4e7060b1 4e8d97e5 4e930cc4 4e9f7dfa 4eb2c820 4ec4fcef 4ec6718d 4ee6529c 4f6452ff 4f7c9049 4f85f882 4f964a01 4fa2eca7 4fac25ce 4fad2b9d 4fafabdb 4fc1d32f 4fd56c72 4ff38467 4ff7d40d
+      503adb03 50410f76 5041470c 504927ec 50513e0a 506e6f32 5070a07f 5070a7db 5082bea3 50e4ddc8 511f9c10 512c8215 5138950c 513a9331 5156c8c0 516f3c41 517d966f 51a0cf16 51be482a 51c8868e 51cf745e 51d28a6b 51da8a22 51eefe99 5214dfad 52289357 522cb346 524b4fcb 524c9737 5272a726 527503d1 5287e8ab 52884c81 528c0ab6 5297547d 52b19934 52d1b0a2 531c6ee9 53339c60 53344f8c 53369fb5 5354d5cc 5375a7b0 537ad5bd 537bd7fd 5381c447 53a79e50 53aa4e7c
+      541ff077 5454d919 54571f40 54761ab7 5485c19a 549ad5aa 54a19d59 54cca2b4 54e25452 550791ff 552e21d3 556ecfc3 5598477f 55d6a864 55dbe906 55f368e5 560e0316 561a78c4 566624b5 567da6b8 568a324a 56cf1301 56da5ae2 56dc6f07 56e795ff 56fdca22 5713dbc2 57717260 57a4e80a 57cf9f3c 57ffb868
+      5817db7b 5836bf5a 5848f619 587fa353 58a02b7a 5901d367 5927bc92 594a7266 595f9c03 59602246 596a5f5e 596d91e1 5996aac7 5998e8d6 599eda4a 59ab49a3 59b1995f 59c5befe 59c6c9ce 59cd6193 59efae0f 5a30c153 5a734f72 5a7b80bb 5aab770b 5acfd16f 5ad0654f 5ad81d7b 5af12840 5b22de29 5b2fcc72 5b3c605f 5b7034b7 5b8385d9 5ba78c5b 5bb647f7 5bca7410 5bca9dfc 5bdcf725
+      5c039fbb 5c06e947 5c0c9622 5c76fa45 5c8b5996 5ca06015 5cc0c52d 5cd90139 5d060699 5d0cf136 5d344f89 5d49b5ef 5d5507c6 5d61276a 5da98135 5ddff93d 5deca9a5 5defbdb8 5df571b6 5df78d66 5dff52fc 5e30c4ca 5e50fadc 5e546cf6 5e800256 5eb51829 5ebf4727 5ed7c5a5 5eeb676e 5ef800b8 5f204780 5f218ecb 5f8ffc4a 5f9f3229 5fa2fcb1 5fb0463d 5ffd4cbb
+      603a6b86 6054089d 6068e4d1 60925255 60995359 60c2460e 60dd1c90 60eeeab0 60f4ab7a 6107dd37 61162fdb 61241100 614ac90c 615e79e4 619133fd 6193fb40 619bc2ca 61c65556 61d541c0 61d69c6f 61e1cc46 61f519f8 6218ab22 624f755e 626a7808 62982419 629f6da3 62cd8a46 62fe3f94 6304d0a8 632f2753 633364d1 63470af8 635e4014 638b3344 63beead1 63ce3fdf 63d06452 63ec3d53 63ec3ee4 63f2bc9b
+      640c5c04 64281717 64286b3b 644cb77c 64680409 648164f8 64ce11ef 64d4bca9 64d5b631 64ed1449 64f91c2f 64fd54d3 652d9222 6564e9cb 6565da73 65671b8a 65683b0d 6569174d 656e5d5c 6579b42f 65b1cf06 65c76162 65e935b2 65fca7a5 66154557 6615e3ff 661f6664 662961c4 665943d8 66807aae 66bf145d 66ea2f9c 67001630 670db5dc 671716f3 67cbfcf1 67d2c723 67d5d6b2
+      68243bb0 682ef873 6844f8f8 688a5a04 68dae010 68eae855 693018ae 69310d11 694f7c10 695a097d 696513d8 6a137ef8 6a34b375 6a54e0b4 6a69d8ba 6a69f938 6a714389 6ab4ab81 6af18b2e 6afa7a57 6b085438 6b15da65 6b4b867e 6b5ae475 6b830b0c 6b888aec 6b8df717 6ba4a62f 6bcf19db 6be4bc6b 6bf25cf7 6bf2f4fe
+      6c47cfb6 6c59f6f3 6c7f8914 6ce228df 6d26185b 6d501e92 6d505d1c 6d6cd7e9 6d716ea7 6d72ef63 6d8892b6 6d96a1f3 6daf1249 6dbd559e 6dc7f4bb 6dd44dbc 6de91138 6e0fb9aa 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991 6e88306b 6ecd1005 6ed1c58b 6f11ed37 6f1f0bf9 6f46a2af 6f56753c 6f6d9070 6f755b5f 6f9a9674 6fad21dd 6fb43d52 6fb6f12c 6feb011e 6ff4862e 6ff4f9c3 6ff7c264
+      70025beb 702deeaf 707d88ef 70800137 70853a2c 70a26592 70a681d1 70bd454f 70f879ce 712eab75 7162ec8e 7184e441 71adf46a 71c01a02 71d6d4c1 71d6feee 720e7200 7213caaa 729e1166 72b4aec0 72bc7e79 72bded32 72da3731 72dbcb79 72f52de0 72fde4a4 73004ee4 73090822 7310cfbd 732dea7b 739d8e41 739f2657 73a027f2 73ad274b 73d6f000 73d88055 73eb1aa5 73f5a5a6
+      741a5569 742147ff 7448a3d8 74617ff3 747016b0 74936537 74a0ac13 74a22dfb 750fb3a9 751d36b9 75226aef 75346c18 75672be7 756f56b6 75a1c54f 75a40089 75b3d99c 75bba41b 75ee19ec 75f78952 7605d016 761f2f05 7625e55b 7647f91b 76536a39 765dd801 767a6664 76827eea 76a95cd3 76b37006 76c80ee5 76c84d7f 76df2f28 771400ca 77181a65 77275917 7754e363 777af343 777ec9e3 779ce6c7 77a5d39a 77a6cdfe
       781c3d59 785345b0 7856e395 785887f3 786b2100 7871aa45 788772c5 78e098e4 78e50c45 78f60322 78fa2e87 78fbc61f 791b8b8e 7942e182 7965c5f7 79d6eae1 79de7033 79dfc342 79f0969c 79f41324 79f77e86 7a22b8dc 7a2ec61a 7a4e7031 7a725396 7a93e4d6 7aa27853 7ad29948 7af17606 7b01a1e4 7b0b7228 7b22ec44 7b233a5b 7b30dff8 7bd82e1a 7beb1ff0 7bfc0348
-      7c0db05e 7c5c4643 7c6c6628 7c6f64b8 7c8378dc 7c83bfb4 7c9e9f20 7cc81081 7ce2366f 7ce3795b 7ce40a84 7cee42d1 7d230f5a 7d43cfa9 7d93a56c 7dfd842e 7e019b6d 7e2103a9 7e3840ce 7e5d9b38 7e8c4d20 7ea3c4cd 7ea76085 7eb1616f 7eba031d 7ee79dbb 7eec5142 7f9e587f 7fbd95a2 7fd60035
-      802a7587 803db4c9 804355e8 8065f103 80bc4ab5 80da16ee 80edd350 80ee1944 81181415 811ceab5 815acf12 81748474 8174d0bb 819c7396 81cd531e 81d32c60 81dea904 81ecfa69 81fa729e 82079268 821753e0 8229b21f 822a987f 82433b26 8244dff1 824d0661 825377b1 827beda8 8293facd 82a6fe71 82cceba7 83397c49 83438205 83c65c90 83cc29a2 83d7058d 83fbc629
+      7c0db05e 7c5c4643 7c6c6628 7c6f64b8 7c8378dc 7c83bfb4 7c9e9f20 7cc81081 7ce2366f 7ce3795b 7ce40a84 7cee42d1 7d230f5a 7d43cfa9 7d93a56c 7dfd842e 7e019b6d 7e2103a9 7e3840ce 7e5d9b38 7e8c4d20 7ea3c4cd 7ea76085 7eb1616f 7eba031d 7ee79dbb 7eec5142 7f9e587f 7fa6af02 7fbd95a2 7fd60035
+      802a7587 802aa772 803db4c9 804355e8 8065f103 80bc4ab5 80bdc277 80da16ee 80edd350 80ee1944 81181415 811ceab5 815acf12 81748474 8174d0bb 819c7396 81cd531e 81d32c60 81dea904 81ecfa69 81fa729e 82079268 821753e0 8229b21f 822a987f 82433b26 8244dff1 824d0661 825377b1 827beda8 8293facd 82a6fe71 82cceba7 82f8c584 83397c49 83438205 83c65c90 83cc29a2 83d7058d 83fbc629
       8463d2b6 84828a81 848a10ae 84abde21 84b4ac2b 84bac89a 84d0c756 84ff27ac 8503c978 85077fd2 8528ee72 8529d75e 855ac9de 855ca4bb 85686726 856b1899 857edcc4 8595f389 85bed283 85ce63e2 867b5a66 86e17fb9 86e3b7e1 86fe76dc 8711ab17 872dd395 8737eb18 873d0dd8 8795381c 879e8941 87a95654 87ab61f5 87b229e0 87edf6d8 87ee9b93 87f7f113
       881ec353 88297d99 886e2ea5 88a1de12 88cb65d6 88e3590c 8942baee 89478ebf 8956ad59 897ea55c 89b717f4 89ebe38a 8a432b2b 8a8cbdc6 8ac3bcc2 8ad10413 8ae2bc61 8b1a121d 8b4fdbbb 8bae8706 8bb500ad
-      8c1dcdc7 8c22efeb 8c4b58df 8cc6ee95 8ce6ec0a 8d11e285 8d4c8765 8d669aa9 8d676893 8d799a01 8d7a82e0 8d9f5ff1 8da0cbb5 8ded8df0 8e1151cf 8e14333e 8e30de5f 8e367259 8e53b170 8e6df2ea 8e7967bc 8e80c373 8e9c1512 8ea63bef 8ece0633 8ee2b48d 8f01ea4b 8f5b739b 8f7499ee
-      90101bd2 901ca494 902257bd 902ebc24 905b9212 90684097 90bff8dd 90ec507d 90f55f89 90f6c5a2 90f74fb4 9128a967 9149a718 916d44b9 91b44c56 91c61435 91c690df 91c70bf9 91d7fc6d 91daf5e3 92244adf 92646ca8 92680f79 9271e9f7 92975156 92a631a3 92cb2e63 936d77eb 9377597d 938352a7 9397a970 93bca657
-      940ff8e7 94133584 9435d39c 94428f60 9444c7f7 946dfe2c 9492d123 94e98dde 9516ad04 952b0e2b 9544f099 95939c71 95a19fde 95c33e16 9626e56b 9655aeee 97022af1 9706ce8d 976db672 97892910 9791d3db 97be6dec 97cec033 97d7bcbc 97dae35a 97e45fdf 97f7c9ae
-      9802ae69 98056440 982246a5 98236c69 9824c339 9842ee9f 986cc925 986cf723 98802c17 988ba6e7 98950f0e 98b3f007 98bb1d8b 98de2abf 98ee8f5d 98f8a16d 99cd53c5 99d24148 99d489b1 99f0f526 9a6bf025 9a880ae4 9a95d8cf 9aaa1b95 9ac090d1 9ac82309 9ad04bde 9ad9bc29 9adb9c33 9b116f3a 9b48e840 9b50aaaa 9b5d63b3 9b651f42 9b8ac1ff 9b8e0a46 9bccc71a 9bd8d72d 9bde25ea 9bf0ae1b 9bf2b3b2
-      9c0303b1 9c1d8162 9c27b6a2 9c2a9818 9c39a456 9c3afb95 9c3dfc3e 9c527734 9c8989a6 9cb4b05f 9cf53b10 9cfc2a7c 9d53efba 9d5ee31d 9dbeee0b 9e1b07e7 9e34d519 9e53971f 9e90517e 9ebaa366 9ec2d89e 9ede0e4b 9ee21333 9eff7b85 9f58b21e 9f8d6735 9f95298d 9f97a881 9f9bdf92
-      a01b67c0 a03bdd9c a04e2fb8 a08465bd a0897bbb a0cb4321 a0dc9bd9 a0f19844 a1059bf1 a13fc501 a14e192c a14f4e01 a1a6f0ce a233135d a2664f92 a2c678f8 a2d52d82 a2db1b73 a2e1071c a2e6b059 a3077501 a3218a8b a322e9f2 a33d28bd a3691a2a a36eab5a a36ff618 a385d24e a3c7f526
-      a40640f1 a41019a9 a439e3e9 a447ad22 a44c0289 a44f574e a472a883 a4799e51 a479b09d a4b7ec04 a50c8269 a55a9b80 a560fdea a5683118 a57ffe49 a588d063 a598284f a598c263 a5aae2eb a5ca9c2b a5d2e960 a5ee7e9f a63f9a12 a65116cd a65685ae a666ee60 a6677ede a69541bc a695969d a6a33f43 a6d09b7b a7064f6d a70c2253 a71aed1e a79a4f88 a7ad158c a7b370a4 a7d74252 a7ec7ff8 a7f6daf4
-      a8035ba2 a8106a34 a8353927 a8671d7c a8aa9ac2 a8ae61dd a8d5edff a9062485 a949dd5c a94de31a a951e250 a98a4abb a995161b aa21fa65 aa2e263b aa5da031 aa61b638 aa62c591 aaaa9229 aadc1e59 aae17a0b ab0a4dd1 ab38618a ab6af6ae ab7dd473 ab928f26 ab92d2b8 aba41d81 abb41397 abb78259 abfc7193
-      ac031b2c ac51741d ac7c0361 acb9755b acc8d5c3 accaf53e acff204f ad3463b0 ad4d34ea ad5b5947 ad6b1c31 ad9a0087 ad9b7a4b ada7842a ada98077 adb27b4f ae05b12b ae35f2a7 ae592ffb ae681cb8 ae7e9226 ae911ac7 aea967a5 aeea2a3a af388286 af422642 af530792 af7c0c95 af8c741c af9158d4 aff4448d aff6b83b
+      8c1dcdc7 8c22efeb 8c4b58df 8cc6ee95 8ce6ec0a 8cf80584 8d11e285 8d4c8765 8d669aa9 8d676893 8d799a01 8d7a82e0 8d9f5ff1 8da0cbb5 8ded8df0 8e1151cf 8e14333e 8e30de5f 8e367259 8e386e48 8e53b170 8e6df2ea 8e7967bc 8e80c373 8e9c1512 8ea63bef 8ece0633 8ee2b48d 8f01ea4b 8f5b739b 8f7499ee
+      90101bd2 901ca494 902257bd 902ebc24 905b9212 90684097 90bff8dd 90ec507d 90f55f89 90f6c5a2 90f74fb4 9128a967 9149a718 916d44b9 91b44c56 91c61435 91c690df 91c70bf9 91d7fc6d 91daf5e3 92244adf 92646ca8 92680f79 9271e9f7 92975156 92a631a3 92c47de2 92cb2e63 936d77eb 9377597d 938352a7 9397a970 93bca657
+      940ff8e7 94133584 9435d39c 94428f60 9444c7f7 946dfe2c 9492d123 94e98dde 9516ad04 952b0e2b 9544f099 95713c98 95939c71 95a19fde 95c33e16 9626e56b 9655aeee 97022af1 9706ce8d 97346952 976db672 97892910 9791d3db 97be6dec 97cec033 97d7bcbc 97dae35a 97e45fdf 97f7c9ae
+      9802ae69 98056440 982246a5 98236c69 9824c339 9842ee9f 986cc925 986cf723 98802c17 988ba6e7 98950f0e 98b3f007 98bb1d8b 98de2abf 98ee8f5d 98f8a16d 996424cb 99cd53c5 99d24148 99d489b1 99f0f526 9a6bf025 9a880ae4 9a95d8cf 9aaa1b95 9ab96fee 9ac090d1 9ac82309 9ad04bde 9ad9bc29 9adb9c33 9b116f3a 9b35bac9 9b48e840 9b50aaaa 9b5d63b3 9b630ac1 9b651f42 9b8ac1ff 9b8e0a46 9bccc71a 9bd8d72d 9bde25ea 9bf0ae1b 9bf2b3b2
+      9c0303b1 9c1d8162 9c27b6a2 9c2a9818 9c39a456 9c3afb95 9c3dfc3e 9c527734 9c8989a6 9cb4b05f 9cf53b10 9cfc2a7c 9d53efba 9d5ee31d 9dbeee0b 9deb852a 9e1b07e7 9e34d519 9e53971f 9e90517e 9ebaa366 9ec2d89e 9ede0e4b 9ee21333 9eff7b85 9f58b21e 9f8d6735 9f95298d 9f97a881 9f9bdf92
+      a01b67c0 a03bdd9c a04e2fb8 a08465bd a0897bbb a0b1292c a0cb4321 a0dc9bd9 a0f19844 a1059bf1 a13fc501 a14e192c a14f4e01 a1a6f0ce a233135d a2664f92 a2c678f8 a2d52d82 a2db1b73 a2e1071c a2e6b059 a3009acf a3077501 a3218a8b a322e9f2 a33d28bd a34bc471 a3691a2a a36eab5a a36ff618 a385d24e a3c7f526
+      a40640f1 a41019a9 a439e3e9 a447ad22 a44c0289 a44f574e a472a883 a4799e51 a479b09d a4b7ec04 a4f4bdf0 a50c8269 a55a9b80 a560fdea a5683118 a57ffe49 a588d063 a598284f a598c263 a5aae2eb a5ca9c2b a5d2e960 a5ee7e9f a63f9a12 a65116cd a65685ae a666ee60 a6677ede a69541bc a695969d a6a33f43 a6d09b7b a7064f6d a70c2253 a71aed1e a79a4f88 a7ad158c a7b370a4 a7d74252 a7ec7ff8 a7f6daf4
+      a8035ba2 a8106a34 a8353927 a8671d7c a8aa9ac2 a8ae61dd a8d5edff a9062485 a949dd5c a94de31a a951e250 a98a4abb a995161b aa21fa65 aa2e263b aa5da031 aa61b638 aa62c591 aaaa9229 aabc836e aadc1e59 aae17a0b ab0a4dd1 ab38618a ab611a41 ab6af6ae ab7dd473 ab928f26 ab92d2b8 aba41d81 abb41397 abb78259 abcaea8b abfc7193
+      ac031b2c ac51741d ac7c0361 acb9755b acc8d5c3 accaf53e acff204f ad3463b0 ad4d34ea ad5b5947 ad6b1c31 ad9a0087 ad9b7a4b ada7842a ada98077 adb27b4f ae05b12b ae1512c7 ae35f2a7 ae592ffb ae681cb8 ae7e9226 ae911ac7 aea967a5 aeea2a3a af388286 af422642 af530792 af7c0c95 af8c741c af9158d4 aff4448d aff6b83b aff80403
       b014819d b036578f b0502498 b0641127 b0655415 b090c91c b0b834c9 b0ca82ec b1004fe0 b105f739 b1105c95 b16091c5 b1692b96 b16f27db b1742b8a b187b9e1 b1b60c87 b1c32548 b1ccdea2 b1d91cb0 b1dc089d b1f34f3b b1ffaf36 b202f132 b20b5f8e b22aa0e2 b23bcc14 b24d7052 b25fe345 b2623107 b275b586 b2a5f0ea b2bbc297 b2c1188d b300c794 b30e2ac2 b311a5f1 b32a1241 b33be69e b343ce48 b34e8f4d b3644bf7 b3936557 b39ab460 b3db4cfc b3dfb166 b3fdfa6d
-      b410a7cc b411d1b1 b43767ac b455f753 b48207cf b490d5e0 b4a5bf41 b4bd10ee b5694e26 b5829844 b582d1eb b5b3e7c0 b5ee1d89 b60a8391 b617d78b b61e0eea b62a6f91 b654dba6 b65e8403 b6929dc8 b6af7e5b b6ba1305 b6f89e37 b6fb0a54 b702883e b715abbe b732a266 b748038d b7512a9d b7765db5 b7bb4b74 b7c64299 b7cca351 b7ceb443
-      b81d82ea b842c92a b85f3f1b b8656ed3 b88b8917 b8939ef2 b8a44538 b8ba2171 b8dddcce b903d4e6 b93c9b4b b9acc88a b9c551db b9f80f92 ba1371dd ba184438 ba19793b ba1db2b1 ba1ee515 ba335b0a ba67b72b ba829561 baddbd2d bae787d2 baeec003 bb3a43d0 bb4afdb0 bb5d2264 bb6b13f5 bb762b5c bb7e0324 bb889534 bba3856b bbb1545b
+      b410a7cc b411d1b1 b43767ac b455f753 b48207cf b490d5e0 b4a5bf41 b4bd10ee b55ba341 b5694e26 b5829844 b582d1eb b5b3e7c0 b5ee1d89 b60a8391 b617d78b b61e0eea b62a6f91 b654dba6 b65e8403 b6929dc8 b6af7e5b b6ba1305 b6f89e37 b6fb0a54 b702883e b715abbe b719ec71 b732a266 b748038d b7512a9d b7765db5 b7bb4b74 b7c64299 b7cca351 b7ceb443
+      b81d82ea b842c92a b85f3f1b b8656ed3 b88b8917 b8939ef2 b8a44538 b8ba2171 b8dddcce b903d4e6 b93c9b4b b9acc88a b9c551db b9f80f92 ba1371dd ba184438 ba19793b ba1db2b1 ba1ee515 ba335b0a ba67b72b ba829561 baddbd2d bae787d2 baeec003 bb3a43d0 bb4afdb0 bb5d2264 bb6b13f5 bb762b5c bb7e0324 bb889534 bb8ea7df bba3856b bbb1545b
       bc0f29d3 bc0f414b bc207c36 bc24e593 bc3a6ce9 bc4dca05 bc55b236 bc6453ea bc6c227d bc8c410a bcb29b17 bcfbab2b bd13278c bd6ee87a bd8b6ae7 bd8cd3a7 bdb01ba4 bdc2de4e bdcc948d bdfda110 be41f417 be511df8 be586082 be762828 be8c4710 be975e10 beb67061 bebf4093 bece0362 beceeb39 bed39b79 bee74788 befbc627 bf10fe4e bf23ed90 bf2651d2 bf38c7ae bf3c1384 bf5e042b bfea9df0
-      c00e1d1e c021b2a7 c02e950d c03ac0fe c04dfcdd c04e6069 c0b231db c0f5a061 c0f9ee25 c116fc66 c12fec2b c150a144 c16737b2 c1a11136 c20b6b97 c2389c86 c28bb5ae c2a6ff3b c2b42374 c2c09bf1 c2c3fad9 c2cdf4b7 c2edf3bd c30f035d c3320f1b c37aa4b2 c3868b95 c3e5a395 c3f8cf5f
-      c4039ab2 c42ba442 c43ce92e c4593607 c45cd1e3 c4709dde c47402dc c4860d84 c4947a87 c4951ffb c4ba38ff c4e1d75e c4f30e83 c4f97f86 c522e7c7 c5392665 c54046dd c55adce2 c56167bd c56d4d69 c5b9cce1 c5bb5e88 c5c40d27 c5c6c80c c5c6e4ea c5fad8fe c6267a3e c661baa3 c6c4c10f c6c7d10e c6d701b7 c6eff7dd c7234b8b c72edb48 c773d7ad c7a6498e c7a6e9ee c7a8f5c3 c7d3deed c7ec2585 c7ec9faf c7ee9d70
+      c00e1d1e c021b2a7 c02e950d c03ac0fe c04dfcdd c04e6069 c067af67 c0b231db c0f5a061 c0f9ee25 c116fc66 c12fec2b c150a144 c16737b2 c1a11136 c20b6b97 c2389c86 c28222cd c28bb5ae c2a6ff3b c2b42374 c2c09bf1 c2c274d2 c2c3fad9 c2cdf4b7 c2edf3bd c30f035d c3320f1b c37aa4b2 c3868b95 c3e5a395 c3f8cf5f
+      c4039ab2 c42ba442 c43ce92e c4593607 c45cd1e3 c47039f7 c4709dde c47402dc c4860d84 c4947a87 c4951ffb c4ba38ff c4d84df0 c4e1d75e c4f30e83 c4f97f86 c522e7c7 c5392665 c54046dd c55adce2 c56167bd c56d4d69 c5b9cce1 c5bb5e88 c5c40d27 c5c6c80c c5c6e4ea c5fad8fe c61c8835 c6244c60 c6267a3e c661baa3 c6c4c10f c6c7d10e c6d701b7 c6eff7dd c7234b8b c72edb48 c773d7ad c7a6498e c7a6e9ee c7a8f5c3 c7d3deed c7ec2585 c7ec9faf c7ee9d70
       c82c94bd c83ac790 c87f128c c892ef04 c8b0c7d0 c8bfbd3c c8eb18d3 c90be2b2 c9285886 c92c8405 c93a0af3 c98681ff c98cf21b c9cb78e0 c9ccc1a8 c9d6bb38 c9e080d9 c9e0a6ed c9e1eee9 c9e53920 c9eb100a ca072353 caa04a39 caa7db80 cab409d7 cabe8d60 cacfa900 cae035d5 cae0e714 cae63998 caf97b9c cb227fe4 cb2339f4 cb958594 cbba6687 cbcbef18 cbd74bda cbde847e cbe23659
-      cc2262d9 cc4eb688 ccd79c52 cce2de62 ccf0fbd6 ccf5d90e cd35c313 cd8f20c1 cda306a7 cdca0469 cdd740da cde3f2f0 cdf31a5e cdfe85ab ce116784 ce199cab ce9985b0 ceaf7150 cf164eac cf170a2a cf1b664f cf1d6116 cf31076c cf56b3c2 cfaf8efc cfb34bb1 cfbfb5eb cfcf9c6b cfe1315c
-      d026bb6c d07fed4a d08cf872 d09771b2 d09b37f4 d09d05f4 d0bdba1a d0c036a1 d0c74c58 d0d22820 d0d88bf5 d0dd559b d1104924 d11121f6 d118178e d12ec4f9 d132170c d1361664 d13b834c d19f06ac d1cfa85d d1e53849 d1fcdfbd d218a46c d226f327 d2453ce2 d2572b31 d26d2d1d d277208a d28dad59 d294a872 d29e3a02 d2f65ffa d34369a3 d386eec4 d397f7c5 d3a0a180 d3cc7f71 d3e939d4
+      cc2262d9 cc4eb688 ccd79c52 cce2de62 ccf0fbd6 ccf5d90e cd35c313 cd8f20c1 cda306a7 cdca0469 cdd740da cde3f2f0 cdf31a5e cdfe85ab ce116784 ce199cab ce22b610 ce9985b0 ceaf7150 cf164eac cf170a2a cf1b664f cf1d6116 cf31076c cf56b3c2 cfaf8efc cfb34bb1 cfbfb5eb cfcf9c6b cfe1315c
+      d026bb6c d07fed4a d08cf872 d09771b2 d09b37f4 d09d05f4 d0bdba1a d0c036a1 d0c74c58 d0d22820 d0d88bf5 d0dd559b d1104924 d11121f6 d118178e d12ec4f9 d132170c d1361664 d13b834c d19f06ac d1cfa85d d1e53849 d1fcdfbd d218a46c d226f327 d2453ce2 d2572b31 d26d2d1d d277208a d28dad59 d294a872 d29e3a02 d2f65ffa d33794ca d34369a3 d35d9ccb d386eec4 d388cf96 d397f7c5 d3a0a180 d3cc7f71 d3e939d4
       d4018f73 d417bf10 d4462c03 d45f6fc5 d4721828 d473b87f d4841e77 d4863a05 d486c1e9 d48f5bf1 d4a51f04 d4bcd7b7 d5159cf0 d54eeed4 d5567f01 d55a569d d59722fa d5cf04a1 d5e102fb d5e1a113 d60297c1 d627939f d649d737 d64b4f6b d64fdd5f d66bddbd d66be150 d672e86e d67eb939 d68ef2d1 d6c57fcb d6eb0a88 d703f402 d7723ea5 d7b10b3a d7b8f8ed d7c74331 d7d64ef2
-      d804b307 d8088ccd d83aca9e d83df225 d8b2edd7 d8cd2bf1 d8d08284 d8f7fd08 d901a97c d924df2b d92c39de d9a3875f d9b1de76 d9b4dfb9 da02afce da1dcd3e da2ae7b6 da50bb0e da707d1b dab05519 dab2b020 dad65bc8 dae6eafb daf0f5a2 db2a84b5 db489834 db72e124 db740a50 db89c76b dbba0ac6 dbbd693e dbce48f8 dbeba7c4 dbf06611
-      dc38fc6f dcc317eb dcc7bd8b dcd39d24 dd05bafe dd3b6273 dd4ef9c9 dd5a7bad dd69984e dd6c2769 dd9f2bff ddbb8ad2 ddc228e4 ddc4ec62 dde9079e ddffbb5a de2b2522 de3dd7c8 de3fcad6 de680ac9 de87b32e de9fb445 dec2880d ded781df dee85195 df0832dc df3ef247 df7fe84f dfcc97b4 dfdfc403 dfe268d4 dff697cc
-      e0119538 e086c49a e0909806 e092743e e0962383 e0b132c9 e0de4fb4 e0eb6132 e0f2fd0e e12e5b78 e13467ee e13539f3 e150a26a e16ab0ec e16f0fda e1af67fb e1b38775 e1c49e14 e1dd727f e1ff75d3 e222c145 e22a5fed e233f3e3 e23f97aa e2545c0a e2e106a4 e305c0ca e316b3fa e336bd24 e37921f0 e38aacd5 e3a2d81a e3dd8196 e3e210a2 e3f6d291 e3f79781 e3ffac71
+      d804b307 d8088ccd d83aca9e d83df225 d8b2edd7 d8cd2bf1 d8d08284 d8f7fd08 d901a97c d924df2b d92c39de d946390e d9a3875f d9b1de76 d9b4dfb9 da02afce da1dcd3e da2ae7b6 da50bb0e da707d1b dab05519 dab2b020 dad65bc8 dae6eafb daf0f5a2 db2a84b5 db376dad db489834 db72e124 db740a50 db89c76b dbba0ac6 dbbd693e dbce48f8 dbeba7c4 dbf06611
+      dc38fc6f dcc317eb dcc7bd8b dcd39d24 dd05bafe dd3b6273 dd4ef9c9 dd5a7bad dd69984e dd6c2769 dd9f2bff ddbb8ad2 ddc228e4 ddc4ec62 ddd4f15d dde9079e ddffbb5a de2b2522 de3dd7c8 de3fcad6 de680ac9 de87b32e de9fb445 dec2880d ded781df dee85195 df0832dc df3ef247 df7fe84f dfcc97b4 dfdfc403 dfe268d4 dff697cc
+      e0119538 e086c49a e0909806 e092743e e0962383 e0b132c9 e0de4fb4 e0eb6132 e0f2fd0e e12e5b78 e13467ee e13539f3 e150a26a e16ab0ec e16f0fda e1af67fb e1b38775 e1c49e14 e1dd727f e1ff75d3 e222c145 e22a5fed e233f3e3 e23f97aa e2545c0a e2e106a4 e2fc345f e305c0ca e316b3fa e336bd24 e37921f0 e38aacd5 e3a2d81a e3dd8196 e3e210a2 e3f6d291 e3f79781 e3ffac71
       e41fe9c0 e4213f43 e44734fc e45360f9 e456ae7e e47e97ac e4862874 e49bb5d1 e4e57ce7 e503bdb7 e51ba5f1 e55ce02f e5674a2f e58f575b e5c677b2 e5fbbd28 e61478ec e64ceaad e64d69ab e65ed9d4 e670ac2c e690efa7 e6ee9242 e70d40a9 e70f4ee4 e737519f e74da917 e75b0db8 e7653162 e775343f e7b6ea58 e7f70091 e7f8bf5d
-      e8323aef e91c23b8 e94b7bed e94f8981 e97b83bb e98110d4 e9bed50d e9c8716a e9cd4773 e9dd9bbc e9e74fb3 ea3e1f89 ea4563ab ea62c60e ea6ec067 ea88e961 ea8fb4af ea906adf eab24921 eabaeac3 eafa7c62 eafd038f eb00fabf eb0a888e eb2cd3e7 eb34b9ca eb42f37d eb4bd27f eb53ba1c eb679058 eba94c4f ebbdadbc ebeb69f5
-      ec0dade1 ec18a7df ec47de70 ecad71b6 ecb4445c ecb47244 ecd98ccb ed24803c ed98e4c0 eda4702d eda8a74b eda95687 ede189aa ede3af6d ee057a4d ee26789d ee2b5e51 ee5039ad ee517653 ee94cf21 eea17166 eef04f9a ef13f5d0 ef5e9836 ef6916ff efc7b1cb efd4832b efe01605
-      f019affd f01ab96e f0272608 f046892b f06976e8 f075a53f f0fc8cfb f10176d5 f115f03b f11976ac f16f645e f175e271 f18600f5 f1ae8d08 f1c158e2 f1e0a271 f1e67dee f1ff8393 f201aa20 f21280c1 f2164cac f23371b1 f2550d63 f261a10c f263adfa f28a4822 f2a42a55 f2a46b9b f2a5ff76 f2ab9582 f2ad8929 f317e6a0 f3690aa4 f3690b08 f37039e0 f3b581ac f3bf3c66 f3eb6a7a
-      f4065f8a f4263a2e f461a481 f46870d7 f4b16cce f4dc5ef3 f4eaccec f4f4119f f52ef27c f52f3d4a f5368ce7 f5767166 f57e26f2 f59ae20d f5b10034 f5c01c53 f5d71512 f5f4aa51 f648f9f6 f65f32f7 f6d4de29 f6f3a382 f7525278 f7724e19 f7887739 f7ab1b68 f7b11b73 f7ec5a50
-      f8235153 f82533f8 f84912d4 f854168a f85a35e7 f8788213 f8791bdc f87e6501 f8b230cf f8bec327 f8d72acf f8ee67be f8f62095 f94680ad f983d00e f99252e6 f9a58bb7 f9c7d0c9 f9dfa9ae fa0db473 fa29a5ea fa459310 fa49a1fe fa583989 fa625a2e fa8077fd fa869957 fac9e85f facaf1da fad9ba91 fae9489e faf9a41b faf9f500 fb049dd5 fb08314c fb128107 fb23df71 fb282425 fb6391e6 fbab9e7d fbba8c95
-      fc0bbd2a fc110f3d fc37fd95 fc905347 fcb0cfbb fcc0c46b fcd49907 fd4c635c fd81d7d6 fd8cbe17 fda9510a fdaddc52 fdbdc23f fdc2c158 fde0e4d7 fde5032a fdfc41cc fe122a2a fe342f30 fe486d33 fe4e1e41 fe4ed4f2 fe61c606 fe92f96d fed2c0d5 fed42576 fef786b7 fef8f365 ff19da0d ff2a656f ff2c395a ff4060a9 ffabfeee ffc7531d ffc7af92 ffd6f037 fff8d72a
+      e8323aef e87ba5fd e91c23b8 e94b7bed e94f8981 e97b83bb e98110d4 e9bed50d e9c8716a e9cd4773 e9dd9bbc e9e74fb3 ea3e1f89 ea4563ab ea62c60e ea6ec067 ea88e961 ea8fb4af ea906adf eab24921 eabaeac3 eafa7c62 eafd038f eb00fabf eb0a888e eb2cd3e7 eb34b9ca eb42f37d eb4bd27f eb53ba1c eb679058 eba94c4f ebbdadbc ebeb69f5
+      ec0dade1 ec18a7df ec47de70 ecad71b6 ecb4445c ecb47244 ecb5fa13 ecd98ccb ed24803c ed802d42 ed98e4c0 eda4702d eda8a74b eda95687 ede189aa ede3af6d ee057a4d ee26789d ee2b5e51 ee5039ad ee517653 ee856c0d ee94cf21 eea17166 eef04f9a ef13f5d0 ef5e9836 ef6916ff efc7b1cb efd4832b efe01605
+      f019affd f01ab96e f0272608 f046892b f06976e8 f075a53f f0fc8cfb f10176d5 f115f03b f11976ac f13657f7 f16f645e f175e271 f18600f5 f1ae8d08 f1c158e2 f1e0a271 f1e67dee f1ff8393 f201aa20 f21280c1 f2164cac f23371b1 f2550d63 f261a10c f263adfa f28a4822 f2a42a55 f2a46b9b f2a5ff76 f2ab9582 f2ad8929 f317e6a0 f3690aa4 f3690b08 f37039e0 f3b581ac f3bf3c66 f3eb6a7a
+      f4065f8a f4263a2e f461a481 f46870d7 f4801693 f4b16cce f4dc5ef3 f4eaccec f4f4119f f52ef27c f52f3d4a f5368ce7 f5767166 f57e26f2 f59ae20d f5b10034 f5c01c53 f5d71512 f5f4aa51 f648f9f6 f65f32f7 f6d4de29 f6f3a382 f7525278 f7724e19 f7887739 f7ab1b68 f7b11b73 f7ec5a50
+      f8235153 f82533f8 f84912d4 f854168a f85a35e7 f8788213 f8791bdc f87e6501 f8b230cf f8bec327 f8d72acf f8ee67be f8f62095 f94680ad f983d00e f99252e6 f9a58bb7 f9c7d0c9 f9dfa9ae fa0db473 fa29a5ea fa459310 fa49a1fe fa583989 fa625a2e fa8077fd fa869957 fac38c30 fac9e85f facaf1da fad9ba91 fae9489e faf9a41b faf9f500 fb049dd5 fb08314c fb128107 fb23df71 fb282425 fb6391e6 fbab9e7d fbba8c95 fbfb7cc8
+      fc0bbd2a fc110f3d fc37fd95 fc39cc52 fc905347 fcb0cfbb fcc0c46b fcd49907 fcedc2e0 fd4c635c fd81d7d6 fd8cbe17 fda1a56c fda9510a fdaddc52 fdbdc23f fdc2c158 fdcccdb0 fde0e4d7 fde5032a fdfc41cc fe122a2a fe28bed5 fe342f30 fe486d33 fe4e1e41 fe4ed4f2 fe61c606 fe92f96d fed2c0d5 fed42576 fef786b7 fef8f365 ff19da0d ff2a656f ff2c395a ff4060a9 ffabfeee ffc7531d ffc7af92 ffd6f037 fff8d72a
