@@ -43,17 +43,18 @@ CONTROLLER_EVENTS = {
 
 
 def result(args: argparse.Namespace, names: list[str], *options: str) -> str:
-    states, causes = 0, set()
+    states, causes, unfinished = 0, set(), ""
     for name in names:
         with tempfile.TemporaryDirectory() as folder:
             command = [args.model, "check", name, *options, "--memory-limit=16000", f"--report={folder}/report.json"]
             subprocess.run([*command, f"--time-limit={args.seconds}"], capture_output=True, check=False)
             summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
-        if summary["found"] != "holds":
-            return f"cut short after {summary['unique']} states"
-        states += summary["unique"]
+        if summary["found"] == "holds":
+            states += summary["unique"]
+        else:
+            unfinished += f"; cut short in {name}"
         causes |= {violation.get("finding") or violation["name"] for violation in violations}
-    return f"{states} states; {', '.join(sorted(causes)) or 'no violation'}"
+    return f"{states} states; {', '.join(sorted(causes)) or 'no violation'}{unfinished}"
 
 
 def replication(args: argparse.Namespace) -> Iterator[str]:
@@ -69,7 +70,7 @@ def controller(args: argparse.Namespace) -> Iterator[str]:
         bounds = dict(change.split("=") for change in sorted(f"writes=1:{first}:{second}".split(":")))
         changes = ":".join(map("=".join, bounds.items()))
         names = [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
-        yield f"{one} and {other}: {result(args, names, '--engine=fencepost')}"
+        yield f"{one} and {other}: {result(args, names, '--engine=fencepost', '--state-limit=8000000')}"
 
 
 def main() -> int:

@@ -46,6 +46,10 @@
   properties: [no-zombie-read]
   trigger: ["CleanElection|UncleanElection, OldBroker"]
 
+- cause: Without a leader epoch in its requests, the consumer reads records that a replica is about to truncate.
+  properties: [truncation-reported, no-record-skipped]
+  trigger: [UncleanElection < OldBroker]
+
 - cause: After several elections, one epoch and offset cannot locate the divergence. The consumer resumes at a guess.
   properties: [no-record-skipped]
   trigger: ["UncleanElection, OtherEpoch + ValidationBelow|ValidationOtherEpoch"]

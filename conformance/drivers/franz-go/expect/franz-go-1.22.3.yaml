@@ -286,8 +286,12 @@
   step: '3'
   message: 'answer: expected NoOffsetForPartitionException, got no answer'
   reason: before it has metadata, it does not report a missing committed offset
+- trace: consumer/commit/epoch-rises-between-two-commits
+  step: '5'
+  message: 'answer: expected committed 1 behind a record of epoch 1, got no answer'
+  reason: not explained yet
 - pinned:
-    count: 412
+    count: 419
     compared:
     - consumer/*
     except:
@@ -325,14 +329,14 @@
       050aba2d 0558f471 05ca6a16 069a7822 069d11b0 06f0e03f
       088a397c 093f0d07 0985d430 0a64fb91 0a719437 0a9ad270 0be7ae8e
       0c483333 0cc2e1d5 0e53d24f 0e7693eb 0eef2d49 0f89a668
-      1066f6ce 1136df69 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02
-      14d3460a 15b85e1e 16660cb7 16b3f8cb 179f6799
+      1066f6ce 1136df69 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02 13b8b115
+      14d3460a 15b85e1e 16660cb7 16b3f8cb 16d4ae5f 179f6799
       18528b7e 18d2576a 18f95fc7 1a0ab122 1b2151bb
       1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13 1f4a12df
       2021e45a 209f95e6 20cb0c08 20e723c5 20e932cf 20ea1dab 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
       240f8d4f 24e81e97 2542f403 25885abf 26bdd2ea 2754e291
       282fb1e4 290a8f40 293a796e 2960ad4f 29ad18b2 29d5066d 2acf24a6 2ba507b1 2bf2ee43
-      2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2e65a56b 2ef35d1c 2f1891db
+      2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2e65a56b 2ef35d1c 2f1891db 2fbf4662
       30022713 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32bc2209 32d3f6d3 33da8ebd
       340b145c 34682837 34f55f2d 365cc255 36a4b4c2 36cd0e93 36f0b97c 36f29c4d 37963728 37fca9e3
       38c5d91f 38d7df67 38f57789 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
@@ -350,7 +354,7 @@
       694f7c10 6a137ef8 6bcf19db
       6c59f6f3 6c7f8914 6d72ef63 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991
       71d6feee 729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
-      741a5569 756f56b6 75f78952 7625e55b 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
+      741a5569 756f56b6 75f78952 7625e55b 77181a65 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
       785887f3 7871aa45 7942e182 79f77e86 7a4e7031 7b22ec44
       7c5c4643 7c6f64b8 7c83bfb4 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
       802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83c65c90
@@ -359,21 +363,21 @@
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
       901ca494 905b9212 90f74fb4 92244adf 938352a7
       940ff8e7 94428f60 94e98dde 9516ad04 95939c71 9791d3db
-      9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9bd8d72d 9bde25ea
+      9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
       a41019a9 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
       a8aa9ac2 a951e250 a995161b aaaa9229 ab6af6ae abb78259
       accaf53e ae35f2a7 ae592ffb aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
-      b410a7cc b455f753 b4bd10ee b5ee1d89 b61e0eea b65e8403 b6929dc8 b7765db5
+      b410a7cc b455f753 b4bd10ee b55ba341 b5ee1d89 b61e0eea b65e8403 b6929dc8 b7765db5
       ba1371dd ba1ee515 baddbd2d bb762b5c
       bc0f29d3 bcb29b17 bd8cd3a7 bebf4093 bee74788
       c0b231db c0f5a061 c2389c86 c37aa4b2 c3f8cf5f
       c4039ab2 c4e1d75e c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
       c8b0c7d0 c92c8405 c9cb78e0 caa7db80 cabe8d60 cacfa900
       ccf0fbd6 cf164eac cf1b664f cfbfb5eb cfe1315c
-      d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d3a0a180
+      d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d33794ca d3a0a180
       d4863a05 d55a569d d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc

@@ -164,7 +164,10 @@ impl Controller {
 
     fn unfence(&mut self, broker: BrokerId) -> Result<Vec<MetadataRecord>, ErrorCode> {
         let registration = self.register_change(broker, |known| known.fenced = false).map(MetadataRecord::Broker);
-        self.books.lapsed.remove(&broker);
+        // The process of a broker that has shut down is gone, so it has no session.
+        if self.brokers.is_active(broker) {
+            self.books.lapsed.remove(&broker);
+        }
         let election = self.state.leader.is_none().then(Change::default);
         Ok(registration.into_iter().chain(self.commit(election.as_slice())?).collect())
     }

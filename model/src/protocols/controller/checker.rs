@@ -100,7 +100,7 @@ impl Protocol for Controller {
     }
 
     fn actor_name(&self, id: u8) -> String {
-        if id == QUORUM { "controller" } else { "brokers" }.to_owned()
+        if id == QUORUM { "controller" } else { "cluster" }.to_owned()
     }
 
     fn describe_message(&self, update: &Update) -> String {

@@ -162,7 +162,12 @@ public final class ControllerSteps {
                     managers.fence(broker);
                 }
             }
-            case "unfence" -> requests.heartbeat(broker, null, false);
+            case "unfence" -> {
+                requests.heartbeat(broker, null, false);
+                if (known.inControlledShutdown()) {
+                    managers.expireSession(broker);
+                }
+            }
             case "shut_down" -> {
                 managers.commitRecords(records -> managers.replication.handleBrokerInControlledShutdown(broker, known.epoch(), records));
                 managers.expireSession(broker);
