@@ -289,7 +289,7 @@
 - trace: consumer/commit/epoch-rises-between-two-commits
   step: '5'
   message: 'answer: expected committed 1 behind a record of epoch 1, got no answer'
-  reason: not explained yet
+  reason: CommitUncommittedOffsets sends nothing until a record has been polled
 - pinned:
     count: 419
     compared:

@@ -682,87 +682,87 @@
 - trace: replication/controller/model/finding/changed-reassignment-twin
   step: '3'
   message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {C, D}, removing {B, C}, got A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {D}, removing {B, C}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/changed-reassignment.md)
 - trace: replication/controller/model/finding/deleted-replica-elected-twin
   step: '6'
   message: 'answer: expected D leads epoch 1, ISR {D}, ELR {B}, partition epoch 5, replicas [A, B, C, D], adding {A}, removing {D}, fenced {B, C}, got D leads epoch 1, ISR {D}, ELR {A, B}, partition epoch 5, replicas [A, B, C, D], adding {A}, removing {D}, fenced {B, C}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/deleted-replica-elected.md)
 - trace: replication/controller/model/finding/deleted-topic-blocks-heartbeat-twin
   step: '7'
   message: 'answer: expected no partition, fenced {A, B, C}, got error UNKNOWN_SERVER_ERROR'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/deleted-topic-blocks-heartbeat.md)
 - trace: replication/controller/model/finding/deleted-topic-blocks-registration-twin
   step: '7'
   message: 'answer: expected no partition, fenced {B, C}, got error UNKNOWN_SERVER_ERROR'
-  reason: same cause as replication/controller/model/finding/deleted-topic-blocks-heartbeat-twin
+  reason: Kafka lacks our fix (docs/findings/deleted-topic-blocks-registration.md)
 - trace: replication/controller/model/finding/dropped-disk-elected-twin
   step: '6'
   message: 'answer: expected (nobody) leads epoch 2, ISR {}, ELR {A}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1, got (nobody) leads epoch 2, ISR {}, ELR {A, B}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1'
-  reason: same cause as replication/controller/model/finding/deleted-replica-elected-twin
+  reason: Kafka lacks our fix (docs/findings/dropped-disk-elected.md)
 - trace: replication/controller/model/finding/elr-off-strands-partition-twin
   step: '9'
   message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A, B}, partition epoch 3, last known leader A, replicas [A, B, C], fenced {A, B}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A, B}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/elr-off-strands-partition.md)
 - trace: replication/controller/model/finding/elr-on-strands-partition-twin
   step: '10'
   message: 'answer: expected (nobody) leads epoch 1, ISR {}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, replicas [A, B, C], fenced {A}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/elr-on-strands-partition.md)
 - trace: replication/controller/model/finding/elr-outlives-the-feature-twin
   step: '7'
   message: 'answer: expected A leads epoch 0, ISR {A}, partition epoch 3, replicas [A, B, C], fenced {C}, got A leads epoch 0, ISR {A}, ELR {B}, partition epoch 2, replicas [A, B, C], fenced {C}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/elr-outlives-the-feature.md)
 - trace: replication/controller/model/finding/failed-disk-elected-twin
   step: '6'
   message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A, B}, partition epoch 3, last known leader A, replicas [A, B, C], fenced {A, B, C}, got A leads epoch 2, ISR {A}, ELR {B}, partition epoch 4, replicas [A, B, C], fenced {B, C}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/failed-disk-elected.md)
 - trace: replication/controller/model/finding/minimum-change-strands-partition-twin
   step: '9'
   message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A}, partition epoch 4, last known leader A, replicas [A, B, C], fenced {A, B}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, replicas [A, B, C], fenced {A, B}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/minimum-change-strands-partition.md)
 - trace: replication/controller/model/finding/minimum-raised-twin
   step: '2'
   message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
-  reason: same cause as replication/controller/model/mutant/partition-epoch-ignored-twin
+  reason: Kafka lacks our fix (docs/findings/minimum-raised.md)
 - trace: replication/controller/model/finding/reassignment-waits-after-election-twin
   step: '7'
   message: 'answer: expected A leads epoch 2, ISR {A}, partition epoch 5, replicas [A], fenced {B, C}, got A leads epoch 2, ISR {A}, ELR {B}, partition epoch 5, replicas [A, B, C], removing {B, C}, fenced {B, C}'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/reassignment-waits-after-election.md)
 - trace: replication/controller/model/mutant/partition-epoch-ignored-twin
   step: '2'
   message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/minimum-raised.md)
 - trace: replication/gaps/cleaner/header-copied
   step: '9'
   message: 'state of A: expected leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 1}, epochs {e0 from 0, e1 from 1}, fetcher not failed, got leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 2}, epochs {e0 from 0, e1 from 1}, fetcher not failed; state of B: expected follows epoch 1, log empty, log start 0, log end 2, high watermark 2, epochs {e1 from 0}, fetcher not failed, got follows epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, epochs {e1 from 2}, fetcher not failed'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/compaction-hides-divergence.md)
 - trace: replication/gaps/compaction-hides-divergence-twin
   step: '13'
   message: 'state of B: expected leads epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, ISR {B}, remote ends {A: -1, C: 1}, epochs {e0 from 0, e1 from 1}, fetcher not failed, got leads epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, ISR {B}, remote ends {A: -1, C: 2}, epochs {e0 from 0, e1 from 1}, fetcher not failed; state of C: expected follows epoch 1, log 0:x0e0/e0, log start 0, log end 2, high watermark 2, epochs {e0 from 0, e1 from 1}, fetcher not failed, got follows epoch 1, log 0:x0e0/e0 2:y2e1/e1, log start 0, log end 3, high watermark 3, epochs {e0 from 0, e1 from 2}, fetcher not failed'
-  reason: same cause as replication/gaps/cleaner/header-copied
+  reason: Kafka lacks our fix (docs/findings/compaction-hides-divergence.md)
 - trace: replication/gaps/crash-forgets-log-start-twin
   step: '9'
   message: 'state of B: expected leads epoch 2, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed, got leads epoch 2, log 0:x0e1/e1, log start 0, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed'
-  reason: not explained yet
+  reason: Kafka does not checkpoint a new log start offset at once (docs/gaps.md)
 - trace: replication/gaps/deleted-records-rejoin-twin
   step: '6'
   message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/deleted-records-rejoin.md)
 - trace: replication/gaps/log-start-hides-divergence-twin
   step: '7'
   message: 'state of A: expected follows epoch 1, log empty, log start 1, log end 1, high watermark 1, epochs {}, fetcher not failed, got follows epoch 1, log empty, log start 1, log end 1, high watermark 1, epochs {e0 from 1}, fetcher not failed; state of B: expected leads epoch 1, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: 1}, epochs {e1 from 1}, fetcher not failed, got leads epoch 1, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {A: 1}, epochs {e1 from 1}, fetcher not failed'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/log-start-hides-divergence.md)
 - trace: replication/gaps/log-start-stops-follower-twin
   step: '7'
   message: 'state of A: expected follows epoch 1, log 1:x1e1/e1, log start 1, log end 2, high watermark 2, epochs {e1 from 1}, fetcher not failed, got follows epoch 1, log 0:x0e0/e0, log start 0, log end 1, high watermark 0, epochs {e0 from 0}, fetcher failed'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/log-start-hides-divergence.md)
 - trace: replication/gaps/mutant/log-start-ignored-twin
   step: '6'
   message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'
-  reason: same cause as replication/gaps/deleted-records-rejoin-twin
+  reason: Kafka lacks our fix (docs/findings/deleted-records-rejoin.md)
 - trace: replication/gaps/watermark-below-log-start-twin
   step: '11'
   message: 'state of A: expected leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 1, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed, got leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 0, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed'
-  reason: not explained yet
+  reason: Kafka lacks our fix (docs/findings/watermark-below-log-start.md)
 - pinned:
     count: 2349
     compared:

@@ -13,6 +13,7 @@ use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "the engine lends its actions")]
 pub(super) fn step_of(action: &ActionOf<Gaps>) -> Step {
     let Action::Timeout(_, step) = action else { unreachable!("the only actor sends no messages") };
     *step

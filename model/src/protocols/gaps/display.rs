@@ -136,7 +136,9 @@ pub(super) fn scene(setting: &Setting, walk: &Walk<Gaps>) -> Scene {
     row.fact_if(cluster.history.deleted > 0, "DeleteRecords succeeded for offset", cluster.history.deleted);
     add_batches(row, &cluster.history.committed, 0);
     if let Some((before, action, _)) = last_step(walk) {
-        outcome(setting, &before.actors, step_of(action)).into_iter().for_each(|note| scene.note(note));
+        for note in outcome(setting, &before.actors, step_of(action)) {
+            scene.note(note);
+        }
     }
     scene
 }
