@@ -38,10 +38,13 @@ def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: s
 
 def check_wrong(file: Path, name: str, case: tuple[str, str, str]) -> str | None:
     protocol, scenario, outcome = case
-    # A stall takes the whole time limit.
-    found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' else 30}")
-    is_caught = any(text.startswith(outcome) for text in found.values())
-    return None if is_caught else f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
+    # The timing decides which harm comes first, so a flaw gets three plays. A correct member gets only one.
+    for _ in range(3):
+        # A stall takes the whole time limit.
+        found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' else 30}")
+        if any(text.startswith(outcome) for text in found.values()):
+            return None
+    return f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
 
 
 def check_correct(name: str, protocol: str, scenarios: list[str]) -> str | None:

@@ -623,7 +623,14 @@ class Seeks(Member):
                 self.sought |= {partition}
                 self.drop_buffer({partition})
                 self.fetch_offsets[partition], self.stored[partition] = 3, Position(3)
-                return self.commit(self.stored)
+                self.commit(self.stored)
+                # Only the next record shows the seek, so no revocation may come first.
+                while all(record.partition != partition for record in self.buffer):
+                    self.fetch()
+                self.buffer = [record for record in self.buffer if record.partition == partition] + [
+                    record for record in self.buffer if record.partition != partition
+                ]
+                return
 
 
 if __name__ == "__main__":

@@ -318,10 +318,13 @@ pub fn file(directory: &Path, id: &TraceId) -> PathBuf {
     directory.join(format!("{id}.yaml"))
 }
 
-/// Returns the directory of a protocol's traces, which is named after the first component of their ids.
+/// Returns the directory of a protocol's traces, which is named after the first component of their ids. Private models
+/// can share that directory, so each has the one below it that has the model's name.
 fn folder(directory: &Path, entry: &Entry) -> PathBuf {
-    let first = entry.goals.first().and_then(|goal| goal.id.as_str().split('/').next());
-    directory.join(first.unwrap_or(entry.name))
+    let mut components = entry.goals.first().into_iter().flat_map(|goal| goal.id.as_str().split('/'));
+    let mut folder = directory.join(components.next().unwrap_or(entry.name));
+    folder.extend(components.next().filter(|second| *second == entry.name));
+    folder
 }
 
 fn to_yaml(document: &open::Document) -> Result<String, ExportError> {
