@@ -6,6 +6,7 @@ use fencepost_reference::replica::epoch_cache::{EpochCache, EpochEnd, EpochEntry
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::{Content, FetchReply, Fetched};
 use fencepost_reference::replica::names::Node;
+use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::records::{LogRecord, encode};
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
 use fencepost_reference::replica::truncation::{OwnLog, truncation_target};
@@ -123,6 +124,28 @@ pub(crate) fn resetting_the_log_moves_the_high_watermark_into_it(rules: Rules) -
     let state = cluster.state(B);
     assert_eq!((state.log_start.0, state.log_end.0), (7, 7));
     state.log_start <= state.high_watermark && state.high_watermark <= state.log_end
+}
+
+/// KAFKA-6975: the leader's log start is inside a batch, which the follower then receives whole.
+pub(crate) fn an_empty_follower_takes_the_batch_around_the_log_start(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(2, 1, rules);
+    cluster.lead(&[A], A, 0, &[A]);
+    cluster.produce(A, &["r0", "r1"], Acks::Leader);
+    cluster.input(A, Input::DeleteRecords(offset(1)));
+    cluster.lead(&[B], A, 0, &[A]);
+    cluster.settles_within(&[A, B], 20);
+    !cluster.state(B).failed && cluster.end(B) == 2
+}
+
+pub(crate) fn a_follower_adopts_the_leaders_log_start(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(2, 1, rules);
+    cluster.lead(&[B], A, 0, &[A, B]);
+    let fetch = cluster.take(B, A);
+    let records = [0, 1].map(|at| LogRecord { offset: offset(at), epoch: epoch(0), value: b"r".to_vec() });
+    let found = Fetched::Records(encode(&records).expect("encoded"));
+    let reply = FetchReply { found, high_watermark: offset(2), log_start: offset(1) };
+    cluster.deliver_message(fetch.reply(Content::FetchReply(Ok(reply))));
+    cluster.state(B).log_start == offset(1)
 }
 
 /// Without epochs, a follower that is ahead truncates to the leader's log end (docs/replication.md 2.7).
