@@ -21,11 +21,13 @@ pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     // A user who names one configuration, or changes one, gets its whole result.
     let (detailed, runs): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.own || outcome.runs.len() == 1);
     let problems = problems(outcome, &runs, program);
-    let protocols: String =
-        runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs)).collect();
     let warnings: String = runs.iter().map(|run| warnings(run)).collect();
     let end = totals(&outcome.report) + &next_steps(outcome, program);
     let room = LINES - problems.lines().count() - end.lines().count();
+    let protocols = |is_brief| -> String {
+        runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs, is_brief)).collect()
+    };
+    let protocols = protocols(protocols(false).lines().count() > room);
     let details = detailed.iter().map(|run| single::text(outcome, run, program, room));
     let details: Vec<_> = details.filter(|detail| !detail.is_empty()).collect();
     let assumptions = super::assumptions(&outcome.assumptions);
@@ -66,7 +68,7 @@ fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
     fit(&out, LINES / 3) + &fit(notices(&outcome.report, program).replace("\n\n", "\n").trim(), LINES / 6)
 }
 
-fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
+fn protocol(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
     let shipped = Shipped::named(runs[0].protocol);
     let kafka = variant_of_release(runs[0].protocol, "latest");
     // Look up the variant with all known fixes only for protocols that model a Kafka release. The TLA+ ports do not.
@@ -87,7 +89,7 @@ fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let mut out = format!("{}: {} configurations", runs[0].protocol, runs.len());
     let _ =
         if caught.is_empty() { writeln!(out) } else { writeln!(out, "; {} fail as expected", caught.join(" and ")) };
-    out.push_str(&released_violations(outcome, &released));
+    out.push_str(&released_violations(outcome, &released, is_brief));
     out.push_str(&fixed_variant(outcome, &repaired));
     let sampled = runs.iter().filter(|run| run.subject.walks().is_some());
     let sampled: BTreeSet<_> = sampled.map(|run| Name::of(run.subject.name()).bounds.to_owned()).collect();
@@ -126,11 +128,10 @@ fn violations<'a>(outcome: &'a Outcome, run: &Run) -> impl Iterator<Item = (&'a 
 }
 
 /// Lists the violations in released Kafka: one entry per known bug, then the other violated properties with the bounds
-/// that show them.
-fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
+/// that show them. The brief form has only the bugs' names.
+fn released_violations(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
     let found: Vec<_> = runs.iter().flat_map(|run| violations(outcome, run)).collect();
-    let mut listed = BTreeSet::new();
-    let mut out = String::new();
+    let (mut listed, mut names, mut out) = (BTreeSet::new(), Vec::new(), String::new());
     let item = |(verdict, steps): &(&Verdict, u64)| format!("{} ({steps})", runs[0].property_name(&verdict.property));
     for finding in FINDINGS {
         let shown = finding.properties.iter().filter_map(|id| {
@@ -141,7 +142,11 @@ fn released_violations(outcome: &Outcome, runs: &[&Run]) -> String {
         let items: Vec<_> = shown.map(|(_, violation)| item(violation)).collect();
         if !items.is_empty() {
             out.push_str(&wrapped(&format!("  Kafka bug {}:", finding.name), 6, items));
+            names.push(finding.name.to_owned());
         }
+    }
+    if is_brief && !names.is_empty() {
+        out = wrapped("  Kafka bugs:", 4, names);
     }
     let rest = found.iter().filter(|(verdict, _)| listed.insert(&verdict.property));
     let rest: Vec<_> = rest
