@@ -464,7 +464,7 @@ class KeepsItsPartitionsWhenFenced(Member):
 class NeverRejoinsWhenFenced(Member):
     """Keeps its epoch after FENCED_MEMBER_EPOCH."""
 
-    case = "consumer", "fenced", STALL
+    case = "consumer", "fenced", READ
 
     def fence(self, error: int) -> None:
         if error != wire.FENCED_MEMBER_EPOCH:
