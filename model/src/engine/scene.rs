@@ -108,6 +108,8 @@ pub struct Harm {
     pub(crate) text: String,
     /// The offending cells: a row's name, a column and a short label.
     pub(crate) marks: Vec<(String, u8, &'static str)>,
+    /// The offending facts: a row's name and the fact's.
+    pub(crate) facts: Vec<(String, &'static str)>,
     /// If the violation concerns a message in flight: its index in the network, and what would happen if it arrived.
     pub(crate) delivery: Option<(usize, &'static str)>,
 }
@@ -116,7 +118,13 @@ impl Harm {
     /// Creates the description of a violation from one or two sentences of text.
     #[must_use]
     pub fn new(text: String) -> Self {
-        Self { text, marks: Vec::new(), delivery: None }
+        Self { text, marks: Vec::new(), facts: Vec::new(), delivery: None }
+    }
+
+    /// Highlights one of a row's facts.
+    pub(crate) fn mark_fact(mut self, row: impl Display, fact: &'static str) -> Self {
+        self.facts.push((row.to_string(), fact));
+        self
     }
 
     /// Highlights a cell with a short label.

@@ -1,6 +1,7 @@
 //! Draws one state: a row per replica or member, and a column per offset or partition.
 //!
-//! Colour never carries meaning alone. A change has a `*`, a removed record is struck out, and an offending cell has a label.
+//! Colour never carries meaning alone. A change has a `*`, a removed record is struck out, an offending cell has a label,
+//! and an offending fact has a `!`.
 
 use super::canvas::{Canvas, LINE, MARGIN, Point, WIDTH, width_of};
 use crate::engine::scene::{Cell, Row};
@@ -30,6 +31,7 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Optio
             columns: &frame.scene.columns,
             cell_width,
             marks: harm.map_or(&[], |harm| &harm.marks),
+            marked_facts: harm.map_or(&[], |harm| &harm.facts),
             has_header: false,
         };
         let (before, legend) = match other {
@@ -61,6 +63,7 @@ struct Grid<'a> {
     columns: &'a [String],
     cell_width: usize,
     marks: &'a [(String, u8, &'static str)],
+    marked_facts: &'a [(String, &'static str)],
     has_header: bool,
 }
 
@@ -102,7 +105,9 @@ impl Grid<'_> {
         let (mut x, mut y, mut bottom) = (left, top, top);
         for fact @ (name, value) in &row.facts {
             let (star, class) = if before.facts.contains(fact) { ("", "chip") } else { ("*", "chip changed") };
-            let text = format!("{name}: {value}{star}");
+            let is_marked = self.marked_facts.iter().any(|(at, marked)| *at == row.name && marked == name);
+            let (sign, class) = if is_marked { ("!", "chip offending") } else { ("", class) };
+            let text = format!("{name}: {value}{star}{sign}");
             let width = (width_of(&text) + 10).min(RIGHT - left);
             if x + width > RIGHT {
                 (x, y) = (left, bottom);

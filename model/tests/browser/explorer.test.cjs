@@ -178,7 +178,7 @@ test("a gallery page works from a file, with keys, links and the fixed variant",
     await page.fill("[name=search]", "KAFKA-18991");
     await page.locator("tbody tr:visible", { hasText: "replication/kafka-4.0/" }).first().waitFor();
     await page.fill("[name=search]", "");
-    await page.locator("tbody a").first().click();
+    await page.locator('tbody a[href="lost-ack.html"]').first().click();
     await page.waitForURL(/lost-ack.html/);
     await shows("the new leader C does not have it");
     await page.keyboard.press("ArrowLeft");

@@ -224,5 +224,12 @@ pub(super) fn harm(model: &Controller, walk: &Walk<Controller>, property: &str) 
         "C7" => format!("The replicas {} are running, but never join the ISR.", set(all.outside_isr())),
         _ => format!("Nothing more happens, but {} has not finished.", all.unfinished_request()?),
     };
-    Some(Harm::new(text))
+    let fact = match property {
+        _ if all.quorum.image.partition.is_none() => "topic",
+        "C5" => "ELR",
+        "C6" => "leader",
+        "C7" => "ISR",
+        _ => "replicas",
+    };
+    Some(Harm::new(text).mark_fact("controller", fact))
 }

@@ -172,11 +172,13 @@ pub(super) fn harm(setting: &Setting, cluster: &Cluster, property: &str) -> Opti
                  read_committed consumers stall there.",
                 broker(id)
             ))
+            .mark_fact(broker(id), "open transaction")
         }
         "G5" => {
             let id = violations::stuck_follower(cluster, setting)?;
             let (end, why) = (cluster.replica(id).log.end, role(cluster, id));
             Harm::new(format!("{} stays at offset {end} as a {why}, and no fetch changes that.", broker(id)))
+                .mark_fact(broker(id), "role")
         }
         "G6" => {
             let id = violations::watermark_outside_log(cluster)?;
