@@ -109,7 +109,7 @@ fn a_hold_that_catches_nothing_is_not_reached_also_in_a_subfolder() {
 fn what_no_scenario_offers_is_named() {
     for (program, expected) in [
         (format!("env GROUP=mine {MEMBER} eager"), "uses the group `mine` instead of $GROUP"),
-        (format!("sh -c '{MEMBER} consumer never-waits >/dev/null & exec {MEMBER} consumer'"), "a second member"),
+        (format!("{MEMBER} consumer two-members"), "a second member"),
     ] {
         assert_contains(&serve(&format!("group/handover -- {program}"), 2), expected);
     }

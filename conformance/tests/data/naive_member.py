@@ -4,6 +4,7 @@ The last argument plants a bug; search this file for `BUG`.
 """
 
 import io
+import itertools
 import socket
 import struct
 import sys
@@ -150,6 +151,10 @@ class Member:
 
 def main() -> None:
     member = Member()
+    if BUG == "two-members":
+        for one in itertools.cycle([member, Member()]):
+            one.find_coordinator()
+            one.consumer_heartbeat()
     while True:
         try:
             member.find_coordinator()
