@@ -4504,8 +4504,8 @@ rows:
   - L6
   - L7
 - configuration: compaction/kafka-4.4/snapshots-and-crashes
-  unique: 54520
-  generated: 199954
+  unique: 55100
+  generated: 201502
   fails:
     L3: 7
     S1: 8
