@@ -188,7 +188,7 @@ impl Ledger {
         self.knowledge = Knowledge::Released;
     }
 
-    /// The client has just released the partition of its own accord, and nothing has kept it from committing.
+    /// The client has just released the partition voluntarily, and no error has prevented a commit.
     pub(super) fn require_commit(&mut self) {
         let may_be_storing = self.answered_at.is_some_and(|at| at.elapsed() < STORE_TIME);
         if self.sought.is_none() {
