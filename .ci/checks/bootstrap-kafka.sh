@@ -46,6 +46,12 @@ grep -q '^consumer: [1-9]' output
 "$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version Metadata=9 |
   grep 'Metadata has no topic ids'
 
+# passes_with LIMITS TRACE: no step of the trace needs a newer version.
+passes_with() { "$program" replay "$2" --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version "$1" | grep '= 1 passed'; }
+passes_with TxnOffsetCommit=3 fencing/transaction/errors-of-version-5
+passes_with Metadata=9,OffsetFetch=1 fencing/classic-group/transaction/owner
+passes_with OffsetCommit=2 fencing/commit/simple-group
+
 # secure TEXT [PROPERTY...]: the output must contain TEXT and no password. Later properties override earlier ones.
 secure() {
   printf '%s\n' security.protocol=SASL_SSL ssl.truststore.location=ca.crt ssl.keystore.location=client.pem \

@@ -251,6 +251,18 @@ fn a_commit_without_a_leader_epoch_needs_no_version_that_has_one() {
 }
 
 #[test]
+fn a_named_commit_version_is_required_only_if_it_has_new_errors() {
+    let test = Test::new();
+    let trace =
+        test.sandbox.run("fencepost-conformance show fencing/classic-group/commit/future-generation --format yaml", 0);
+    for (version, exit, text) in [(8, 0, "= 1 passed"), (9, 2, "the broker lacks OffsetCommit v9")] {
+        test.sandbox
+            .write("t.yaml", &trace.replace("\n    commit:\n", &format!("\n    commit:\n      version: {version}\n")));
+        assert_contains(&test.replay("t.yaml", exit), text);
+    }
+}
+
+#[test]
 fn a_consumer_that_cannot_reach_the_end_fails_the_trace() {
     let test = Test::new();
     test.broker.state().stuck_at = Some(3);

@@ -185,8 +185,8 @@ impl Group<'_> {
     }
 
     pub(super) fn fetch(&mut self, fetch: &Fetch) -> Result<Answer> {
-        // A stable fetch differs from a plain one only in a trace with transactions.
-        let needs_stable = fetch.require_stable && !self.resources.producers.is_empty();
+        // A stable fetch differs from a plain one only while a transaction is open.
+        let needs_stable = fetch.require_stable && self.resources.producers.values().any(|it| it.in_transaction);
         let oldest = if fetch.member.is_some() || fetch.epoch != Epoch(-1) {
             self.profile.clone()?;
             9

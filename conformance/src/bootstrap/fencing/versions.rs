@@ -1,61 +1,69 @@
 //! Rewrites a trace for a broker that lacks the newest versions of the commit requests.
 //!
-//! A commit that names no version gets the newest one that the broker has, if that version carries all of its fields.
-//! An older version has less specific errors, so the expected errors change with it. Versions 3 to 5 of
-//! `TxnOffsetCommit` fence a member alike, so a trace that names only one of them can use an earlier one.
+//! A commit gets the newest version that the broker has, if that version carries all of its fields. An older version
+//! has less specific errors, so the expected errors change with it. A version that a step names is an upper limit,
+//! except for `OffsetCommit` 9 and `TxnOffsetCommit` 6: a step names those to test their new errors.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use fencepost_fixtures::names::{Epoch, TopicPartition};
 use fencepost_fixtures::open::KafkaError;
 use fencepost_fixtures::open::fencing::{Fencing, Offset, Operation};
 use fencepost_fixtures::trace::Behaviour;
-use kafka_protocol::messages::{OffsetCommitRequest, TxnOffsetCommitRequest};
+use kafka_protocol::messages::{MetadataRequest, OffsetCommitRequest, TxnOffsetCommitRequest};
 
 use super::offsets::{
     ABORTABLE_SINCE, COMMIT_VERSION, TXN_COMMIT_VERSION, V1_TXN_COMMIT_VERSION, default_txn_commit_version,
 };
 use crate::bootstrap::client::Client;
 
+/// `TxnOffsetCommit` 6 names its topics by id.
+const METADATA_WITH_TOPIC_IDS: RangeInclusive<i16> = 10..=13;
+
 pub(crate) fn lower_versions(behaviour: &mut Behaviour<Fencing>, client: &Client, has_consumer_protocol: bool) {
-    let mut operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
-    let has_members = operations.any(|operation| matches!(operation, Operation::Heartbeat(_)));
-    let default_txn_version = default_txn_commit_version(behaviour.configure.transaction_protocol);
-    let has_protocol_2 = client.has_transaction_protocol_2().unwrap_or(true);
-    let refusals = behaviour.steps.iter().flat_map(|step| &step.refuse).map(|refusal| &refusal.operation);
-    let named = behaviour.steps.iter().map(|step| &step.operation).chain(refusals).filter_map(|it| match it {
-        Operation::TxnCommit(commit) => commit.version,
+    let operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
+    let members = operations.filter_map(|operation| match operation {
+        Operation::Heartbeat(heartbeat) if has_consumer_protocol => Some(heartbeat.member.clone()),
         _ => None,
     });
-    let compares_versions = named.clone().min() != named.max();
-    // If no version fits, the session reports what is missing.
+    let members: Vec<_> = members.collect();
+    let default_txn_version = default_txn_commit_version(behaviour.configure.transaction_protocol);
+    let usable_txn_version = if !client.has_transaction_protocol_2().unwrap_or(true) {
+        V1_TXN_COMMIT_VERSION
+    } else if client.supports::<MetadataRequest>(METADATA_WITH_TOPIC_IDS).unwrap_or(true) {
+        TXN_COMMIT_VERSION
+    } else {
+        TXN_COMMIT_VERSION - 1
+    };
+    // Returns the version if it is older than the trace's. If no version fits, the session reports what is missing.
     let lower = |operation: &mut Operation| match operation {
-        // A member of a consumer group must use version 9.
-        Operation::Commit(commit) if commit.version.is_none() && !(has_members && has_consumer_protocol) => {
-            let oldest = if commit.instance.is_some() { 7 } else { oldest_for(&commit.offsets, 6, 2) };
+        Operation::Commit(commit) => {
+            let wanted = commit.version.unwrap_or(COMMIT_VERSION);
+            // A member of a consumer group must use version 9.
+            if wanted >= COMMIT_VERSION && (commit.version.is_some() || members.contains(&commit.member)) {
+                return None;
+            }
+            let oldest = if commit.instance.is_some() { 7 } else { oldest_for(&commit.offsets, 6, 2) }.min(wanted);
             // A classic coordinator may offer version 9 without its new errors.
-            let newest = if has_consumer_protocol { COMMIT_VERSION } else { COMMIT_VERSION - 1 };
+            let newest = if has_consumer_protocol { wanted } else { wanted.min(COMMIT_VERSION - 1) };
             let version = client.require::<OffsetCommitRequest>(oldest..=newest).unwrap_or(oldest);
-            commit.version = Some(version).filter(|version| *version < COMMIT_VERSION);
-            commit.version
+            let lowered = Some(version).filter(|version| *version < wanted);
+            commit.version = lowered.or(commit.version);
+            lowered
         }
-        Operation::TxnCommit(commit) if commit.version.is_none() => {
+        Operation::TxnCommit(commit) if commit.version < Some(TXN_COMMIT_VERSION) => {
+            let wanted = commit.version.unwrap_or(default_txn_version);
             let is_anonymous =
                 commit.member.as_str().is_empty() && commit.epoch == Epoch(-1) && commit.instance.is_none();
             let oldest = if is_anonymous { oldest_for(&commit.offsets, 2, 0) } else { 3 };
             // The version selects the transaction protocol, on which the response to a late commit depends.
-            let needs_protocol_2 = commit.late && default_txn_version > V1_TXN_COMMIT_VERSION;
+            let needs_protocol_2 = commit.late && wanted > V1_TXN_COMMIT_VERSION;
             let oldest = if needs_protocol_2 { V1_TXN_COMMIT_VERSION + 1 } else { oldest };
-            let newest = if has_protocol_2 { default_txn_version } else { V1_TXN_COMMIT_VERSION };
-            let version = client.require::<TxnOffsetCommitRequest>(oldest..=newest).ok();
-            commit.version = version.filter(|version| *version < default_txn_version);
-            commit.version
-        }
-        Operation::TxnCommit(commit) if !commit.late && !compares_versions => {
-            let named = commit.version.filter(|version| (4..TXN_COMMIT_VERSION).contains(version))?;
-            let newest = if has_protocol_2 { named } else { V1_TXN_COMMIT_VERSION };
-            commit.version = Some(client.require::<TxnOffsetCommitRequest>(3..=newest).unwrap_or(named));
-            None
+            let version = client.require::<TxnOffsetCommitRequest>(oldest..=wanted.min(usable_txn_version)).ok();
+            let lowered = version.filter(|version| *version < wanted);
+            commit.version = lowered.or(commit.version);
+            lowered
         }
         _ => None,
     };
