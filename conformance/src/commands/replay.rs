@@ -149,6 +149,11 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     // With `--bootstrap`, identify the broker's variant only for fencing. Clients cannot tell the other protocols'
     // variants apart.
     assessment.fingerprints.retain(|found| !arguments.broker.is_set() || found.protocol == Protocol::Fencing);
+    // One broker also passes a trace that its variant fails at another broker. Only a comparison with a release
+    // leaves out such passes.
+    if arguments.at.is_some() && arguments.release().is_none() {
+        assessment.fingerprints.clear();
+    }
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
     Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })
 }

@@ -103,8 +103,9 @@ impl Release {
         if file_is_allowed && verdict == Verdict::Passed {
             written.annotation.has_known_bug = others.contains(&fixed);
             written.annotation.names_known_bug = others.contains(&fixed) && is_about_a_kafka_bug(document.header());
-            if !document.header().holds_for.iter().any(|name| name == kafka || name == fixed) {
-                // The trace differs from the release and the fixed variant only in state that the target cannot show.
+            let holds_for = |variant| document.header().holds_for.iter().any(|name| name == variant);
+            if [kafka, fixed].into_iter().any(|variant| !holds_for(variant) && !others.contains(&variant)) {
+                // The trace differs from that variant only at another broker, or in state that the target cannot show.
                 // This pass must not count when identifying the target's variant.
                 written.annotation.verdict_as_written = Some(Verdict::Inconclusive(String::new()));
             }
