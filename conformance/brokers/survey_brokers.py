@@ -80,7 +80,8 @@ Result = dict[str, Any]
 def replay(name: str) -> Result:
     with tempfile.TemporaryDirectory() as folder, running(name, {}) as address:
         file = Path(folder, "report.json")
-        options = ["--jobs=32", "--step-timeout=60", f"--json={file}", f"--bootstrap={address}", *BROKERS[name]]
+        options = ["--jobs=32", "--step-timeout=60", "--clean-timeout=180"]
+        options += [f"--json={file}", f"--bootstrap={address}", *BROKERS[name]]
         subprocess.run([HERE.parent / "drivers/fencepost-conformance", "replay", *options], check=False)
         report = json.loads(file.read_text())
     if report["problems"]:
