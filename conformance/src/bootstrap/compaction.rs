@@ -29,6 +29,7 @@ use crate::targets::{Action, Answered, Input, Reply};
 
 /// The longest step of a trace's clock, which the run waits out.
 const CLOCK_STEP_LIMIT: Duration = Duration::from_secs(10);
+const VERIFICATION_RETRIES: usize = 3;
 
 /// True if the trace expects no internal state. Such a trace must hold whenever and however often the cleaner runs.
 pub(super) fn is_black_box(behaviour: &Behaviour<Compaction>) -> bool {
@@ -184,7 +185,15 @@ impl<'a> CompactedTopic<'a> {
             }
         }
         let end = if is_numbered { self.partition.high_watermark()? } else { 0 };
-        let response = self.partition.produce_as(header, records, append.transactional.then_some(producer))?;
+        let send = || self.partition.produce_as(header, records.clone(), append.transactional.then_some(&*producer));
+        let mut response = send()?;
+        // Kafka verifies concurrent writes in one batch, and picks the error for the request version of the first. A
+        // rejected batch changes nothing, so send it again if it got the error of a newer version.
+        for _ in 0..VERIFICATION_RETRIES {
+            if !producer.uses_protocol_2() && response.error_code == ResponseError::TransactionAbortable.code() {
+                response = send()?;
+            }
+        }
         // A retry gets the offsets of its first attempt, and does not advance the producer.
         if response.error_code == 0 && response.base_offset >= end {
             producer.advance(&header, append.records.len());
