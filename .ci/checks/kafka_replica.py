@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -29,14 +30,18 @@ FIXES = {
 Trace = dict[str, Any]
 
 
-def replay(version: str, broker: str, *options: str, status: int = 0, classes: str = "") -> list[Trace]:
+def run(version: str, broker: str, *options: str, status: int = 0, classes: str = "") -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
         report = Path(folder, "report.json")
         command = [f"{DRIVERS}/kafka-replica/replay", version, "--at", broker, "--json", str(report), *options]
         result = subprocess.run(command, env=os.environ | {"KAFKA_CLASSPATH": classes}, check=False)
         if result.returncode != status:
             sys.exit(f"the exit code is {result.returncode}, and should be {status}")
-        return list(json.loads(report.read_text(encoding="utf-8"))["traces"])
+        return dict(json.loads(report.read_text(encoding="utf-8")))
+
+
+def replay(version: str, broker: str, *options: str, status: int = 0, classes: str = "") -> list[Trace]:
+    return list(run(version, broker, *options, status=status, classes=classes)["traces"])
 
 
 def passed(traces: list[Trace]) -> set[str]:
@@ -57,9 +62,20 @@ def short() -> None:
         sys.exit(f"unexpected verdicts: {verdicts}")
 
 
+def variant() -> None:
+    """Kafka fails this fixed trace only as broker A, so its pass as B must not identify the fixed variant."""
+    fixed = FIXES["proposal-dropped"][2]
+    [found] = run(VERSION, "B", *AS_KAFKA, fixed, "replication/follower-fetch/older-epoch")["fingerprints"]
+    if "kafka-4.4" not in found["like"]:
+        sys.exit(f"the report says that Kafka behaves like {found['like']}")
+
+
 def every_trace() -> None:
-    traces = [trace for broker in "ABC" for trace in replay(VERSION, broker, *AS_KAFKA)]
-    traces = [trace for trace in traces if "kafka-4.4" in trace["holds_for"]]
+    """The runs mostly wait, so they share the machine. The short run before them downloads the release."""
+    variant()
+    with ThreadPoolExecutor() as pool:
+        runs = list(pool.map(lambda broker: replay(VERSION, broker, *AS_KAFKA), "ABC"))
+    traces = [trace for one in runs for trace in one if "kafka-4.4" in trace["holds_for"]]
     decided = passed(traces) - {trace["id"] for trace in traces if trace["verdict"] != "passed"}
     print(f"{len(decided)} traces of kafka-4.4 pass on each of their brokers")
     if len(decided) < DECIDED:

@@ -18,7 +18,11 @@ from wire import HOST, PATIENCE_SECONDS, Client
 LAG_SECONDS = 6.0
 # The broker writes its recovery points this often, on the thread that also runs its other background tasks.
 TICK_SECONDS = 0.025
+# One slow tick can be due to the machine's load, so this many in a row are needed.
+SPACED_TICKS = 5
 FOREVER_MS = 3_600_000
+# An archive of the JVM's classes halves the cost of a start. Writing it costs one start, so a short run does without.
+STARTS_WITHOUT_ARCHIVE = 3
 # Each peer leads a partition of this topic, so that the broker's fetchers never stop sending requests.
 IDLE_TOPIC_ID = b"fencepost-idle-1"
 # The broker leads this topic. A fetch from PROBE_FOLLOWER makes it send an AlterPartition request.
@@ -60,8 +64,8 @@ log.cleaner.dedupe.buffer.size=2000000
 
 
 class Broker:
-    def __init__(self, class_path: str, folder: Path) -> None:
-        self.class_path, self.folder = class_path, folder
+    def __init__(self, class_path: str, folder: Path, archive: Path) -> None:
+        self.class_path, self.folder, self.archive = class_path, folder, archive
         self.data, self.log_file = folder / "data", folder / "broker.log"
         self.controller = Controller()
         self.peers = {node: Peer() for node in PEERS}
@@ -70,7 +74,7 @@ class Broker:
         self.process: subprocess.Popen[bytes] | None = None
         self.connections: list[Client] = []
         self.idle_connections: list[Client] = []
-        self.pid = 0
+        self.pid = self.starts = 0
 
     def start_empty(self) -> None:
         shutil.rmtree(self.data, ignore_errors=True)
@@ -93,15 +97,22 @@ class Broker:
         properties.write_text(f"{SETTINGS}{addresses}\nlog.dirs={self.data}\n")
         levels = {"defaultLogLevel": "warn", "log.state.change.logger": "info", "log.kafka.cluster.Partition": "info"}
         command = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms128m", "-Xmx512m"]
-        command += ["-cp", self.class_path]
+        command += ["-cp", self.class_path, *self.archive_options()]
         command += [f"-Dorg.slf4j.simpleLogger.{key}={level}" for key, level in levels.items()]
         with self.log_file.open("ab") as log:
             guarded = ["bash", "-c", GUARD, "guard", *command, "kafka.Kafka", str(properties)]
             self.process = subprocess.Popen(guarded, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
         assert self.process.stdout
-        self.pid = int(self.process.stdout.readline())
+        self.pid, self.starts = int(self.process.stdout.readline()), self.starts + 1
         wait_for("the broker to register", self.is_registered)
         self.controller.ports[BROKER] = self.controller.registration["Listeners"][0]["Port"]
+
+    def archive_options(self) -> list[str]:
+        """The JVM writes the archive at a clean stop. It cannot archive the classes of a folder."""
+        if self.starts < STARTS_WITHOUT_ARCHIVE or any(map(os.path.isdir, self.class_path.split(os.pathsep))):
+            return []
+        option = "SharedArchiveFile" if self.archive.exists() else "ArchiveClassesAtExit"
+        return [f"-XX:{option}={self.archive}", "-Xlog:cds*=off"]
 
     def is_registered(self) -> bool:
         self.check_alive()
@@ -159,7 +170,10 @@ class Broker:
         self.connections, self.idle_connections = [], []
 
     def let_lag_time_pass(self) -> None:
-        """The broker is suspended, so that it cannot check for lag when only some followers have exceeded it."""
+        """Only the broker's clock makes a follower lag, so no event can replace this wait.
+
+        The broker is suspended, so that it cannot check for lag when only some followers have exceeded the limit.
+        """
         os.kill(self.pid, signal.SIGSTOP)
         time.sleep(1.01 * LAG_SECONDS)
         os.kill(self.pid, signal.SIGCONT)
@@ -193,3 +207,13 @@ class Broker:
         file = self.data / "recovery-point-offset-checkpoint"
         file.unlink(missing_ok=True)
         wait_for("the broker's background thread", file.exists)
+
+    def await_overdue_tasks(self) -> None:
+        """After a suspension, the overdue ticks run without a pause. They are over once the ticks are spaced again."""
+        spaced = 0
+        for _ in range(int(2 * LAG_SECONDS / TICK_SECONDS)):
+            began = time.monotonic()
+            self.await_tick()
+            spaced = spaced + 1 if time.monotonic() - began > TICK_SECONDS / 2 else 0
+            if spaced == SPACED_TICKS:
+                return

@@ -22,6 +22,7 @@ from wire import Json
 
 FEATURES = ["restart", "power_loss", "checkpoint_damage", "checkpoint_on_demand", "segment_deletion"]
 FEATURES += ["early_lag_check", "request_timeouts"]
+PREFIX = "fencepost-kafka-replica-"
 ATTEMPTS = 3
 TIMEOUT_MARGIN_SECONDS = 0.5
 
@@ -134,8 +135,11 @@ def main() -> None:
     wire.load_schemas(class_path.split(os.pathsep))
     # The broker flushes a file at every tick, which is slow on a disk.
     memory = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
-    with tempfile.TemporaryDirectory(prefix="fencepost-kafka-replica-", dir=memory) as folder:
-        broker = Broker(class_path, Path(folder))
+    with (
+        tempfile.TemporaryDirectory(prefix=PREFIX, dir=memory) as folder,
+        tempfile.TemporaryDirectory(prefix=PREFIX) as on_disk,
+    ):
+        broker = Broker(class_path, Path(folder), Path(on_disk, "classes.jsa"))
         try:
             broker.start_empty()
             serve(Session(broker), kafka_version(class_path.split(os.pathsep)))

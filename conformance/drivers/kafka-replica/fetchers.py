@@ -5,11 +5,10 @@ shows what it wants now.
 """
 
 import queue
-import time
 
 import records
 import wire
-from vocabulary import TIMESTAMPS, Broken, error_code
+from vocabulary import CODES, TIMESTAMPS, Broken, error_code
 from wire import PATIENCE_SECONDS, Json, Request
 
 # `replica.fetch.backoff.ms`. It is long enough to tell a fetcher that backs off from one that does not.
@@ -46,6 +45,18 @@ class Peer:
         request.disconnect()
         self.current()
 
+    def outlast_back_offs(self) -> None:
+        """Return when every back-off that has begun is over. The held request must fetch only the idle partition.
+
+        A partition that has failed never returns, so its return cannot be awaited. An error makes the idle partition
+        back off for the same time, and that one does return.
+        """
+        [idle] = self.current().body["Topics"]
+        part = {"PartitionIndex": idle["Partitions"][0]["Partition"], "ErrorCode": CODES["NOT_LEADER_OR_FOLLOWER"]}
+        request = self.respond({"Responses": [{"TopicId": idle["TopicId"], "Partitions": [part]}]})
+        while request.api == "Fetch" and all(topic["TopicId"] != idle["TopicId"] for topic in request.body["Topics"]):
+            request = self.respond({})
+
 
 class Fetcher:
     """The trace's partition in the fetcher for one peer."""
@@ -55,7 +66,7 @@ class Fetcher:
         # The name under which the held request was reported.
         self.label: str | None = None
         # A fetcher that backs off retries by itself. In a trace, that happens only at a `poll`.
-        self.backs_off_until: float | None = None
+        self.backs_off = False
 
     def part_of(self, request: Request) -> Json | None:
         for topic in request.body["Topics"]:
@@ -73,15 +84,15 @@ class Fetcher:
             self.peer.respond({})
 
     def poll(self) -> None:
-        if self.backs_off_until is not None:
+        if self.backs_off:
             self.refresh()
             if self.part_of(self.peer.current()) is None:
-                time.sleep(max(0.0, self.backs_off_until - time.monotonic()))
+                self.peer.outlast_back_offs()
                 self.refresh()
-        self.backs_off_until = None
+        self.backs_off = False
 
     def back_off(self) -> None:
-        self.label, self.backs_off_until = None, time.monotonic() + 1.1 * BACKOFF_SECONDS
+        self.label, self.backs_off = None, True
 
     def fail(self) -> None:
         self.peer.disconnect()
@@ -99,7 +110,7 @@ class Fetcher:
     def unreported(self) -> Json | None:
         """Return the held request as a trace's message, if it is new and concerns the partition."""
         request = self.peer.current()
-        if self.label is not None or self.backs_off_until is not None or (part := self.part_of(request)) is None:
+        if self.label is not None or self.backs_off or (part := self.part_of(request)) is None:
             return None
         epoch = {"current_leader_epoch": part["CurrentLeaderEpoch"]}
         if request.api == "ListOffsets":

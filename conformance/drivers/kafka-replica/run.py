@@ -207,7 +207,7 @@ class Run:
             if fetcher is not self.fetcher and fetcher.label is None:
                 fetcher.abandon()
         if self.fetcher and self.changes.leader_epoch != epoch:
-            self.fetcher.backs_off_until = None
+            self.fetcher.backs_off = False
             self.fetcher.refresh()
 
     def start(self, conditions: Json) -> None:
@@ -293,6 +293,9 @@ class Run:
             if self.proposals.held or not self.broker.controller.proposals.empty():
                 break
             self.broker.await_tick()
+        if time_passes:
+            # An overdue check for lag would otherwise run during a later step.
+            self.broker.await_overdue_tasks()
 
     def new_label(self) -> str:
         self.labels += 1
