@@ -101,6 +101,7 @@ impl Served {
             return false;
         }
         let result = &mut self.run.results[index];
+        self.outcomes.remove(&index);
         self.outcomes.extend(judgement.outcome.map(|outcome| (index, format!("{}: {outcome}", result.id))));
         self.annotations.insert(result.id.clone(), judgement.annotation);
         result.verdict = Some(judgement.verdict);

@@ -110,6 +110,8 @@ fn what_no_scenario_offers_is_named() {
     for (program, expected) in [
         (format!("env GROUP=mine {MEMBER} eager"), "uses the group `mine` instead of $GROUP"),
         (format!("{MEMBER} consumer two-members"), "a second member"),
+        (format!("{MEMBER} eager transactional"), "transactions are not supported"),
+        (format!("{MEMBER} eager streams"), "Kafka Streams, which is not supported"),
     ] {
         assert_contains(&serve(&format!("group/handover -- {program}"), 2), expected);
     }

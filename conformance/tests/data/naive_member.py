@@ -12,7 +12,7 @@ import time
 import uuid
 from os import environ
 
-FETCH, OFFSET_COMMIT, OFFSET_FETCH, FIND_COORDINATOR = 1, 8, 9, 10
+FETCH, OFFSET_COMMIT, OFFSET_FETCH, FIND_COORDINATOR, INIT_PRODUCER_ID = 1, 8, 9, 10, 22
 JOIN, HEARTBEAT, SYNC, CONSUMER_HEARTBEAT = 11, 12, 14, 68
 COORDINATOR_ERRORS, UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH = (14, 15, 16), 25, 110
 PROTOCOL, BUG = (*(sys.argv[1:] or ["consumer"]), "")[:2]
@@ -92,7 +92,8 @@ class Member:
         self.epoch = 0
         self.own([])
         subscription = struct.pack(">hi", 0, 1) + string(TOPIC) + bytes(4)
-        protocols = struct.pack(">i", 1) + string("range") + struct.pack(">i", len(subscription)) + subscription
+        assignor = "stream" if BUG == "streams" else "range"
+        protocols = struct.pack(">i", 1) + string(assignor) + struct.pack(">i", len(subscription)) + subscription
         body = string(GROUP) + struct.pack(">i", 45_000) + string(self.id) + string("consumer") + protocols
         response = call(self.coordinator, JOIN, 0, body)
         if response.error("h"):
@@ -151,6 +152,8 @@ class Member:
 
 def main() -> None:
     member = Member()
+    if BUG == "transactional":
+        call(BOOTSTRAP, INIT_PRODUCER_ID, 0, string("loop") + struct.pack(">i", 60_000))
     if BUG == "two-members":
         for one in itertools.cycle([member, Member()]):
             one.find_coordinator()

@@ -20,6 +20,7 @@ use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
 use super::rules::{Harm, Violation};
+use super::seeks::Seeks;
 use crate::scenarios::Partition;
 use crate::serve::phase::log_end;
 
@@ -63,10 +64,7 @@ pub(super) struct Ledger {
     answered_at: Option<Instant>,
     /// The offsets that the running process has received.
     received: BTreeSet<i64>,
-    /// The lowest offset that the application has received twice. A seek explains a commit from there on.
-    sought: Option<i64>,
-    /// A commit that fell. Only a seek, which the next record would show, can still explain it.
-    fall: Option<(i64, Violation)>,
+    pub(super) seeks: Seeks,
     /// The offset that the last release should have committed.
     owed: i64,
     /// The first offset of each batch, if an append is one batch. Otherwise each record is one.
@@ -100,8 +98,7 @@ impl Ledger {
             processed: 0,
             answered_at: None,
             received: BTreeSet::new(),
-            sought: None,
-            fall: None,
+            seeks: Seeks::default(),
             owed: 0,
             batches: has_batches.then(BTreeSet::new),
             sent: BTreeSet::new(),
@@ -181,25 +178,26 @@ impl Ledger {
     }
 
     pub(super) fn release(&mut self) {
-        if !self.is_released() && self.sought.is_none() && self.fall.is_none() {
+        if !self.is_released() && !self.seeks.may_be_behind() {
             // The next owner starts at this commit, even if it is the same client.
             self.floor = self.floor.max(self.committed);
         }
         self.knowledge = Knowledge::Released;
+        self.seeks.release();
     }
 
     /// The client has just released the partition voluntarily, and no error has prevented a commit.
     pub(super) fn require_commit(&mut self) {
         let may_be_storing = self.answered_at.is_some_and(|at| at.elapsed() < STORE_TIME);
-        if self.sought.is_none() {
+        if !self.seeks.has_sought() {
             self.owed = self.processed - i64::from(may_be_storing);
         }
     }
 
     /// Call this when the records above the commit are about to be processed again, and at the end of a play.
-    pub(super) fn check_commit(&mut self) -> Result<(), Violation> {
-        if let Some((_, violation)) = self.fall.take() {
-            return Err(violation);
+    pub(super) fn check_commit(&mut self, program_seeks: bool) -> Result<(), Violation> {
+        if self.seeks.excuse_fall(program_seeks)? || program_seeks {
+            self.owed = 0;
         }
         let Self { partition, committed, owed, .. } = *self;
         if committed >= owed {
@@ -216,7 +214,8 @@ impl Ledger {
         self.release();
         self.floor = self.floor.max(self.committed);
         // A record whose line was not answered is lost with the process.
-        (self.next, self.sought) = (self.processed, None);
+        self.next = self.processed;
+        self.seeks.start_afresh();
         self.received.clear();
     }
 
@@ -229,7 +228,8 @@ impl Ledger {
         let commit = self.end() + i64::from(HANDOVER_RECORDS);
         self.append(2 * HANDOVER_RECORDS);
         (self.floor, self.next, self.processed, self.committed) = (commit, commit, commit, commit);
-        (self.sought, self.answered_at) = (None, None);
+        self.answered_at = None;
+        self.seeks.start_afresh();
         self.is_due_to_other = false;
         self.fetches_in_flight = if self.sent.is_empty() { 0 } else { FETCHES_IN_FLIGHT };
         self.floor
@@ -252,6 +252,7 @@ impl Ledger {
     pub(super) fn respond(&mut self, request: &Question) -> Answer {
         let response = self.peek(request);
         let (Question::Fetch(fetch), Answer::Fetched(Ok(fetched))) = (request, &response) else { return response };
+        self.seeks.fetch(fetch.offset.0);
         let batches = self.batches(&fetched.records);
         self.sent.extend(batches.iter().flatten().map(|record| record.offset.0));
         if fetch.offset.0 < self.floor {
@@ -265,7 +266,7 @@ impl Ledger {
         response
     }
 
-    /// The application receives a record.
+    /// The application receives a record. Call [`Self::check_commit`] afterwards.
     pub(super) fn read(&mut self, offset: i64) -> Result<(), Violation> {
         let Self { partition, floor, next, .. } = *self;
         let (harm, context) = if !self.sent.contains(&offset) {
@@ -278,15 +279,12 @@ impl Ledger {
             (Harm::Skip, format!("although nobody had processed {}", range(next, offset)))
         } else {
             self.next = next.max(offset + 1);
-            self.fall.take_if(|(fallen_to, _)| offset <= *fallen_to);
-            if !self.received.insert(offset) {
-                self.sought = self.sought.or(Some(offset)).min(Some(offset));
-            }
+            self.seeks.read(offset, !self.received.insert(offset));
             if offset == next {
                 // The client has kept its position, and no longer is behind its commit.
                 self.owed = 0;
             }
-            return self.check_commit();
+            return Ok(());
         };
         Err(harm.at(partition, format!("the application got {partition} offset {offset}, {context}")))
     }
@@ -303,8 +301,8 @@ impl Ledger {
         committed == self.next + 1 && self.sent.contains(&self.next)
     }
 
-    /// The coordinator accepts a commit of the client. `may_fall` excuses one that is below the client's previous commit.
-    pub(super) fn commit(&mut self, offset: i64, leader_epoch: i32, may_fall: bool) -> Result<(), Violation> {
+    /// The coordinator accepts a commit of the client. `fall` is the harm if it is below the client's previous commit.
+    pub(super) fn commit(&mut self, offset: i64, leader_epoch: i32, fall: Option<Harm>) -> Result<(), Violation> {
         let Self { partition, floor, next, processed, committed, .. } = *self;
         let violation = |harm: Harm, context| {
             harm.at(partition, format!("the client committed {partition} offset {offset}, {context}"))
@@ -322,8 +320,9 @@ impl Ledger {
         } else if let Some(epoch) = last_epoch.filter(|epoch| leader_epoch >= 0 && leader_epoch != *epoch) {
             (Harm::WrongEpoch, format!("with leader epoch {leader_epoch}, although its last record has epoch {epoch}"))
         } else {
-            if offset < committed && !may_fall && !self.is_staged && self.sought.is_none_or(|sought| offset < sought) {
-                self.fall.get_or_insert((offset, violation(Harm::Fall, format!("after it had committed {committed}"))));
+            self.seeks.carry_on(offset);
+            if let Some(harm) = fall.filter(|_| offset < committed && !self.is_staged) {
+                self.seeks.lower_commit(offset, violation(harm, format!("after it had committed {committed}")));
             }
             self.committed = offset;
             return Ok(());
@@ -343,13 +342,19 @@ mod tests {
 
     use super::*;
 
+    const FALL: Option<Harm> = Some(Harm::Fall);
+
+    fn fetch(ledger: &mut Ledger, offset: i64) {
+        let fetch = Fetch { offset: Offset(offset), current_leader_epoch: None, last_epoch: None, topic: None };
+        ledger.respond(&Question::Fetch(fetch));
+    }
+
     /// The client has been granted the partition, and has fetched offsets 2 and 3.
     fn fetched() -> Ledger {
         let mut ledger = Ledger::new(0.try_into().unwrap(), true);
         ledger.hand_over();
         ledger.grant();
-        let fetch = Fetch { offset: Offset(2), current_leader_epoch: None, last_epoch: None, topic: None };
-        ledger.respond(&Question::Fetch(fetch));
+        fetch(&mut ledger, 2);
         ledger
     }
 
@@ -376,23 +381,58 @@ mod tests {
             ledger.read(offset).unwrap();
             ledger.answer(offset, true);
         }
-        ledger.commit(offset, 0, false).unwrap();
+        ledger.commit(offset, 0, FALL).unwrap();
         ledger
     }
 
     #[test]
     fn a_seek_explains_a_lower_commit_whichever_comes_first() {
         let (mut one, mut other) = (processed(4), processed(4));
-        let results = [one.commit(3, 0, false), one.read(3), other.read(2), other.commit(3, 0, false)];
+        let results = [one.commit(3, 0, FALL), one.read(3), other.read(2), other.commit(3, 0, FALL)];
         assert!(results.iter().all(Result::is_ok), "{results:?}");
-        assert_eq!((one.check_commit(), other.check_commit()), (Ok(()), Ok(())));
+        assert_eq!((one.check_commit(false), other.check_commit(false)), (Ok(()), Ok(())));
     }
 
     #[test]
     fn a_lower_commit_without_a_seek_has_fallen_even_if_a_later_one_rises() {
         let mut ledger = processed(4);
-        assert_eq!((ledger.commit(3, 0, false), ledger.commit(4, 0, false)), (Ok(()), Ok(())));
-        assert_eq!(ledger.check_commit().unwrap_err().harm, Harm::Fall);
+        assert_eq!((ledger.commit(3, 0, FALL), ledger.commit(4, 0, FALL)), (Ok(()), Ok(())));
+        assert_eq!(ledger.check_commit(false).unwrap_err().harm, Harm::Fall);
+    }
+
+    fn harm_of_release(mut ledger: Ledger, program_seeks: bool) -> Option<Harm> {
+        ledger.release();
+        ledger.require_commit();
+        ledger.check_commit(program_seeks).err().map(|violation| violation.harm)
+    }
+
+    #[test]
+    fn a_release_before_the_next_read_does_not_turn_a_seek_into_a_failure() {
+        let in_release = Some(Harm::FallInRelease);
+        for (fall, fetches, program_seeks, expected) in [
+            (FALL, &[][..], false, None),
+            (FALL, &[4, 4], false, None),
+            (FALL, &[4, 4, 4, 3], false, None),
+            (FALL, &[4, 4, 4], true, FALL),
+            (in_release, &[], false, in_release),
+            (in_release, &[], true, None),
+            (in_release, &[3], false, None),
+        ] {
+            let mut ledger = processed(4);
+            ledger.commit(3, 0, fall).unwrap();
+            for offset in fetches {
+                fetch(&mut ledger, *offset);
+            }
+            assert_eq!(harm_of_release(ledger, program_seeks), expected, "{fall:?}, {fetches:?}, {program_seeks}");
+        }
+    }
+
+    #[test]
+    fn a_seek_explains_a_release_below_the_processed_records() {
+        let mut refetched = processed(3);
+        fetch(&mut refetched, 3);
+        assert_eq!(harm_of_release(refetched, false), None);
+        assert_eq!(harm_of_release(processed(3), true), None);
     }
 
     #[test]
@@ -400,9 +440,7 @@ mod tests {
         for (was_busy, expected) in [(false, None), (true, Some(Harm::Uncommitted))] {
             let mut ledger = processed(3);
             ledger.answer(3, was_busy);
-            ledger.release();
-            ledger.require_commit();
-            assert_eq!(ledger.check_commit().err().map(|violation| violation.harm), expected);
+            assert_eq!(harm_of_release(ledger, false), expected);
         }
     }
 
@@ -410,7 +448,7 @@ mod tests {
     fn a_restart_forgets_a_record_whose_line_was_not_answered() {
         let mut ledger = fetched();
         ledger.read(2).unwrap();
-        assert_eq!(ledger.commit(3, -1, false).unwrap_err().harm, Harm::Ahead);
+        assert_eq!(ledger.commit(3, -1, FALL).unwrap_err().harm, Harm::Ahead);
         ledger.restart();
         ledger.grant();
         assert_eq!(ledger.read(3).unwrap_err().harm, Harm::Skip);

@@ -12,6 +12,7 @@ mod brokers;
 mod history;
 mod ledger;
 mod rules;
+mod seeks;
 mod stage;
 mod steps;
 mod traps;
@@ -56,6 +57,13 @@ pub(crate) struct Plan {
     pub(crate) allows_repeats: bool,
 }
 
+/// What the plays so far have shown about the program.
+#[derive(Default)]
+struct Habits {
+    protocol: OnceLock<GroupProtocol>,
+    seeks: AtomicBool,
+}
+
 struct Play {
     end: End,
     step: usize,
@@ -70,15 +78,21 @@ struct Play {
 pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_played: &(dyn Fn() + Sync)) -> Served {
     let planned = |scenario: &Scenario| TraceResult::planned(&scenario.id, &scenario.title, Protocol::Fencing);
     let served = Mutex::new(Served::new(Protocol::Fencing, scenarios.iter().map(planned).collect()));
-    let (next, is_hopeless, protocol) = (AtomicUsize::new(0), AtomicBool::new(false), OnceLock::new());
+    let (next, is_hopeless, habits) = (AtomicUsize::new(0), AtomicBool::new(false), Habits::default());
+    // The scenarios whose failure a seek would explain.
+    let doubtful = Mutex::new(Vec::new());
+    let play_scenario = |index: usize| {
+        let (scenario, begin) = (&scenarios[index], Instant::now());
+        let (judgement, may_be_a_seek) = judge(scenario, plan.repeat, || play(scenario, options, plan, &habits));
+        lock(&doubtful).extend(may_be_a_seek.then_some(index));
+        lock(&served).record(index, judgement, begin.elapsed(), options)
+    };
     let play_next = || {
         let index = next.fetch_add(1, Ordering::Relaxed);
-        let Some(scenario) = scenarios.get(index).filter(|_| !is_hopeless.load(Ordering::Relaxed)) else {
+        if index >= scenarios.len() || is_hopeless.load(Ordering::Relaxed) {
             return false;
-        };
-        let begin = Instant::now();
-        let judgement = judge(scenario, plan.repeat, || play(scenario, options, plan, &protocol));
-        let goes_on = lock(&served).record(index, judgement, begin.elapsed(), options);
+        }
+        let goes_on = play_scenario(index);
         is_hopeless.fetch_or(!goes_on, Ordering::Relaxed);
         on_played();
         goes_on
@@ -91,6 +105,15 @@ pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_
             }
         });
     }
+    // A verdict must not depend on which play showed the first seek.
+    if habits.seeks.load(Ordering::Relaxed) && !is_hopeless.load(Ordering::Relaxed) {
+        let again = std::mem::take(&mut *lock(&doubtful));
+        for index in again {
+            if !play_scenario(index) {
+                break;
+            }
+        }
+    }
     served.into_inner().expect("no thread has panicked").finish(options)
 }
 
@@ -99,13 +122,14 @@ fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {
     Some(End::Inconclusive(format!("applies only to the {needed} protocol")))
 }
 
-fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, protocol: &OnceLock<GroupProtocol>) -> Play {
+fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits) -> Play {
     let unplayed =
         |end| Play { end, step: 0, events: Vec::new(), all_events: Vec::new(), restarts: 0, remarks: Vec::new() };
-    if let Some(end) = skip_for(scenario, protocol.get().copied()) {
+    if let Some(end) = skip_for(scenario, habits.protocol.get().copied()) {
         return unplayed(end);
     }
-    let server = match listen(Brokers(Mutex::new(Stage::new(scenario, options, plan.allows_repeats))), options) {
+    let stage = Stage::new(scenario, options, plan.allows_repeats, habits.seeks.load(Ordering::Relaxed));
+    let server = match listen(Brokers(Mutex::new(stage)), options) {
         Ok(server) => server,
         Err(fault) => return unplayed(End::Broken(fault)),
     };
@@ -146,8 +170,9 @@ fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, protocol: &OnceL
         fault.standard_error = application.kill();
     }
     if let Some(used) = stage.group.protocol() {
-        protocol.get_or_init(|| used);
+        habits.protocol.get_or_init(|| used);
     }
+    habits.seeks.fetch_or(stage.program_seeks, Ordering::Relaxed);
     let partition = if let End::Failed(violation) = &end { violation.partition } else { None };
     let (events, all_events) = (stage.history.about(partition), stage.history.about(None));
     Play { end, step: stage.history.step, events, all_events, restarts: stage.restarts, remarks }
@@ -221,7 +246,8 @@ fn environment(server: &Server<Brokers>, scenario: &Scenario) -> Vec<(&'static s
 }
 
 /// Plays the scenario `repeat` times. A failure in any play outweighs a pass, and a pass outweighs "not reached".
-fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> Judgement {
+/// Also returns true for a failure that a seek would explain.
+fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> (Judgement, bool) {
     let mut plays: Vec<Play> = Vec::new();
     while plays.len() < repeat && !plays.last().is_some_and(|last| matches!(last.end, End::Broken(_))) {
         plays.push(play());
@@ -236,13 +262,17 @@ fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> Judgeme
     let restarts: usize = plays.iter().map(|play| play.restarts).sum();
     let mut play = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
     let events = std::mem::take(&mut play.all_events);
+    let may_be_a_seek = matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
+    if may_be_a_seek {
+        play.remarks.push("no play showed a seek; if the application seeks back, use --allow-repeats".to_owned());
+    }
     let mut judgement = describe(scenario, play, count, failed);
     judgement.annotation.events = events;
     if restarts > 0 {
         let note = format!("restarts after an error that the scenario caused: {restarts}");
         judgement.outcome = Some(judgement.outcome.map_or(note.clone(), |outcome| format!("{outcome}; {note}")));
     }
-    judgement
+    (judgement, may_be_a_seek)
 }
 
 /// The verdict for the worst of `count` plays, of which `failed` failed.

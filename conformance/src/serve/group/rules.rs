@@ -14,6 +14,9 @@ pub(super) enum Harm {
     Ahead,
     #[strum(serialize = "lowered its own commit")]
     Fall,
+    /// The client released the partition before it showed its position.
+    #[strum(serialize = "lowered its own commit")]
+    FallInRelease,
     #[strum(serialize = "released a partition without committing")]
     Uncommitted,
     #[strum(serialize = "committed a wrong leader epoch")]
@@ -36,7 +39,7 @@ impl Harm {
             Self::ReleasedRead => "The application gets no record of a partition that the client has released",
             Self::Rewind => "No commit moves an offset below the previous owner's commit",
             Self::Ahead => "No commit includes a record that the application has not processed",
-            Self::Fall => "A client's commits never fall, unless it reads those records again",
+            Self::Fall | Self::FallInRelease => "A client's commits never fall, unless it reads those records again",
             Self::Uncommitted => "An undisturbed release commits what the application has processed",
             Self::WrongEpoch => "A commit has the leader epoch of its last record, or none",
             Self::Skip => "The application gets every record that nobody has processed",
@@ -44,6 +47,11 @@ impl Harm {
             Self::Stall | Self::Exit => "The client reaches its assignment, and reads and commits all of it",
             Self::Invention => "The application gets only records that the client has fetched",
         }
+    }
+
+    /// True if a correct client does the same when its application seeks back just before a release.
+    pub(super) fn may_be_a_seek(self) -> bool {
+        matches!(self, Self::FallInRelease | Self::Uncommitted)
     }
 
     pub(super) fn at(self, partition: Partition, detail: String) -> Violation {

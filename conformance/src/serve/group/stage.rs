@@ -47,6 +47,10 @@ pub(super) struct Stage {
     /// The number of restarts after such an exit.
     pub(super) restarts: usize,
     allows_repeats: bool,
+    /// True if the application has gone back in a partition while nothing disturbed it, in this play or an earlier one.
+    pub(super) program_seeks: bool,
+    /// True if a response since the last `settle` has asked the client to rejoin or to release a partition.
+    pub(super) knows_of_rebalance: bool,
     /// The member ids that the running process seemed to give up by joining under another one.
     pub(super) superseded: BTreeSet<MemberId>,
     /// The number of later heartbeats and joins with one of those ids.
@@ -54,7 +58,7 @@ pub(super) struct Stage {
 }
 
 impl Stage {
-    pub(super) fn new(scenario: &Scenario, options: &Options<'_>, allows_repeats: bool) -> Self {
+    pub(super) fn new(scenario: &Scenario, options: &Options<'_>, allows_repeats: bool, program_seeks: bool) -> Self {
         let rules = match scenario.coordinator.0 {
             Release::V4_0 => Rules::kafka_4_0(),
             Release::V4_2 => Rules::kafka_4_2(),
@@ -84,6 +88,8 @@ impl Stage {
             may_exit: false,
             restarts: 0,
             allows_repeats,
+            program_seeks,
+            knows_of_rebalance: false,
             superseded: BTreeSet::new(),
             superseded_requests: 0,
         }
@@ -96,7 +102,12 @@ impl Stage {
 
     /// Judges the commits that nothing else has shown to be harmful or harmless.
     pub(super) fn check_commits(&mut self) {
-        let result = self.ledgers.values_mut().try_for_each(Ledger::check_commit);
+        Partition::all().for_each(|partition| self.check_commit(partition));
+    }
+
+    fn check_commit(&mut self, partition: Partition) {
+        let program_seeks = self.program_seeks;
+        let result = self.ledger(partition).check_commit(program_seeks);
         self.judge(result);
     }
 
@@ -159,8 +170,11 @@ impl Stage {
         if offset >= self.ledger(partition).next {
             self.progress.note_record();
         }
+        let goes_back = self.ledger(partition).seeks.has_passed(offset);
         let result = self.ledger(partition).read(offset);
+        self.program_seeks |= goes_back && result.is_ok() && !self.is_disturbed && !self.knows_of_rebalance;
         self.judge(result);
+        self.check_commit(partition);
         let application = self.application.as_mut().expect("the line came from it");
         if application.busy_with.iter().any(|(busy, _)| *busy == partition) {
             self.finish(End::not_reached("the program does not wait for a line on standard input after each record"));
@@ -192,8 +206,7 @@ impl Stage {
     pub(super) fn hand_over(&mut self) {
         for partition in self.group.owned_by_other().clone() {
             if self.ledger(partition).is_due_to_other() {
-                let result = self.ledger(partition).check_commit();
-                self.judge(result);
+                self.check_commit(partition);
                 let offset = self.ledger(partition).hand_over();
                 self.group.commit_as_other(partition, offset);
                 self.history.add([partition], "the other member", format!("commits {partition} offset {offset}"));
@@ -291,7 +304,9 @@ impl Stage {
                 }
                 // The client is not to blame if a later commit overtook this one while the scenario held it.
                 let may_fall = self.allows_repeats || !lowers.contains(&partition);
-                let result = self.ledger(partition).commit(one.offset, one.leader_epoch, may_fall);
+                let is_releasing = self.knows_of_rebalance || self.application.as_ref().is_some_and(|it| it.is_closing);
+                let fall = (!may_fall).then_some(if is_releasing { Harm::FallInRelease } else { Harm::Fall });
+                let result = self.ledger(partition).commit(one.offset, one.leader_epoch, fall);
                 self.judge(result);
             }
         }
@@ -355,6 +370,7 @@ impl Stage {
             for (_, ledger) in
                 self.ledgers.iter_mut().filter(|(one, _)| !assigned.contains(one) && !current.contains(one))
             {
+                self.knows_of_rebalance |= !ledger.is_released();
                 ledger.withdraw();
             }
         }
@@ -363,6 +379,7 @@ impl Stage {
             error,
             Some(ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch | ErrorCode::IllegalGeneration)
         );
+        self.knows_of_rebalance |= error == Some(ErrorCode::RebalanceInProgress);
         self.relies_on_member_id &= !is_fenced;
         self.is_disturbed |= is_fenced || (matches!(call, Call::Commit(_)) && error.is_some());
         self.may_exit |= is_fenced;

@@ -256,6 +256,7 @@ impl Stage {
                     let is_obstructed = self.traps.obstruct();
                     self.is_disturbed &= is_obstructed;
                     self.may_exit &= is_obstructed;
+                    self.knows_of_rebalance &= is_obstructed;
                     return Status::Done;
                 };
                 let has_read_all = self.ledgers[&partition].next == self.ledgers[&partition].end();
