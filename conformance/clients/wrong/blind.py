@@ -2,12 +2,14 @@
 
 Each docstring names the protocol that the flaw concerns. `Member` does not check for log truncation, so the three
 truncation flaws extend `_Validating`, which adds that check and has no intended flaw. Each `case` was added afterwards.
-Those three have none, because `serve --group` truncates no log.
+So was `_WithoutGroupScenarios`, because only `serve` without `--group` truncates a log.
 """
 
+from os import environ
+
 import consumer_wire as wire
-from consumer_wire import Batch, Position
-from flaws import READ, REPEAT, REWIND, SKIP, STALL
+from consumer_wire import Batch, Position, Record
+from flaws import READ, REPEAT, REWIND, SILENT_SKIP, SKIP, STALL
 from member import Member
 
 # The classic protocol.
@@ -66,7 +68,7 @@ class ReusesAssignmentAfterFailedSync(Member):
 class IgnoresEmptyAssignment(Member):
     """A KIP-848 member treats an empty assignment as an absent one, so it keeps its last partitions."""
 
-    case = "consumer", "idle/revoke-all", STALL
+    case = "consumer", "busy-released/revoke-all", STALL
 
     def receive(self, assignment: set[int]) -> None:
         if assignment or self.protocol != "consumer":
@@ -183,15 +185,41 @@ class _Validating(Member):
         return 0 <= end.offset < self.fetch_offsets[partition]
 
 
-class DropsCommittedLeaderEpoch(_Validating):
+class _WithoutGroupScenarios(_Validating):
+    """Prints the lines that `serve` expects without `--group`, and changes no decision."""
+
+    def __init__(self, _protocol: str) -> None:
+        super().__init__("consumer")
+
+    def process(self, record: Record) -> str:
+        print("read", record.offset, record.value, flush=True)
+        self.store(record)
+        return ""
+
+    def recover(self, error: ConnectionError) -> None:
+        """An `error` line would count as the report of a truncation."""
+        self.coordinator = 0
+
+    def validate(self, partition: int) -> None:
+        before = self.fetch_offsets[partition]
+        super().validate(partition)
+        if self.fetch_offsets[partition] < before and environ["RESET"] == "none":
+            print("error the log was truncated", flush=True)
+
+
+class DropsCommittedLeaderEpoch(_WithoutGroupScenarios):
     """Under any protocol, a member drops the leader epoch of a committed offset, so it skips its validation."""
+
+    case = "truncation", "regression/librdkafka-5158-committed-pair-is-validated", SILENT_SKIP
 
     def start_at(self, partition: int, position: Position) -> None:
         super().start_at(partition, Position(position.offset))
 
 
-class AbandonsFailedValidation(_Validating):
+class AbandonsFailedValidation(_WithoutGroupScenarios):
     """Under any protocol, a member treats its position as valid when OffsetsForLeaderEpoch fails."""
+
+    case = "truncation", "s20/goes-where-the-logs-part-earliest", SILENT_SKIP
 
     def validate(self, partition: int) -> None:
         try:
@@ -200,8 +228,10 @@ class AbandonsFailedValidation(_Validating):
             self.recover(error)
 
 
-class IgnoresEndOfOlderEpoch(_Validating):
+class IgnoresEndOfOlderEpoch(_WithoutGroupScenarios):
     """Under any protocol, a member ignores a truncation when the leader returns an older epoch than requested."""
+
+    case = "truncation", "three-brokers/kip-320", SILENT_SKIP
 
     def is_truncated(self, partition: int, end: Position) -> bool:
         return end.epoch == self.record_epochs[partition] and super().is_truncated(partition, end)

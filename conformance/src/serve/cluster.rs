@@ -21,7 +21,7 @@ pub(super) struct Cluster {
     pub(super) experience: Experience,
     /// The distinct requests for the partition, with their responses.
     pub(super) exchanges: Vec<Exchange>,
-    /// The distinct `OffsetCommit` and `OffsetFetch` requests, each with the number of `exchanges` before it.
+    /// The distinct `OffsetCommit`, `OffsetFetch` and refused first validations, each with the number of `exchanges` before it.
     offset_requests: Vec<(usize, PastStep)>,
     /// The offset from which a restarted client resumed, if the client itself had committed it without a leader epoch.
     pub(super) resumed_without_epoch: Option<i64>,
@@ -31,6 +31,8 @@ pub(super) struct Cluster {
     empty_fetches: usize,
     /// True if the client got an error that retrying in this phase cannot resolve.
     blocked: bool,
+    /// True if the advertised leader has refused one validation of this process.
+    has_refused_validation: bool,
 }
 
 impl Cluster {
@@ -47,6 +49,7 @@ impl Cluster {
             metadata_delivered: false,
             empty_fetches: 0,
             blocked: false,
+            has_refused_validation: false,
         }
     }
 
@@ -69,7 +72,9 @@ impl Cluster {
         if phase.start.is_some() || !is_stale {
             self.newest_leader = phase.advertised;
         }
-        self.metadata_delivered &= phase.start.is_none() && phase.advertised == self.phase.advertised;
+        let is_unchanged = phase.start.is_none() && phase.advertised == self.phase.advertised;
+        self.metadata_delivered &= is_unchanged;
+        self.has_refused_validation &= is_unchanged;
         (self.empty_fetches, self.blocked) = (0, false);
         self.phase = phase.clone();
     }
@@ -150,6 +155,15 @@ impl Cluster {
         let response = self.peek(broker, request);
         if !self.is_informed(broker, request) {
             return response;
+        }
+        // Clients can learn of an election before the new leader does, so they must retry a validation.
+        if matches!((request, &response), (Question::EpochEnd(_), Answer::EpochEnd(Ok(_))))
+            && !std::mem::replace(&mut self.has_refused_validation, true)
+        {
+            let has_epoch = current_leader_epoch(request).is_some();
+            let error = if has_epoch { ErrorCode::UnknownLeaderEpoch } else { ErrorCode::NotLeaderOrFollower };
+            self.note("OffsetsForLeaderEpoch".to_owned(), format!("{error} (the leader is not ready yet)"));
+            return refusal(request, error);
         }
         let replica = &self.phase.replicas[broker];
         let is_current = current_leader_epoch(request).is_none_or(|epoch| Some(epoch) >= self.phase.advertised.epoch);
