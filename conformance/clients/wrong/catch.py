@@ -15,7 +15,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 PROGRAM = HERE.parents[1] / "drivers/fencepost-conformance"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
-QUICK = ["busy-kept/revoke", "busy-kept/elect", "busy-released/close", "batch-restart", "commit-overtakes-a-retry"]
+QUICK = ["busy-kept/revoke", "busy-kept/elect", "buffered-kept/close", "batch-restart", "commit-overtakes-a-retry"]
 
 
 def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: str) -> dict[str, str]:
@@ -47,9 +47,17 @@ def check_wrong(file: Path, name: str, case: tuple[str, str, str]) -> str | None
     return f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
 
 
-def check_correct(name: str, protocol: str, scenarios: list[str]) -> str | None:
-    found = play(HERE / "flaws.py", name, protocol, scenarios)
+def check_correct(name: str, protocol: str, scenarios: list[str], file: Path = HERE / "flaws.py") -> str | None:
+    found = play(file, name, protocol, scenarios)
     return f"the correct {name} ({protocol}) fails: {json.dumps(found, indent=1)}" if found else None
+
+
+def print_matrix(cases: dict[str, tuple[Path, tuple[str, str, str]]], jobs: int) -> None:
+    # Each run plays six scenarios at once.
+    with ThreadPoolExecutor(max(jobs // 3, 1)) as pool:
+        plays = {name: pool.submit(play, file, name, case[0], []) for name, (file, case) in cases.items()}
+        for name, found in plays.items():
+            print(f"{name}: {', '.join(found.result()) or 'NOT CAUGHT'}", flush=True)
 
 
 def cases_in(file: Path) -> dict[str, tuple[str, str, str]]:
@@ -63,6 +71,7 @@ def main() -> None:
     parser.add_argument("names", nargs="*", help="wrong members; default: all, and the correct ones")
     parser.add_argument("--all", action="store_true", help="play every scenario and candidate to the correct member")
     parser.add_argument("--matrix", action="store_true", help="print every default scenario that catches each member")
+    parser.add_argument("--combinations", action="store_true", help="print that for the members of the combinations")
     parser.add_argument("--file", type=Path, help="print that for the subclasses of Member in another file")
     parser.add_argument("--jobs", type=int, default=12, help="how many members run at once")
     arguments = parser.parse_args()
@@ -71,16 +80,21 @@ def main() -> None:
     cases = {name: found for name, found in classes.items() if name in arguments.names or not arguments.names}
     if not cases or set(arguments.names) - set(cases):
         parser.error(f'the classes that have a `case`, such as ("eager", "", ""), are: {", ".join(classes)}')
-    if arguments.matrix or arguments.file:
-        for name, (file, (protocol, *_)) in cases.items():
-            print(f"{name}: {', '.join(play(file, name, protocol, [])) or 'NOT CAUGHT'}", flush=True)
-        return
+    if arguments.combinations:
+        cases = {name: (file, case) for name, (file, case) in cases.items() if case[0] in PROTOCOLS and "/" in case[1]}
+    if arguments.matrix or arguments.file or arguments.combinations:
+        return print_matrix(cases, arguments.jobs)
 
     subprocess.run([PROGRAM, "--version"], stdout=subprocess.DEVNULL, check=True)
     correct: list[tuple[str, str, list[str]]] = [("Reader", "truncation", []), ("Seeks", "consumer", ["handover"])]
+    correct += [("SeeksBeforeARelease", "consumer", ["handover", "busy-revoke"])]
     correct += [("Member", protocol, ["*", "candidate/*"] if arguments.all else QUICK) for protocol in PROTOCOLS]
     with ThreadPoolExecutor(arguments.jobs) as pool:
         checks = [pool.submit(check_correct, *control) for control in correct if not arguments.names]
+        # The blind members that validate must owe their failures to their flaws.
+        blind = [case[1] for file, case in cases.values() if file.stem == "blind" and case[0] == "truncation"]
+        if blind:
+            checks.append(pool.submit(check_correct, "_WithoutGroupScenarios", "truncation", blind, HERE / "blind.py"))
         slow_first = sorted(cases.items(), key=lambda item: item[1][1][2] != "stalled")
         checks += [pool.submit(check_wrong, file, name, case) for name, (file, case) in slow_first]
     if problems := [problem for check in checks if (problem := check.result())]:

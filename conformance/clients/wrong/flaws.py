@@ -140,7 +140,7 @@ class NoCommitOnClose(Member):
 class CloseCommitsItsBatch(Member):
     """On close, commits the rest of the partition that it was reading."""
 
-    case = "consumer", "busy-released/close", AHEAD
+    case = "consumer", "batch-restart", AHEAD
 
     def commit_on_close(self) -> None:
         rest = (record for record in self.buffer if self.current and record.partition == self.current.partition)
@@ -155,6 +155,23 @@ class CloseCommitsOtherBuffers(Member):
     def commit_on_close(self) -> None:
         rest = (record for record in self.buffer if self.current and record.partition != self.current.partition)
         self.commit(self.stored | {record.partition: record.after() for record in rest})
+
+
+class RevokeCommitsItsStart(Member):
+    """On revocation, commits the offset at which it started. A seek would do the same, but it never shows one."""
+
+    case = "cooperative", "handover", FALL
+
+    def commit_on_revoke(self, partitions: set[int]) -> None:
+        self.commit({index: Position(self.starts[index]) for index in partitions & self.starts.keys()})
+
+    def __init__(self, protocol: str) -> None:
+        super().__init__(protocol)
+        self.starts: dict[int, int] = {}
+
+    def starting_offset(self, partition: int) -> int:
+        self.starts[partition] = super().starting_offset(partition)
+        return self.starts[partition]
 
 
 class CommitsAReleasedPartition(Member):
@@ -258,7 +275,7 @@ class RevokeDropsOtherBuffers(Member):
 class GrantDropsTheBuffer(Member):
     """A new partition makes it drop its buffer, but not its fetch positions."""
 
-    case = "consumer", "busy-kept/grant", SKIP
+    case = "consumer", "batch-handover", SKIP
 
     def grant(self, partitions: set[int]) -> None:
         self.buffer.clear()
@@ -268,7 +285,7 @@ class GrantDropsTheBuffer(Member):
 class UnchangedAssignmentDropsTheBuffer(Member):
     """Drops its buffer in every rebalance, and rewinds only if the assignment has changed."""
 
-    case = "cooperative", "busy-kept/same", SKIP
+    case = "cooperative", "busy-kept/revoke", SKIP
 
     def receive(self, assignment: set[int]) -> None:
         if assignment == self.owned:
@@ -378,7 +395,7 @@ class KeepsAnOldPosition(Member):
 class CachesItsFirstOffset(Member):
     """Fetches a partition's committed offset once, and reuses it after an eager rebalance."""
 
-    case = "eager", "busy-kept/same", REPEAT
+    case = "eager", "handover", REPEAT
 
     def starting_offset(self, partition: int) -> int:
         cache: dict[int, int] = self.__dict__.setdefault("cache", {})
@@ -431,7 +448,7 @@ class ReadsUnstableOffsets(Member):
 class IgnoresAnEmptyAssignment(Member):
     """Takes an empty assignment for an unchanged one."""
 
-    case = "consumer", "idle/revoke-all", STALL
+    case = "consumer", "busy-released/revoke-all", STALL
 
     def receive(self, assignment: set[int]) -> None:
         if assignment:
@@ -441,7 +458,7 @@ class IgnoresAnEmptyAssignment(Member):
 class ComparesAssignmentsBySize(Member):
     """Keeps its partitions if the new assignment has as many."""
 
-    case = "eager", "idle/swap", READ
+    case = "eager", "sync-overtaken", READ
 
     previous: frozenset[int] = frozenset()
 
@@ -624,13 +641,16 @@ class Seeks(Member):
                 self.drop_buffer({partition})
                 self.fetch_offsets[partition], self.stored[partition] = 3, Position(3)
                 self.commit(self.stored)
-                # Only the next record shows the seek, so no revocation may come first.
-                while all(record.partition != partition for record in self.buffer):
-                    self.fetch()
-                self.buffer = [record for record in self.buffer if record.partition == partition] + [
-                    record for record in self.buffer if record.partition != partition
-                ]
                 return
+
+
+class SeeksBeforeARelease(Seeks):
+    """Also goes back by one record just before it releases a partition, so that no request shows that seek."""
+
+    def revoke(self, partitions: set[int]) -> None:
+        for partition in partitions & self.stored.keys():
+            self.stored[partition] = Position(self.stored[partition].offset - 1)
+        super().revoke(partitions)
 
 
 if __name__ == "__main__":

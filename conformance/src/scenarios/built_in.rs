@@ -15,6 +15,7 @@ macro_rules! files {
 /// The simplest scenario is first, because it runs alone and shows whether the program works at all.
 const WRITTEN: &[&str] = files!(
     "handover" "slow-application" "busy-revoke" "late-fetch" "commit-fails" "commit-fails-regrant" "grant-withdrawn"
+    "commits-queue-up"
     "lost-revocation" "lost-ack" "lost-grant" "fenced" "removed" "busy-removed" "coordinator-moves" "coordinator-loads"
     "open-transaction" "stale-offset-fetch" "stale-commit" "leave" "leave-during-heartbeat" "poll-interval-expires"
     "static-restart" "static-crash" "static-removed" "join-coordinator-loads" "join-coordinator-moves"

@@ -1,7 +1,8 @@
 //! Scenarios that combine a state of the application with an event in the cluster.
 //!
 //! A combination is a default scenario, `group/STATE/EVENT`, only if it catches a wrong member in
-//! `conformance/clients/wrong` that the others miss. The rest can be played as `candidate/STATE/EVENT`.
+//! `conformance/clients/wrong` that the others miss, or catch only in a race (`catch.py --combinations`).
+//! The rest can be played as `candidate/STATE/EVENT`.
 
 /// Each state: its name, its part of a title, the steps that reach it, and the step that ends it.
 ///
@@ -63,18 +64,13 @@ const EVENTS: [(&str, &str, &str, &str); 11] = [
     ("crash", "The program crashes", "{pause: 600}, restart,", "[0, 1]"),
 ];
 
-const DEFAULTS: [&str; 15] = [
-    "idle/revoke-all",
-    "idle/swap",
+const DEFAULTS: [&str; 10] = [
     "uncommitted/revoke",
     "busy-kept/revoke",
-    "busy-kept/grant",
-    "busy-kept/same",
     "busy-kept/elect",
     "busy-kept/move",
     "busy-released/revoke-all",
     "busy-released/regrant",
-    "busy-released/close",
     "buffered-kept/revoke",
     "buffered-kept/close",
     "buffered-released/revoke",

@@ -318,6 +318,11 @@ impl Stage {
         self.relies_on_member_id = call.is_heartbeat();
         let client = self.group.client().filter(|_| !call.is_leave());
         let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
+        // On a loaded machine, the poll interval can expire before the application has printed its record.
+        let is_closing = self.application.as_ref().is_some_and(|it| it.is_closing);
+        if call.is_leave() && self.scenario.max_poll_ms.is_some() && !self.is_disturbed && !is_closing {
+            self.finish(End::not_reached("the client left the group before the scenario kept the application busy"));
+        }
         // A client that exceeds its poll interval leaves in the middle of a record.
         let has_timed_out = call.is_leave() && self.is_busy();
         self.is_disturbed |= has_timed_out;
