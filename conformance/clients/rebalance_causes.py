@@ -1,6 +1,6 @@
 """The known cause of each failure in `serve --group`. A failure that none of them explains fails the check."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 from fnmatch import fnmatchcase
 
@@ -33,10 +33,10 @@ class Cause:
     text: str
     witness: str | None = None
     """A scenario that must fail. A race has none."""
-    confirmed: bool = False
-    """True if a real broker has shown it."""
-    source: str = ""
-    """The place in the library's source."""
+    confirmed: str = ""
+    """A pattern for the programs in which a real broker has shown it, in confirm_causes.py or a finding's demo."""
+    source: str = field(kw_only=True)
+    """The place in each library's source, separated by commas."""
     is_fixed: bool = False
     """True if the library's pinned version no longer has it."""
 
@@ -57,14 +57,24 @@ CAUSES = [
     Cause(
         "early auto-commit",
         Kind.BUG,
-        ("java consumer",),
+        ("java consumer", "java consumer default"),
         ("*",),
         (AHEAD,),
         "With `group.protocol=consumer`, the Java client can auto-commit a batch before the application has processed"
         " it. A crash then loses the batch. It is a race, and can show in any scenario "
         "([finding](findings/early-auto-commit.md)).",
-        confirmed=True,
+        confirmed="java *",
         source="AsyncKafkaConsumer#collectFetch",
+    ),
+    Cause(
+        "rejoin during a batch",
+        Kind.BUG,
+        ("java consumer default",),
+        ("busy-*", "buffered-*"),
+        (REPEAT, READ),
+        "Without a rebalance listener, a fenced KIP-848 Java client rejoins while the application still has a batch. "
+        "The application then processes records that another member has committed.",
+        source="ConsumerMembershipManager#signalPartitionsLost",
     ),
     Cause(
         "ignored offset error",
@@ -105,17 +115,17 @@ CAUSES = [
         (STALL,),
         "librdkafka stops reading and never rejoins if a heartbeat gets FENCED_MEMBER_EPOCH and a commit in flight "
         "gets STALE_MEMBER_EPOCH. It is a race that needs a delayed or lost heartbeat response.",
-        source="rdkafka_cgrp.c",
+        source="rd_kafka_cgrp_consumer_defer_offset_commit",
     ),
     Cause(
         "old position kept",
         Kind.BUG,
         ("kafka-python*",),
-        ("rejoin-unknown-member", "*/revoke-all"),
+        ("rejoin-unknown-member", "*/revoke-all", "commit-fails-regrant"),
         (REWIND, REPEAT),
         "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does"
         " not fetch the offsets that another member has committed since. That also happened after an empty "
-        "assignment.",
+        "assignment, and when a revoked partition returned at once.",
         "rejoin-unknown-member",
         source="subscription_state.py: _apply_assignment",
     ),
@@ -124,7 +134,7 @@ CAUSES = [
         Kind.BUG,
         ("kafkajs*",),
         ("lost-revocation", "lost-grant", "*/assignment/*", "sync-coordinator-loads"),
-        (READ, STALL, REWIND),
+        (READ, STALL, REWIND, EXIT),
         "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It "
         "reads a revoked partition, and never reads a granted one.",
         "lost-grant",
@@ -134,9 +144,9 @@ CAUSES = [
         "join not retried",
         Kind.BUG,
         ("kafkajs*",),
-        ("*join-coordinator-*",),
+        ("*join-coordinator-*", "lost-ack", "*/report/*"),
         (READ, STALL),
-        "If its new join gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. It delivers "
+        "If its new join is lost or gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. It delivers "
         "the next record, and only then rejoins.",
         "join-coordinator-loads",
         source="consumerGroup.js: joinAndSync",
@@ -159,6 +169,7 @@ CAUSES = [
         ("*",),
         (REWIND,),
         "aiokafka's `commit` sends the offsets of an earlier assignment under the current generation.",
+        confirmed="aiokafka *",
         source="group_coordinator.py: _do_commit_offsets",
     ),
     Cause(
@@ -170,6 +181,7 @@ CAUSES = [
         "@platformatic/kafka delivers and commits records of partitions that it has released. Under KIP-848 it also "
         "keeps reading after UNKNOWN_MEMBER_ID, and does not rejoin.",
         "busy-revoke",
+        source="messages-stream.js: #commit",
     ),
     Cause(
         "stream ends",
@@ -179,6 +191,7 @@ CAUSES = [
         (EXIT,),
         "After a commit gets UNKNOWN_MEMBER_ID, @platformatic/kafka sends a request with a null string where the "
         "protocol allows none, and the record stream ends with an error.",
+        source="consumer.js: #commit",
     ),
     Cause(
         "commit retried",
@@ -211,7 +224,8 @@ CAUSES = [
         "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous "
         "owner commits in a transaction.",
         "open-transaction",
-        source="OffsetFetch below version 7",
+        source="aiokafka: _do_fetch_commit_offsets, KafkaJS: requests/offsetFetch, kafka-go: Conn.offsetFetch, "
+        "platformatic: #listCommittedOffsets",
     ),
     Cause(
         "no automatic rejoin",
@@ -220,6 +234,7 @@ CAUSES = [
         ("*removed",),
         (EXIT,),
         "If the session has expired, the record stream can end with an error. The application must start a new one.",
+        source="messages-stream.js: #refreshOffsets",
     ),
     Cause(
         "unchecked manual commit",
@@ -240,7 +255,9 @@ CAUSES = [
         (AHEAD,),
         "With its default offset handling, the library commits a record that the application is still processing.",
         "slow-application",
-        source="enable_auto_commit, enable.auto.offset.store, ReadMessage",
+        confirmed="librdkafka *",
+        source="aiokafka: _maybe_do_autocommit, librdkafka: rd_kafka_fetch_op_app_prepare, kafka-go: ReadMessage, "
+        "platformatic: #pushRecords",
     ),
     Cause(
         "periodic commit only",
@@ -254,7 +271,7 @@ CAUSES = [
     Cause(
         "last poll not committed",
         Kind.DOCUMENTED,
-        ("franz-go consumer", "franz-go cooperative", "franz-go eager"),
+        ("franz-go consumer", "franz-go cooperative", "franz-go eager", "franz-go * default"),
         ("*",),
         (UNCOMMITTED,),
         "franz-go auto-commits a record only after the next poll, so an earlier close or revocation repeats it.",

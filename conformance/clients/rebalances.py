@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """Run the member programs against `serve --group`, and generate the page docs/rebalances.md from the results.
 
-The results are kept in rebalances.json, so a run of some programs keeps those of the others. Every failure needs an
-entry in rebalance_causes.py. The page names the programs that have no results, and `--check` plays them only if named.
+The results are kept in rebalances.json, so a run of some programs or scenarios keeps the others. Every failure needs
+an entry in rebalance_causes.py. The page names the programs that have no results. `--check` plays those only if named.
 """
 
 import argparse
 import json
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from fnmatch import fnmatchcase
 from string import Template
 from typing import Any
@@ -22,6 +23,7 @@ PROTOCOLS = ["consumer", "cooperative", "eager"]
 PROGRAMS = [
     *(f"{client} {protocol}" for client in ["java", "librdkafka", "franz-go"] for protocol in PROTOCOLS),
     *(f"{client} {kind} manual" for client in ["java", "franz-go", "franz-go-1.22.3"] for kind in PROTOCOLS[:2]),
+    *["java consumer default", "franz-go cooperative default"],
     *["librdkafka cooperative manual", "librdkafka cooperative default", "franz-go cooperative manual unchecked"],
     *(f"{client}{mode}" for client in ["kafka-python", "sarama", "kafkajs", "aiokafka"] for mode in ["", " manual"]),
     *["kafka-go", "kafka-go auto", "kafka-go default"],
@@ -40,25 +42,26 @@ def serve(program: str, scenarios: list[str], *options: str) -> list[str]:
     return [*command, *(f"group/{pattern}" for pattern in scenarios), "--", executable(f"{client}-member"), *arguments]
 
 
-def run(program: str, scenarios: list[str], jobs: int) -> Outcomes:
-    command = serve(program, scenarios, "--format=json", f"--jobs={jobs}")
+def run(program: str, scenarios: list[str], jobs: int) -> Outcomes | None:
+    command = serve(program, scenarios, "--format=json", f"--jobs={jobs}", "--start-timeout=300")
     process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     if process.returncode not in (0, 1):
-        sys.exit(f"{process.stdout}\nserve could not test {program}")
+        print(f"{process.stdout}\nserve could not test {program}", flush=True)
+        return None
     return outcomes_in(program, json.loads(process.stdout))
 
 
 def outcomes_in(program: str, report: dict[str, Any]) -> Outcomes:
     outcomes = {}
     totals = report["totals"]
-    print(f"{program}: {totals['passed']} passed, {totals['failed']} failed, {report['seconds']:.0f} s")
+    print(f"{program}: {totals['passed']} passed, {totals['failed']} failed, {report['seconds']:.0f} s", flush=True)
     for trace in report["traces"]:
         scenario, why = trace["id"].removeprefix("group/"), trace.get("why", {})
         if trace["verdict"] == "failed":
             outcomes[scenario] = why["differences"][0]["got"]
             if not cause_of(program, scenario, outcomes[scenario]):
                 events = (f"  {event['doing']} -> {event['answered']}" for event in why["before"][-20:])
-                print(scenario, *events, sep="\n")
+                print("\n".join([f"{program}: {scenario}: {outcomes[scenario]}", *events]), flush=True)
         elif trace["verdict"] == "passed" or why["reason"].startswith(NOT_REACHED):
             outcomes[scenario] = NOT_REACHED if why else PASSED
     return outcomes
@@ -81,10 +84,9 @@ def problems(program: str, outcomes: Outcomes) -> list[str]:
     return [f"{program}: {problem}" for problem in unexplained + gone]
 
 
-def label(cause: Cause) -> str:
-    if not cause.loses_records():
-        return cause.name + (" (confirmed on a real broker)" if cause.confirmed else "")
-    return f"**{cause.name}** ({'confirmed' if cause.confirmed else 'not confirmed'} on a real broker)"
+def label(cause: Cause, program: str = "") -> str:
+    is_confirmed = cause.confirmed and fnmatchcase(program, cause.confirmed)
+    return (f"**{cause.name}**" if cause.loses_records() else cause.name) + (" ✓" if is_confirmed else "")
 
 
 def sightings(results: dict[str, Outcomes], cause: Cause) -> list[tuple[str, str]]:
@@ -99,8 +101,12 @@ def reproduce(results: dict[str, Outcomes], name: str) -> int:
         sys.exit(f"the causes are: {', '.join(seen)}")
     cause, found = seen[name]
     program, scenario = next((one for one in found if one[1] == cause.witness), found[0])
+    for one, its_scenario in found:
+        print(f"{one} fails group/{its_scenario}", flush=True)
     install([program])
-    return subprocess.call(serve(program, [scenario], f"--repeat={1 if cause.witness else 5}"))
+    # A race may show in any of the scenarios in which it was seen.
+    scenarios = [scenario] if cause.witness else [its_scenario for one, its_scenario in found if one == program]
+    return subprocess.call(serve(program, scenarios, f"--repeat={1 if cause.witness else 5}"))
 
 
 def install(programs: list[str]) -> None:
@@ -109,21 +115,19 @@ def install(programs: list[str]) -> None:
 
 
 def render(results: dict[str, Outcomes]) -> str:
-    rows = [["Program", "Passed", "Failed", "Not reached", *(kind.value for kind in Kind)]]
-    rows.append(["---", *["---:"] * 3, *["---"] * len(Kind)])
+    rows = [["Program", "Passed", "Failed", "Not reached", "Causes"], ["---", *["---:"] * 3, "---"]]
     seen = {cause: found for cause in CAUSES if (found := sightings(results, cause))}
     for program in (program for program in PROGRAMS if program in results):
         outcomes = list(results[program].values())
         counts = [outcomes.count(PASSED), len(failures(results[program])), outcomes.count(NOT_REACHED)]
         shown = [cause for cause, found in seen.items() if program in dict(found)]
-        cells = [", ".join(label(cause) for cause in shown if cause.kind is kind) for kind in Kind]
-        rows.append([f"`{program}`", *map(str, counts), *cells])
+        rows.append([f"`{program}`", *map(str, counts), ", ".join(label(cause, program) for cause in shown)])
     sections = []
     for kind in Kind:
-        sections += [f"## {kind.value}", "", "| Cause | What happens | Source | Failed scenarios |", "| --- " * 4 + "|"]
+        sections += [f"## {kind.value}", "", "| Cause | What happens | Source |", "| --- " * 3 + "|"]
         for cause in (cause for cause in seen if cause.kind is kind):
-            names = ", ".join({f"`{name}`": None for _, name in seen[cause]})
-            sections.append(f"| {label(cause)} | {cause.text} | {cause.source and f'`{cause.source}`'} | {names} |")
+            places = ", ".join(f"`{place}`" for place in cause.source.split(", "))
+            sections.append(f"| {label(cause)} | {cause.text} | {places} |")
         sections.append("")
     bugs = [cause for cause in seen if cause.kind is Kind.BUG and not cause.is_fixed]
     libraries = {program.split()[0] for program in results} & {*CLIENTS, "platformatic"}
@@ -132,7 +136,7 @@ def render(results: dict[str, Outcomes]) -> str:
     pins = [*CLIENTS.values(), ("@platformatic/kafka", "node/platformatic/package.json")]
     return Template((HERE / "rebalances.template").read_text(encoding="utf-8")).substitute(
         headline=f"The runs show {len(bugs)} open bugs in {len(buggy)} of {len(libraries)} libraries. "
-        f"Confirmed on a real broker: {sum(cause.confirmed for cause in bugs)} of them.",
+        f"A real broker has confirmed {sum(bool(cause.confirmed) for cause in bugs)} of them.",
         missing=missing and f"\nThese programs have no results yet: {missing}.\n",
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
         causes="\n".join(sections),
@@ -144,24 +148,37 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", nargs="*", help="patterns, such as 'java *'; default: all")
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if the page is out of date")
-    parser.add_argument("--scenarios", nargs="+", default=[], help="patterns without `group/`; needs --check")
+    parser.add_argument("--scenarios", nargs="+", default=[], help="patterns without `group/`; default: all")
     parser.add_argument("--jobs", type=int, default=6, help="how many scenarios run at once")
-    parser.add_argument("--cause", help="show the events of one failure with this cause, and write nothing")
+    parser.add_argument("--parallel", type=int, default=2, help="how many programs run at once")
+    parser.add_argument("--cause", help="list the failures with this cause, play one again, and write nothing")
     arguments = parser.parse_args()
     results: dict[str, Outcomes] = json.loads(RESULTS.read_text())
     if arguments.cause:
         sys.exit(reproduce(results, arguments.cause))
     patterns = arguments.programs or (list(results) if arguments.check else ["*"])
     programs = [name for name in PROGRAMS if any(fnmatchcase(name, pattern) for pattern in patterns)]
-    if not programs or (arguments.scenarios and not arguments.check):
-        parser.error(f"--scenarios needs --check, and the programs are: {', '.join(PROGRAMS)}")
+    if not programs:
+        parser.error(f"the programs are: {', '.join(PROGRAMS)}")
     install(programs)
 
-    fresh = {program: run(program, arguments.scenarios, arguments.jobs) for program in programs}
+    fresh: dict[str, Outcomes] = {}
+    with ThreadPoolExecutor(arguments.parallel) as pool:
+        runs = {pool.submit(run, program, arguments.scenarios, arguments.jobs): program for program in programs}
+        for done in as_completed(runs):
+            if (outcomes := done.result()) is None:
+                continue
+            program = runs[done]
+            kept = results.get(program, {}) if arguments.scenarios and not arguments.check else {}
+            fresh[program] = kept | outcomes
+            if not arguments.check:
+                # An interrupted run keeps what it has measured, and what another run has added meanwhile.
+                results = json.loads(RESULTS.read_text()) | {program: fresh[program]}
+                RESULTS.write_text(json.dumps(results, indent=1, sort_keys=True) + "\n")
     found = [problem for program, outcomes in fresh.items() for problem in problems(program, outcomes)]
+    found += [f"serve could not test {program}" for program in programs if program not in fresh]
     if not arguments.check:
-        RESULTS.write_text(json.dumps(results | fresh, indent=1) + "\n")
-        PAGE.write_text(render(results | fresh), encoding="utf-8")
+        PAGE.write_text(render(results), encoding="utf-8")
     elif PAGE.read_text(encoding="utf-8") != render(results):
         found.append(f"{PAGE} is out of date")
     if found:

@@ -17,7 +17,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** A group member for {@code serve --group}. Usage: {@code Member consumer|cooperative|eager [manual]}. */
+/** A group member for {@code serve --group}. Usage: {@code Member consumer|cooperative|eager [manual|default]}. */
 final class Member {
     private Member() {}
 
@@ -58,7 +58,12 @@ final class Member {
         Properties config = configure(args.length > 0 ? args[0] : "consumer", manual);
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of(System.getenv("TOPIC")), new Listener());
+            List<String> topics = List.of(System.getenv("TOPIC"));
+            if (List.of(args).contains("default")) {
+                consumer.subscribe(topics);
+            } else {
+                consumer.subscribe(topics, new Listener());
+            }
             boolean closing = false;
             while (!closing) {
                 try {

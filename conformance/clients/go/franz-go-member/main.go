@@ -1,7 +1,7 @@
-// A group member for `serve --group` on franz-go. Usage: franz-go-member consumer|cooperative|eager [manual [unchecked]]
+// A group member for `serve --group` on franz-go. Usage: franz-go-member consumer|cooperative|eager [MODE]
 //
-// By default it auto-commits. With `manual` it commits each record itself, unless it has lost a partition since the poll.
-// `unchecked` leaves that check out.
+// Without a mode it auto-commits, and blocks rebalances while it has a record. `default` does not block them. With `manual`
+// it commits each record itself, unless it has lost a partition since the poll. `manual unchecked` leaves that check out.
 package main
 
 import (
@@ -50,6 +50,9 @@ func options(manual bool) []kgo.Opt {
 	}
 	if manual {
 		return append(all, kgo.DisableAutoCommit(), kgo.OnPartitionsRevoked(countRevocation), kgo.OnPartitionsLost(countRevocation))
+	}
+	if slices.Contains(os.Args, "default") {
+		return append(all, kgo.AutoCommitInterval(interval))
 	}
 	// Without BlockRebalanceOnPoll, the client releases a partition while the application holds one of its records.
 	return append(all, kgo.BlockRebalanceOnPoll(), kgo.AutoCommitInterval(interval))
