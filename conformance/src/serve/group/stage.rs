@@ -44,6 +44,8 @@ pub(super) struct Stage {
     pub(super) is_disturbed: bool,
     /// True if the scenario has caused an error since the last `settle` or start, after which a program may exit.
     pub(super) may_exit: bool,
+    /// True if the application has been kept busy under `max_poll_ms`, and the client has not left since.
+    pub(super) may_time_out: bool,
     /// The number of restarts after such an exit.
     pub(super) restarts: usize,
     allows_repeats: bool,
@@ -86,6 +88,7 @@ impl Stage {
             relies_on_member_id: false,
             is_disturbed: false,
             may_exit: false,
+            may_time_out: false,
             restarts: 0,
             allows_repeats,
             program_seeks,
@@ -320,8 +323,12 @@ impl Stage {
         let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
         // On a loaded machine, the poll interval can expire before the application has printed its record.
         let is_closing = self.application.as_ref().is_some_and(|it| it.is_closing);
-        if call.is_leave() && self.scenario.max_poll_ms.is_some() && !self.is_disturbed && !is_closing {
-            self.finish(End::not_reached("the client left the group before the scenario kept the application busy"));
+        let owns_some = self.ledgers.values().any(|ledger| !ledger.is_released());
+        if call.is_leave() && owns_some && self.scenario.max_poll_ms.is_some() && !is_closing {
+            let is_provoked = std::mem::take(&mut self.may_time_out) || self.is_busy();
+            if !is_provoked {
+                self.finish(End::not_reached("the client left the group although the application was not kept busy"));
+            }
         }
         // A client that exceeds its poll interval leaves in the middle of a record.
         let has_timed_out = call.is_leave() && self.is_busy();
@@ -356,8 +363,10 @@ impl Stage {
             Call::Join(request) => (&request.instance_id, request.rebalance_timeout_ms),
             _ => unreachable!("only these requests join"),
         };
-        if let Some(application) = &mut self.application {
+        if let Some(application) = self.application.as_mut().filter(|it| !it.has_joined) {
             application.has_joined = true;
+            // The time that a restart took counts against `--start-timeout`, and not towards a stall.
+            self.progress.note_progress();
         }
         if let Some(end) = super::skip_for(&self.scenario, self.group.protocol()) {
             self.finish(end);

@@ -306,9 +306,9 @@ impl Stage {
             Step::Busy(partition) => {
                 self.resume();
                 // The application may exceed its poll interval, after which the client cannot commit.
-                let may_time_out = self.scenario.max_poll_ms.is_some();
-                self.is_disturbed |= may_time_out;
-                self.may_exit |= may_time_out;
+                self.may_time_out = self.scenario.max_poll_ms.is_some();
+                self.is_disturbed |= self.may_time_out;
+                self.may_exit |= self.may_time_out;
                 self.running().trap = Some((partition, self.ledgers[&partition].produced_at));
                 return Status::Becomes(vec![Action::Trap(partition)]);
             }
