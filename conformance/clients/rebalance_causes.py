@@ -13,6 +13,7 @@ STALL = "stalled"
 EXIT = "exited after an error"
 FALL = "lowered its own commit"
 UNCOMMITTED = "released a partition without committing"
+EPOCH = "committed a wrong leader epoch"
 
 
 class Kind(Enum):
@@ -85,7 +86,7 @@ CAUSES = [
         "aiokafka ignores the group's error in an OffsetFetch response. It concludes that nothing is committed, and "
         "applies its reset policy.",
         "coordinator-moves",
-        source="group_coordinator.py: _do_fetch_commit_offsets",
+        source="group_coordinator.py:_do_fetch_commit_offsets",
     ),
     Cause(
         "offset fetch not retried",
@@ -124,10 +125,9 @@ CAUSES = [
         ("rejoin-unknown-member", "*/revoke-all", "commit-fails-regrant"),
         (REWIND, REPEAT),
         "If JoinGroup gets UNKNOWN_MEMBER_ID, kafka-python joins as a new member but keeps its old positions. It does"
-        " not fetch the offsets that another member has committed since. That also happened after an empty "
-        "assignment, and when a revoked partition returned at once.",
+        " not fetch the offsets that another member has committed since. Other rebalances can do the same.",
         "rejoin-unknown-member",
-        source="subscription_state.py: _apply_assignment",
+        source="subscription_state.py:_apply_assignment",
     ),
     Cause(
         "old assignment kept",
@@ -138,7 +138,7 @@ CAUSES = [
         "If SyncGroup fails or its response is lost, KafkaJS uses the new generation with its old assignment. It "
         "reads a revoked partition, and never reads a granted one.",
         "lost-grant",
-        source="consumerGroup.js: PRIVATE.JOIN",
+        source="consumerGroup.js:PRIVATE.JOIN",
     ),
     Cause(
         "join not retried",
@@ -149,7 +149,7 @@ CAUSES = [
         "If its new join is lost or gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. It delivers "
         "the next record, and only then rejoins.",
         "join-coordinator-loads",
-        source="consumerGroup.js: joinAndSync",
+        source="consumerGroup.js:joinAndSync",
     ),
     Cause(
         "old commit, new generation",
@@ -160,7 +160,7 @@ CAUSES = [
         "kafka-go commits a record from before a rebalance under the new generation, so the coordinator accepts it "
         "(kafka-go issue 1308).",
         "busy-revoke",
-        source="reader.go: CommitMessages",
+        source="reader.go:CommitMessages",
     ),
     Cause(
         "old offsets committed",
@@ -170,7 +170,7 @@ CAUSES = [
         (REWIND,),
         "aiokafka's `commit` sends the offsets of an earlier assignment under the current generation.",
         confirmed="aiokafka *",
-        source="group_coordinator.py: _do_commit_offsets",
+        source="group_coordinator.py:_do_commit_offsets",
     ),
     Cause(
         "released partitions used",
@@ -181,7 +181,16 @@ CAUSES = [
         "@platformatic/kafka delivers and commits records of partitions that it has released. Under KIP-848 it also "
         "keeps reading after UNKNOWN_MEMBER_ID, and does not rejoin.",
         "busy-revoke",
-        source="messages-stream.js: #commit",
+        source="messages-stream.js:#commit",
+    ),
+    Cause(
+        "epoch from metadata",
+        Kind.BUG,
+        ("platformatic *",),
+        ("*/elect",),
+        (EPOCH,),
+        "@platformatic/kafka commits the leader's epoch instead of the record's.",
+        source="messages-stream.js:#pushRecords",
     ),
     Cause(
         "stream ends",
@@ -191,7 +200,7 @@ CAUSES = [
         (EXIT,),
         "After a commit gets UNKNOWN_MEMBER_ID, @platformatic/kafka sends a request with a null string where the "
         "protocol allows none, and the record stream ends with an error.",
-        source="consumer.js: #commit",
+        source="consumer.js:#commit",
     ),
     Cause(
         "commit retried",
@@ -201,7 +210,7 @@ CAUSES = [
         (REWIND,),
         "franz-go 1.22.3 retries a commit after its partition was revoked and granted again. 1.22.4 fixes it.",
         "commit-fails-regrant",
-        source="consumer_group.go: commit",
+        source="consumer_group.go:commit",
         is_fixed=True,
     ),
     Cause(
@@ -212,7 +221,7 @@ CAUSES = [
         (REPEAT, READ, REWIND),
         "A cooperative member of franz-go 1.22.3 keeps its partitions after UNKNOWN_MEMBER_ID. 1.22.4 fixes it.",
         "rejoin-unknown-member",
-        source="consumer_group.go: handleJoinResp",
+        source="consumer_group.go:handleJoinResp",
         is_fixed=True,
     ),
     Cause(
@@ -224,8 +233,8 @@ CAUSES = [
         "The client does not request stable offsets (KIP-447). It repeats the records whose offsets the previous "
         "owner commits in a transaction.",
         "open-transaction",
-        source="aiokafka: _do_fetch_commit_offsets, KafkaJS: requests/offsetFetch, kafka-go: Conn.offsetFetch, "
-        "platformatic: #listCommittedOffsets",
+        source="aiokafka:_do_fetch_commit_offsets, KafkaJS:requests/offsetFetch, kafka-go:Conn.offsetFetch, "
+        "platformatic:#listCommittedOffsets",
     ),
     Cause(
         "no automatic rejoin",
@@ -234,7 +243,7 @@ CAUSES = [
         ("*removed",),
         (EXIT,),
         "If the session has expired, the record stream can end with an error. The application must start a new one.",
-        source="messages-stream.js: #refreshOffsets",
+        source="messages-stream.js:#refreshOffsets",
     ),
     Cause(
         "unchecked manual commit",
@@ -245,7 +254,7 @@ CAUSES = [
         "Without `BlockRebalanceOnPoll`, franz-go's `CommitRecords` can commit a partition that has moved. Its "
         "documentation warns of this.",
         "busy-removed",
-        source="consumer_group.go: CommitRecords",
+        source="consumer_group.go:CommitRecords",
     ),
     Cause(
         "commit on delivery",
@@ -256,8 +265,18 @@ CAUSES = [
         "With its default offset handling, the library commits a record that the application is still processing.",
         "slow-application",
         confirmed="librdkafka *",
-        source="aiokafka: _maybe_do_autocommit, librdkafka: rd_kafka_fetch_op_app_prepare, kafka-go: ReadMessage, "
-        "platformatic: #pushRecords",
+        source="aiokafka:_maybe_do_autocommit, librdkafka:rd_kafka_fetch_op_app_prepare, kafka-go:ReadMessage, "
+        "platformatic:#pushRecords",
+    ),
+    Cause(
+        "reads while it rejoins",
+        Kind.DOCUMENTED,
+        ("java cooperative*",),
+        ("*",),
+        (UNCOMMITTED,),
+        "A cooperative Java client delivers records while it rejoins. The next owner repeats them unless "
+        "`onPartitionsRevoked` commits.",
+        source="ConsumerCoordinator#onJoinComplete",
     ),
     Cause(
         "periodic commit only",
@@ -266,7 +285,7 @@ CAUSES = [
         ("*",),
         (UNCOMMITTED,),
         "With `CommitInterval`, kafka-go commits asynchronously, and a rebalance can leave processed records out.",
-        source="reader.go: CommitMessages",
+        source="reader.go:CommitMessages",
     ),
     Cause(
         "last poll not committed",
@@ -276,6 +295,6 @@ CAUSES = [
         (UNCOMMITTED,),
         "franz-go auto-commits a record only after the next poll, so an earlier close or revocation repeats it.",
         "leave",
-        source="consumer_group.go: defaultRevoke",
+        source="consumer_group.go:defaultRevoke",
     ),
 ]

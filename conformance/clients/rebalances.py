@@ -45,10 +45,13 @@ def serve(program: str, scenarios: list[str], *options: str) -> list[str]:
 def run(program: str, scenarios: list[str], jobs: int) -> Outcomes | None:
     command = serve(program, scenarios, "--format=json", f"--jobs={jobs}", "--start-timeout=300")
     process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
-    if process.returncode not in (0, 1):
+    report = json.loads(process.stdout or "null")
+    # The exit code is also 2 if none of the chosen scenarios was reached.
+    is_unreached = scenarios and report and 0 < report["totals"]["inconclusive"] == report["totals"]["planned"]
+    if process.returncode not in (0, 1) and not is_unreached:
         print(f"{process.stdout}\nserve could not test {program}", flush=True)
         return None
-    return outcomes_in(program, json.loads(process.stdout))
+    return outcomes_in(program, report)
 
 
 def outcomes_in(program: str, report: dict[str, Any]) -> Outcomes:
@@ -115,13 +118,13 @@ def install(programs: list[str]) -> None:
 
 
 def render(results: dict[str, Outcomes]) -> str:
-    rows = [["Program", "Passed", "Failed", "Not reached", "Causes"], ["---", *["---:"] * 3, "---"]]
+    rows = [["Program", "Passed/failed/not reached", "Causes"], ["---", "---:", "---"]]
     seen = {cause: found for cause in CAUSES if (found := sightings(results, cause))}
     for program in (program for program in PROGRAMS if program in results):
         outcomes = list(results[program].values())
         counts = [outcomes.count(PASSED), len(failures(results[program])), outcomes.count(NOT_REACHED)]
         shown = [cause for cause, found in seen.items() if program in dict(found)]
-        rows.append([f"`{program}`", *map(str, counts), ", ".join(label(cause, program) for cause in shown)])
+        rows.append([f"`{program}`", "/".join(map(str, counts)), ", ".join(label(cause, program) for cause in shown)])
     sections = []
     for kind in Kind:
         sections += [f"## {kind.value}", "", "| Cause | What happens | Source |", "| --- " * 3 + "|"]
