@@ -146,8 +146,8 @@ CAUSES = [
         ("kafkajs*",),
         ("*join-coordinator-*", "lost-ack", "*/report/*"),
         (READ, STALL),
-        "If its new join is lost or gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. It delivers "
-        "the next record, and only then rejoins.",
+        "If its new join is lost or gets COORDINATOR_LOAD_IN_PROGRESS, KafkaJS keeps fetching outside the group. "
+        "It delivers the next record, and only then rejoins.",
         "join-coordinator-loads",
         source="consumerGroup.js:joinAndSync",
     ),
