@@ -134,7 +134,12 @@ impl Lab<'_> {
     pub(crate) fn cause(&self, case: &Case) -> Cause {
         let lab = Self::quick(self.registry);
         let cause = lab.cause_within_bounds(&lab.lowered(case.clone()));
-        if cause.fits(case) { cause } else { lab.cause_within_bounds(case) }
+        if !cause.fits(case) {
+            return lab.cause_within_bounds(case);
+        }
+        // In other bounds, a fix can stop steps that it does not stop in the given ones.
+        let is_ineffective = cause.repair().is_some_and(|repair| lab.survives(case, [&repair]));
+        is_ineffective.then(|| lab.cause_within_bounds(case)).filter(|given| !given.is_new()).unwrap_or(cause)
     }
 
     fn cause_within_bounds(&self, case: &Case) -> Cause {
