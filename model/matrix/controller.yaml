@@ -26,8 +26,8 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed/dropped-disk
-  unique: 26375
-  generated: 47074
+  unique: 30062
+  generated: 53263
   fails: {}
   vacuous:
   - C3
@@ -145,8 +145,8 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed/outage-disk
-  unique: 13242
-  generated: 22729
+  unique: 14390
+  generated: 24525
   fails: {}
   vacuous:
   - C3
@@ -193,8 +193,8 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/deleted-in-outage
-  unique: 21289
-  generated: 39030
+  unique: 23045
+  generated: 42304
   fails: {}
   vacuous:
   - C3
@@ -221,11 +221,34 @@ rows:
   vacuous:
   - C4
 - configuration: controller/fixed/delete-records
-  unique: 5231
-  generated: 10896
+  unique: 5227
+  generated: 10888
   fails: {}
   vacuous:
   - C4
+- configuration: controller/kafka-4.4/offline-replica
+  unique: 11783
+  generated: 17893
+  fails:
+    C5: 12
+    C6: 6
+  vacuous:
+  - C3
+- configuration: controller/fixed/offline-replica
+  unique: 11353
+  generated: 17442
+  fails: {}
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/proposed-replica
+  unique: 164
+  generated: 264
+  fails:
+    C3: 10
+- configuration: controller/fixed/proposed-replica
+  unique: 156
+  generated: 246
+  fails: {}
 - configuration: controller/kafka-4.4/rejoin
   unique: 549
   generated: 1010
@@ -234,8 +257,8 @@ rows:
   vacuous:
   - C4
 - configuration: controller/fixed/rejoin
-  unique: 486
-  generated: 849
+  unique: 484
+  generated: 845
   fails: {}
   vacuous:
   - C4
@@ -275,8 +298,8 @@ rows:
     seed: 0
     number: 20000
     steps: 120
-  unique: 1965411
-  generated: 2058043
+  unique: 1968496
+  generated: 2061192
   fails: {}
 - configuration: controller/fixed+minimum-keeps-elr/lowered-minimum
   unique: 710

@@ -29,6 +29,7 @@ pub struct ControllerFixes {
     pub reassigns_from_original: bool,
     pub election_completes_reassignment: bool,
     pub disk_failure_delays_unfencing: bool,
+    pub offline_replica_is_ineligible: bool,
 }
 
 /// The part of the controller's state that [`super::election::PartitionState`] and the registrations do not hold.

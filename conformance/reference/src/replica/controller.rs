@@ -238,6 +238,9 @@ impl Controller {
     ) -> Result<AlteredPartition, ErrorCode> {
         validate_alter_partition(&self.state, &self.brokers, requester, request, self.setup.slip)?;
         let mut isr: Vec<_> = request.isr.keys().copied().collect();
+        if self.books.fixes.offline_replica_is_ineligible && !isr.iter().all(|member| self.is_online(*member)) {
+            return Err(ErrorCode::IneligibleReplica);
+        }
         isr.sort_by_key(|member| {
             self.setup.replicas.iter().position(|replica| replica == member).unwrap_or(usize::MAX)
         });

@@ -186,13 +186,11 @@ impl Controller {
     #[expect(clippy::option_option, reason = "as in the record")]
     fn next_last_known(&self, leader: Option<Option<BrokerId>>, isr: &[BrokerId]) -> LastKnown {
         let before = &self.state;
+        let remembers = self.books.fixes.last_member_is_remembered && before.leader.is_none();
         match (leader, before.isr.first()) {
-            (_, Some(member))
-                if self.books.fixes.last_member_is_remembered && before.leader.is_none() && isr.is_empty() =>
-            {
-                Some(Some(*member))
-            }
+            (_, Some(member)) if remembers && isr.is_empty() => Some(Some(*member)),
             (Some(Some(_)), _) => None,
+            (Some(None), _) if remembers => self.last_known(),
             (Some(None), _) => self.last_known().or(Some(before.leader)),
             (None, _) => self.last_known(),
         }

@@ -96,6 +96,10 @@ impl Broker {
         self.process == Process::Running && !self.failed
     }
 
+    pub(super) fn working_disks(&self) -> Set {
+        self.disks - self.log.filter(|_| self.failed).map_or(Set::EMPTY, |log| Set::one(log.disk))
+    }
+
     pub(super) fn records(&self) -> Set {
         self.log.map_or(Set::EMPTY, |log| log.records)
     }
@@ -175,7 +179,13 @@ impl Brokers {
             Step::Register { broker: id, disks, .. } if update.error.is_none() => {
                 let broker = self.at(id);
                 let log = broker.log.filter(|log| disks.has(log.disk));
-                let failed = broker.failed && log.is_some();
+                let failed = log.filter(|_| broker.failed).map_or(Set::EMPTY, |log| Set::one(log.disk));
+                // `Partition#createLogInAssignedDirectoryId`: the disk has failed since the registration. If the
+                // metadata names no directory, the broker creates an empty log in another one.
+                let starts_anew = !failed.is_empty() && update.image.partition.is_some_and(|one| one.lacks_disk(id));
+                labels.add_if(starts_anew, Label::LogCreatedAgain);
+                let (disks, log, failed) =
+                    if starts_anew { (disks - failed, None, false) } else { (disks, log, !failed.is_empty()) };
                 *broker = Broker { process: Process::Running, disks, log, failed, ..Broker::default() };
                 // The controller unfences a broker only after that has applied its own registration.
                 self.catch_up(setting, id, labels);
@@ -364,10 +374,13 @@ impl Brokers {
         let waits_for_all = setting.rules.deletion_waits_for_fenced && self.broker(id).is_below_minimum();
         let Some(leader) = &mut self.at(id).leader else { return };
         let Some((offset, fetched)) = leader.deletion else { return };
-        let awaited = leader.replicas.filter(|broker| waits_for_all || leader.alive[usize::from(broker)].is_some());
+        let proposed = leader.proposal.map_or(Set::EMPTY, |proposal| proposal.isr);
+        let awaited = leader.replicas.filter(|broker| waits_for_all || leader.alive[usize::from(broker)].is_some())
+            | proposed.filter(|_| setting.rules.deletion_waits_for_proposed);
         if fetched.covers(awaited) || setting.mutant == Mutant::DeletionAnsweredAtOnce {
             labels.add(Label::DeletionAnswered);
             labels.add_if(!fetched.covers(leader.replicas), Label::FencedReplicaSkipped);
+            labels.add_if(!fetched.covers(proposed), Label::ProposedReplicaSkipped);
             leader.deletion = None;
             self.history.deleted_below = self.history.deleted_below.max(offset);
         }

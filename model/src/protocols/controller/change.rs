@@ -133,13 +133,14 @@ impl<'a> Change<'a> {
     /// `PartitionChangeBuilder#maybeUpdateLastKnownLeader`.
     fn last_leader(&self, new: &Partition, has_new_epoch: bool) -> LastLeader {
         let old = self.old;
+        let remembers = self.setting.rules.last_member_is_remembered && old.leader.is_none();
         let last = match (new.leader, old.last_leader) {
             (Some(_), _) if has_new_epoch => LastLeader::Unset,
+            (None, LastLeader::Unset) if remembers => LastLeader::Unset,
             (None, LastLeader::Unset) if has_new_epoch => old.leader.map_or(LastLeader::Nobody, LastLeader::Broker),
             (_, stored) => stored,
         };
-        let remembers = self.setting.rules.last_member_is_remembered && old.leader.is_none() && new.isr.is_empty();
-        old.isr.iter().next().filter(|_| remembers).map_or(last, LastLeader::Broker)
+        old.isr.iter().next().filter(|_| remembers && new.isr.is_empty()).map_or(last, LastLeader::Broker)
     }
 }
 

@@ -48,6 +48,8 @@ const FINDINGS: &[(&str, &str, &str)] = &[
     ("deleted-in-outage", "down=A,B,C:topic_deletion=true:disk_failures=1", "a topic without an ISR is deleted, and a disk fails"),
     ("changed-target", "replicas=2:reassignments=2:cancellations=1", "a reassignment gets a new target"),
     ("delete-records", "down=B,C:deletions=1:stops=1", "records are deleted while an eligible replica is down"),
+    ("offline-replica", "brokers=2:replicas=1:min_isr=1:reassignments=1:disk_failures=1:crashes=1", "a new replica's disk fails while it is proposed for the ISR"),
+    ("proposed-replica", "brokers=2:replicas=1:min_isr=1:reassignments=1:fences=1:deletions=1", "records are deleted while a proposed replica is fenced"),
     ("rejoin", "replicas=2:min_isr=1:down=B:deletions=1:stops=1", "a follower rejoins after DeleteRecords"),
 ];
 

@@ -23,7 +23,7 @@ pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Bro
     let leaders = all().filter_map(|(_, broker)| broker.leader).filter(|leader| !leader.is_rejected);
     leaders.filter_map(|leader| leader.proposal).for_each(|proposal| each(Step::AlterPartition(proposal)));
     for (id, broker) in running() {
-        let failed = failed_disk(broker).filter(|disk| image.broker(id).disks.has(*disk));
+        let failed = (image.broker(id).disks - broker.working_disks()).iter().next();
         if failed.is_some() || image.broker(id).fenced {
             each(Step::Heartbeat { broker: id, failed });
         }
@@ -43,7 +43,7 @@ pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Bro
         each(Step::ElectMissing);
     }
     for (id, broker) in down() {
-        let working = broker.disks - failed_disk(broker).map_or(Set::EMPTY, Set::one);
+        let working = broker.working_disks();
         // A new disk has no clean shutdown marker. Without the failed disk, every remaining one has its marker.
         let replaced = broker.disks.iter().last().filter(|_| broker.failed).map(|last| working | Set::one(last + 1));
         let mut choices = [Some((broker.process == Process::Stopped, working)), replaced.map(|disks| (false, disks))];
@@ -59,10 +59,6 @@ pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Bro
         each(Step::ElectPreferred);
     }
     admin_steps(setting, quorum, each);
-}
-
-fn failed_disk(broker: &Broker) -> Option<u8> {
-    broker.log.filter(|_| broker.failed).map(|log| log.disk)
 }
 
 fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {

@@ -8,6 +8,7 @@ pub(crate) enum Label {
     OldLeaderEpoch,
     OldPartitionEpoch,
     IneligibleReplica,
+    OfflineReplicaJoins,
     Unfenced,
     Fenced,
     RegisteredClean,
@@ -44,7 +45,9 @@ pub(crate) enum Label {
     UnderOldMinimum,
     DeletionAnswered,
     FencedReplicaSkipped,
+    ProposedReplicaSkipped,
     JoinsWithOldStart,
+    LogCreatedAgain,
     LogDeleted,
 }
 

@@ -140,6 +140,11 @@ impl Partition {
     pub(super) fn disk(&self, broker: u8) -> Option<u8> {
         self.disks[usize::from(broker)]
     }
+
+    /// True if the broker is a replica, and has not reported its directory.
+    pub(super) fn lacks_disk(&self, broker: u8) -> bool {
+        self.replicas.set().has(broker) && self.disk(broker).is_none()
+    }
 }
 
 /// Kafka's `BrokerRegistration`.

@@ -150,17 +150,20 @@ impl Quorum {
     ) -> Result<(), Error> {
         let has_restarted = proposal.joiner.is_some_and(|(broker, epoch)| self.image.broker(broker).epoch != epoch);
         let checks_epoch = setting.mutant != Mutant::PartitionEpochIgnored;
+        let has_offline_disk = proposal.isr.iter().any(|id| !self.image.broker(id).is_online(change.new.disk(id)));
+        let is_offline = has_offline_disk && setting.rules.offline_replica_is_ineligible;
         let (label, result) = if proposal.leader_epoch < change.new.leader_epoch {
             (Label::OldLeaderEpoch, Err(Error::FencedLeaderEpoch))
         } else if proposal.partition_epoch < change.new.partition_epoch && checks_epoch {
             (Label::OldPartitionEpoch, Err(Error::InvalidUpdateVersion))
-        } else if has_restarted || !change.active.covers(proposal.isr) {
+        } else if has_restarted || is_offline || !change.active.covers(proposal.isr) {
             (Label::IneligibleReplica, Err(Error::IneligibleReplica))
         } else {
             (Label::IsrChanged, Ok(()))
         };
         labels.add(label);
         result?;
+        labels.add_if(has_offline_disk, Label::OfflineReplicaJoins);
         (change.new.isr, change.new.recovering) = (proposal.isr, false);
         self.apply(Some(change), labels)?;
         let still_leads = self.image.partition.is_some_and(|new| new.leader == Some(proposal.leader));
@@ -201,9 +204,7 @@ impl Quorum {
         labels: &mut Labels,
     ) -> Result<(), Error> {
         let (rules, previous) = (&setting.rules, self.image.broker(broker));
-        let is_unknown =
-            |change: &Change<'_>| change.new.replicas.set().has(broker) && change.new.disk(broker).is_none();
-        let has_unknown_disk = change.as_ref().is_some_and(is_unknown);
+        let has_unknown_disk = change.is_some_and(|change| change.new.lacks_disk(broker));
         labels.add(if clean { Label::RegisteredClean } else { Label::RegisteredUnclean });
         labels.add_if(!previous.fenced, Label::RegisteredBeforeFencing);
         labels.add_if(has_unknown_disk, Label::WithUnknownDisk);

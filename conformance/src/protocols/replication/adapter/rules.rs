@@ -74,6 +74,7 @@ pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Un
         reassigns_from_original: rules.reassigns_from_original,
         election_completes_reassignment: rules.election_completes_reassignment,
         disk_failure_delays_unfencing: rules.disk_failure_delays_unfencing,
+        offline_replica_is_ineligible: rules.offline_replica_is_ineligible,
     })
 }
 

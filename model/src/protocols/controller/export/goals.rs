@@ -46,6 +46,7 @@ const FINDINGS: &[(&str, &str, &str, &str)] = &[
     ("reassignment-waits-after-election", "outage-resize", "C8", "An election from the ELR does not complete a reassignment"),
     ("deleted-topic-blocks-registration", "deleted-after-minimum", "C5", "A deleted topic's cleared ELR fails a registration"),
     ("deleted-topic-blocks-heartbeat", "deleted-in-outage", "C5", "A deleted topic's directory fails a heartbeat"),
+    ("offline-replica-joins", "offline-replica", "C5", "A replica in an offline directory joins the ISR, and replaces the leader"),
     ("changed-reassignment", "changed-target", "C4", "A changed reassignment ends with the wrong replicas"),
 ];
 
