@@ -143,9 +143,9 @@ impl<'a> CompactedTopic<'a> {
                 [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
             Record::new(Offset(0), Millis(timestamp), key, value)
         });
-        let records = records.collect();
+        let records: Vec<_> = records.collect();
         let response = match &append.producer {
-            Some(name) => self.produce_for(name, append, records)?,
+            Some(name) => self.produce_for(name, append, &records)?,
             None => self.partition.produce(records, None)?,
         };
         compared(response.error_code)?;
@@ -164,7 +164,7 @@ impl<'a> CompactedTopic<'a> {
         &mut self,
         name: &ProducerName,
         append: &Append,
-        records: Vec<Record>,
+        records: &[Record],
     ) -> Result<PartitionProduceResponse> {
         let producer = self.resources.producer(name)?;
         producer.uses_protocol_1 = self.uses_protocol_1;
@@ -185,7 +185,7 @@ impl<'a> CompactedTopic<'a> {
             }
         }
         let end = if is_numbered { self.partition.high_watermark()? } else { 0 };
-        let send = || self.partition.produce_as(header, records.clone(), append.transactional.then_some(&*producer));
+        let send = || self.partition.produce_as(header, records.to_vec(), append.transactional.then_some(&*producer));
         let mut response = send()?;
         // Kafka verifies concurrent writes in one batch, and picks the error for the request version of the first. A
         // rejected batch changes nothing, so send it again if it got the error of a newer version.
