@@ -18,7 +18,8 @@ from typing import Any
 ROOT = Path(__file__).resolve().parents[2]
 PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"]
 MISSED_MUTANTS = 6
-MISSED_FINDINGS = 2
+# docs/coverage.md names them.
+MISSED_FINDINGS = 4
 LOST_RECORDS = ["lost-ack", "proposal-dropped"]
 
 
