@@ -186,21 +186,24 @@ impl Process {
 
     /// Kills the child and its process group, and returns the end of its standard error.
     pub fn kill(&mut self) -> String {
-        self.input = None;
-        // Errors are ignored, because the child may have exited already.
-        let _ = self.child.start_kill();
-        let _ = self.child.wait();
+        self.stop();
         // Let the reader drain the pipe, but only briefly: a grandchild may keep it open.
         let _ = self.standard_error_ended.recv_timeout(Duration::from_millis(200));
         self.standard_error.lock().unwrap_or_else(PoisonError::into_inner).text()
+    }
+
+    /// The input closes last, because a child could take its end for the line that it is waiting for.
+    fn stop(&mut self) {
+        // Errors are ignored, because the child may have exited already.
+        let _ = self.child.start_kill();
+        let _ = self.child.wait();
+        self.input = None;
     }
 }
 
 impl Drop for Process {
     fn drop(&mut self) {
-        self.input = None;
-        let _ = self.child.start_kill();
-        let _ = self.child.wait();
+        self.stop();
     }
 }
 
