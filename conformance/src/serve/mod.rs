@@ -8,6 +8,7 @@
 //! The same script is played to the program and to the reference's client. A harmful outcome fails, unless the fixed
 //! variant has it too (no client can avoid it) or the chosen Kafka release has it (a known bug).
 
+mod clock;
 mod cluster;
 mod coordinator;
 mod exchange;

@@ -4,11 +4,11 @@ use std::io::{self, Write as _};
 use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Instant;
 
 use fencepost_fixtures::consumer::{Configure, ResetPolicy};
 
 use super::Options;
+use super::clock::Moment;
 use super::cluster::Cluster;
 use super::coordinator::{GROUP, TOPIC};
 use super::experience::{Experience, Read};
@@ -97,7 +97,7 @@ impl Application for Program<'_> {
         let process = Process::spawn(command, Arc::clone(self.options.cancelled));
         self.process = Some(process.map_err(|error| not_started(program, &error))?);
 
-        let deadline = Instant::now() + self.options.start_timeout;
+        let begin = Moment::now();
         while !self.server.traffic().has_client {
             let cluster = lock(self.server.cluster());
             if cluster.experience.is_over() {
@@ -111,7 +111,7 @@ impl Application for Program<'_> {
                 return Err(self.fault(FaultKind::NotStarted, message));
             }
             drop(cluster);
-            if Instant::now() > deadline {
+            if begin.elapsed() > self.options.start_timeout {
                 let seconds = self.options.start_timeout.as_secs_f64();
                 let message = format!("the program sent no Kafka request to $BOOTSTRAP within {seconds} s");
                 return Err(self.fault(FaultKind::NotStarted, message));
@@ -128,9 +128,9 @@ impl Application for Program<'_> {
     }
 
     fn run_until(&mut self, reached: &dyn Fn(&Cluster) -> bool) -> Result<bool, Fault> {
-        let deadline = Instant::now() + self.options.step_timeout;
+        let begin = Moment::now();
         while !reached(&lock(self.server.cluster())) {
-            if Instant::now() > deadline {
+            if begin.elapsed() > self.options.step_timeout {
                 return Ok(false);
             }
             self.read_line()?;
@@ -200,11 +200,11 @@ impl Application for Visitor<'_> {
     }
 
     fn run_until(&mut self, reached: &dyn Fn(&Cluster) -> bool) -> Result<bool, Fault> {
-        let deadline = Instant::now() + self.options.step_timeout;
+        let (begin, limit) = (Moment::now(), self.options.step_timeout);
         let mut was_reached = false;
         self.wait(|server| {
             was_reached = reached(&lock(server.cluster()));
-            was_reached || Instant::now() > deadline
+            was_reached || begin.elapsed() > limit
         })?;
         Ok(was_reached)
     }

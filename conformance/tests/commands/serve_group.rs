@@ -95,6 +95,28 @@ fn a_program_that_exits_after_an_injected_error_is_restarted() {
     assert_contains(&sandbox.read("r"), "and is restarted");
 }
 
+/// The member takes the end of its input for an answer, and commits at once.
+#[test]
+fn a_crash_lets_the_program_finish_no_record() {
+    let sandbox = Sandbox::new();
+    let steps = "[{repeat: {times: 10, steps: [{produce: {partition: 1, records: 1}}, {busy: 1}, restart]}}]";
+    sandbox.write("a.yaml", &format!("{{id: mine/a, title: A, steps: {steps}}}"));
+    let command = format!("fencepost-conformance serve --group a.yaml -- {MEMBER} eager overlooks-the-end");
+    assert_contains(&sandbox.run(&command, 0), "1 passed");
+}
+
+#[test]
+fn a_slow_restart_is_no_stall() {
+    let report = serve(&format!("group/lost-grant --step-timeout 3 -- sh -c 'sleep 4; exec {MEMBER} eager exits'"), 0);
+    assert_contains(&report, "restarts after an error that the scenario caused: 1");
+}
+
+/// The member suspends `serve` for longer than the limit.
+#[test]
+fn time_in_which_nothing_could_run_is_no_stall() {
+    assert_contains(&serve(&format!("group/handover --step-timeout 3 -- {MEMBER} eager suspends"), 0), "1 passed");
+}
+
 #[test]
 fn a_hold_that_catches_nothing_is_not_reached_also_in_a_subfolder() {
     let sandbox = Sandbox::new();

@@ -5,6 +5,8 @@ The last argument plants a bug; search this file for `BUG`.
 
 import io
 import itertools
+import os
+import signal
 import socket
 import struct
 import sys
@@ -132,8 +134,16 @@ class Member:
             if BUG == "commits-first":
                 self.commit(partition, offset + 1)
             print("read", partition, offset + {"invents": 100}.get(BUG, 0), flush=True)
-            if BUG != "never-waits" and input() == "close":
+            if BUG == "overlooks-the-end":
+                sys.stdin.readline()
+                self.commit(partition, offset + 1)
+            elif BUG != "never-waits" and input() == "close":
                 sys.exit()
+            if BUG == "suspends" and (partition, offset) == (0, 2):
+                os.kill(os.getppid(), signal.SIGSTOP)
+                time.sleep(4)
+                os.kill(os.getppid(), signal.SIGCONT)
+                time.sleep(0.1)
             self.positions[partition] = offset + 1
         if self.positions[partition] > start:
             self.commit(partition, self.positions[partition])

@@ -1,7 +1,7 @@
 //! Connects the stage to the server, and applies the scenario's holds and faults on the way.
 
 use std::sync::{Mutex, MutexGuard};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
@@ -14,6 +14,7 @@ use super::ledger::range;
 use super::stage::Stage;
 use super::traps::{Message, Traits};
 use crate::scenarios::{Effect, InjectedError, PARTITIONS, Partition, RequestKind};
+use crate::serve::clock::Moment;
 use crate::serve::coordinator::{Call, Reply};
 use crate::serve::exchange::refusal;
 use crate::serve::phase::Leader;
@@ -115,8 +116,9 @@ impl Backend for Brokers {
 
     fn call(&self, broker: usize, call: &Call) -> Option<Reply> {
         let is_served = |stage: &Stage| broker == stage.coordinator || matches!(call, Call::FindCoordinator);
-        let deadline = Instant::now() + PRINT_LIMIT;
-        let mut stage = self.wait_while(self.enter(), |stage| stage.may_be_printing(call) && Instant::now() < deadline);
+        let begin = Moment::now();
+        let mut stage =
+            self.wait_while(self.enter(), |stage| stage.may_be_printing(call) && begin.elapsed() < PRINT_LIMIT);
         let traits = stage.receive(call);
         if is_served(&stage) {
             stage = self.pass(stage, &traits, Message::Request);

@@ -11,7 +11,7 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use fencepost_reference::client::leader::{Broker, BrokerSetup};
 use fencepost_reference::client::message::{Answer, Fetch, Question};
@@ -22,6 +22,7 @@ use fencepost_reference::client::rules::Rules;
 use super::rules::{Harm, Violation};
 use super::seeks::Seeks;
 use crate::scenarios::Partition;
+use crate::serve::clock::Moment;
 use crate::serve::phase::log_end;
 
 /// The records that the other member adds and commits in a handover. It adds as many that it leaves unread.
@@ -61,7 +62,7 @@ pub(super) struct Ledger {
     /// The first offset whose line has not been answered.
     pub(super) processed: i64,
     /// When the last record was answered, unless the scenario had kept the application busy with it.
-    answered_at: Option<Instant>,
+    answered_at: Option<Moment>,
     /// The offsets that the running process has received.
     received: BTreeSet<i64>,
     pub(super) seeks: Seeks,
@@ -292,7 +293,7 @@ impl Ledger {
     /// The line for `offset` is answered, so the record counts as processed.
     pub(super) fn answer(&mut self, offset: i64, was_busy: bool) {
         self.processed = self.processed.max(offset + 1);
-        self.answered_at = (!was_busy).then(Instant::now);
+        self.answered_at = (!was_busy).then(Moment::now);
     }
 
     /// True if the commit includes only one record more than the application has printed. The library may just have

@@ -27,6 +27,7 @@ use self::application::Application;
 use self::brokers::{Brokers, TICK};
 use self::rules::{End, Harm, Violation};
 use self::stage::Stage;
+use super::clock::Moment;
 use super::coordinator::{GROUP, TOPIC};
 use super::player::lock;
 use super::server::Server;
@@ -140,7 +141,7 @@ fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits)
         std::thread::sleep(TICK);
     };
     // Two members in one program look like one that breaks the rules, until the first sends its next request.
-    let (ended, may_have_second) = (Instant::now(), !lock(&server.backend().0).superseded.is_empty());
+    let (ended, may_have_second) = (Moment::now(), !lock(&server.backend().0).superseded.is_empty());
     while may_have_second
         && matches!(end, End::Failed(_))
         && unsupported(&server).is_none()

@@ -2,7 +2,6 @@
 //! then plays the scenario as far as it can. So no request can slip in between two steps that do not wait.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Instant;
 
 use fencepost_fixtures::variants::Release;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
@@ -220,7 +219,7 @@ impl Stage {
     /// Notes that a request has arrived, whatever becomes of it.
     pub(super) fn receive(&mut self, call: &Call) -> Traits {
         if call.is_heartbeat() {
-            self.progress.count_heartbeat(Instant::now());
+            self.progress.count_heartbeat();
         }
         self.relies_on_member_id &= !call.is_leave();
         self.superseded_requests += usize::from(call.sender().is_some_and(|id| self.superseded.contains(id)));

@@ -1,11 +1,11 @@
 //! Plays a scenario's steps, and decides when a wait has lasted too long.
 //!
-//! A slow machine must not look like a stalled client. So a stall is counted in the client's own heartbeats since
-//! its last progress, and wall time alone decides only if it sends none. A fixed wait only gives a client the chance to break a rule: load can hide a bug
-//! there, but cannot invent one.
+//! A slow machine must not look like a stalled client. So a stall is counted in the client's own heartbeats since its
+//! last progress, and time alone decides only if it sends none. A fixed wait only gives a client the chance to break a
+//! rule: load can hide a bug there, but cannot invent one.
 
 use std::collections::VecDeque;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::application::Application;
 use super::history::list;
@@ -15,6 +15,7 @@ use super::stage::Stage;
 use super::traps::Message;
 use crate::scenarios::{Condition, Partition, RequestKind, Scenario, Step};
 use crate::serve::Options;
+use crate::serve::clock::Moment;
 use crate::targets::FaultKind;
 
 /// The length of an `allow` step.
@@ -50,13 +51,13 @@ pub(super) struct Progress {
     /// The remaining actions, each with the number of its step.
     actions: VecDeque<(usize, Action)>,
     steps: usize,
-    started: Instant,
-    fed: Instant,
+    started: Moment,
+    fed: Moment,
     /// When the current wait started, or the client last came closer to its end.
-    progressed: Instant,
+    progressed: Moment,
     is_probed: bool,
     heartbeats: usize,
-    last_heartbeat: Instant,
+    last_heartbeat: Moment,
     start_timeout: Duration,
     step_timeout: Duration,
     /// The first reason why the scenario did not test what it is about.
@@ -69,7 +70,7 @@ pub(super) struct Progress {
 impl Progress {
     pub(super) fn new(scenario: &Scenario, options: &Options<'_>) -> Self {
         let settle = Action::Step(Step::Settle(Partition::initial()));
-        let (steps, now) = (scenario.steps.len(), Instant::now());
+        let (steps, now) = (scenario.steps.len(), Moment::now());
         let start = [(0, Action::Join), (0, settle.clone())];
         let middle = (1..).zip(scenario.steps.iter().cloned().map(Action::Step));
         Self {
@@ -89,18 +90,18 @@ impl Progress {
         }
     }
 
-    pub(super) fn count_heartbeat(&mut self, now: Instant) {
-        (self.heartbeats, self.last_heartbeat) = (self.heartbeats + 1, now);
+    pub(super) fn count_heartbeat(&mut self) {
+        (self.heartbeats, self.last_heartbeat) = (self.heartbeats + 1, Moment::now());
     }
 
     pub(super) fn start_waiting(&mut self) {
-        let now = Instant::now();
+        let now = Moment::now();
         (self.started, self.fed, self.is_probed) = (now, now, false);
         self.note_progress();
     }
 
     pub(super) fn note_progress(&mut self) {
-        let now = Instant::now();
+        let now = Moment::now();
         (self.progressed, self.last_heartbeat, self.heartbeats) = (now, now, 0);
     }
 
@@ -261,7 +262,7 @@ impl Stage {
                 };
                 let has_read_all = self.ledgers[&partition].next == self.ledgers[&partition].end();
                 if has_read_all && self.progress.fed.elapsed() > FEED_INTERVAL {
-                    self.progress.fed = Instant::now();
+                    self.progress.fed = Moment::now();
                     self.ledger(partition).append(1);
                 }
                 Status::Due(Some(partition), format!("committed {partition} offset {end}"))
