@@ -88,6 +88,7 @@ def main() -> None:
     subprocess.run([PROGRAM, "--version"], stdout=subprocess.DEVNULL, check=True)
     correct: list[tuple[str, str, list[str]]] = [("Reader", "truncation", []), ("Seeks", "consumer", ["handover"])]
     correct += [("SeeksBeforeARelease", "consumer", ["handover", "busy-revoke"])]
+    correct += [("IsStarvedAfterItsReturn", "consumer", ["handover", "poll-interval-expires"])]
     correct += [("Member", protocol, ["*", "candidate/*"] if arguments.all else QUICK) for protocol in PROTOCOLS]
     with ThreadPoolExecutor(arguments.jobs) as pool:
         checks = [pool.submit(check_correct, *control) for control in correct if not arguments.names]

@@ -262,6 +262,41 @@ class RevokeDropsItsBatch(Member):
         super().drop_buffer(partitions | ({self.current.partition} if self.current else set()))
 
 
+class _IteratesOverFetches(Member):
+    fetches: tuple[list[Record], ...] = ()
+
+    def fetch(self) -> None:
+        known = len(self.buffer)
+        super().fetch()
+        self.fetches += (self.buffer[known:],)
+
+    def end_iteration(self) -> None:
+        rest = next((records for records in self.fetches if self.current in records), [])
+        self.buffer = [record for record in self.buffer if record not in rest]
+
+
+class RevokeEndsItsIteration(_IteratesOverFetches):
+    """Continues with the next fetch after a revocation that arrives while the application has a record."""
+
+    case = "consumer", "busy-kept/revoke", SKIP
+
+    def receive(self, assignment: set[int]) -> None:
+        if self.is_busy and self.owned - assignment:
+            self.end_iteration()
+        super().receive(assignment)
+
+
+class ErrorEndsItsIteration(_IteratesOverFetches):
+    """Continues with the next fetch after an error that arrives while the application has a record."""
+
+    case = "consumer", "busy-kept/move", SKIP
+
+    def recover(self, error: ConnectionError) -> None:
+        if self.is_busy:
+            self.end_iteration()
+        super().recover(error)
+
+
 class RevokeDropsOtherBuffers(Member):
     """A revocation drops the prefetched records of the other partitions."""
 
@@ -651,6 +686,21 @@ class SeeksBeforeARelease(Seeks):
         for partition in partitions & self.stored.keys():
             self.stored[partition] = Position(self.stored[partition].offset - 1)
         super().revoke(partitions)
+
+
+class IsStarvedAfterItsReturn(Member):
+    """Exceeds its poll interval a second time, between taking a record and printing it, as on a loaded machine."""
+
+    departures = 0
+
+    def exceed_poll_interval(self) -> None:
+        self.departures += 1
+        super().exceed_poll_interval()
+
+    def process(self, record: Record) -> str:
+        if self.departures == 1:
+            self.exceed_poll_interval()
+        return super().process(record)
 
 
 if __name__ == "__main__":

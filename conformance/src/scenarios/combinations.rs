@@ -1,8 +1,7 @@
 //! Scenarios that combine a state of the application with an event in the cluster.
 //!
 //! A combination is a default scenario, `group/STATE/EVENT`, only if it catches a wrong member in
-//! `conformance/clients/wrong` that the others miss. The README there names two exceptions.
-//! The rest can be played as `candidate/STATE/EVENT`.
+//! `conformance/clients/wrong` that the others miss. The rest can be played as `candidate/STATE/EVENT`.
 
 /// Each state: its name, its part of a title, the steps that reach it, and the step that ends it.
 ///
