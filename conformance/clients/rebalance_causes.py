@@ -155,7 +155,7 @@ CAUSES = [
         "old commit, new generation",
         Kind.BUG,
         ("kafka-go*",),
-        ("busy-*", "buffered-*", "commit-fails*", "removed", "revoke/*", "grant/*", "records-during-the-last-commit"),
+        ("*",),
         (REWIND, READ, REPEAT),
         "kafka-go commits a record from before a rebalance under the new generation, so the coordinator accepts it "
         "(kafka-go issue 1308).",

@@ -71,7 +71,9 @@ def outcomes_in(program: str, report: dict[str, Any]) -> Outcomes:
 
 
 def cause_of(program: str, scenario: str, outcome: str) -> Cause | None:
-    return next((cause for cause in CAUSES if cause.explains(program, scenario, outcome)), None)
+    """A cause that names the scenario comes before one that can show in any."""
+    causes = (cause for cause in CAUSES if cause.explains(program, scenario, outcome))
+    return min(causes, key=lambda cause: "*" in cause.scenarios, default=None)
 
 
 def failures(outcomes: Outcomes) -> Outcomes:
