@@ -38,6 +38,8 @@ public final class DeletedRecordsProposed extends Scenario {
         proposal.release();
         bug.lead(2, 1, 3);
         responses.release();
+        // The control's follower must fetch to rejoin. An election before that fetch is answered shows deleted-records-rejoin.
+        Wait.until("the deletion on broker 2", () -> control.log(2).orElseThrow().startOffset() == 1000);
         control.lead(2, 1, 3);
         say("the proposal has arrived, and broker 2 has won a preferred election", bug, control);
 

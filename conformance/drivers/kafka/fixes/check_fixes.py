@@ -21,6 +21,8 @@ from unit_tests import added_tests, kafkas_tests
 
 DRIVER = HERE.parent
 ROOT = DRIVER.parents[2]
+# The models whose traces belong to another protocol.
+TRACES = {"controller": "replication", "gaps": "replication", "classic": "fencing"}
 
 
 @dataclass(frozen=True)
@@ -39,7 +41,7 @@ def scope_of(fix: str) -> Scope:
     finding = findings()[findings_by_fix()[fix][0]]
     # `finding` already runs a demo that is the finding's only reproduction.
     runs_demo = any(kind in ("consumer_demo", "scenario") for kind, *_ in finding.get("reproduce", []))
-    protocol = finding.get("patch_protocol", finding["protocol"])
+    protocol = finding.get("patch_protocol", TRACES.get(finding["protocol"], finding["protocol"]))
     return Scope(protocol, finding.get("patch_variant"), None if runs_demo else finding.get("demo"))
 
 
