@@ -286,16 +286,55 @@ gate_older-kafka() {
   done
 }
 
+# each JOBS COMMAND NAME...: runs COMMAND for every name, JOBS at a time, even after a failure.
+each() {
+  # shellcheck disable=SC2016 # The inner shell expands them.
+  printf '%s\n' "${@:3}" | xargs -P "$1" -n 1 bash -c '
+    output=$("$0" "$1" 2>&1) && result=passed || result=FAILED
+    printf -- "-- %s %s (%ss)\n%s\n" "$1" "$result" "$SECONDS" "$output"
+    [ "$result" = passed ]' "$2"
+}
+
+# Sets `quick` and `on_a_cluster` to the findings, and `shown` to the scenarios that `finding` runs for them. It stops at the
+# first experiment that shows the bug.
+sort_findings() {
+  local name first catalogue=(python3 -B "$drivers/kafka/fixes/catalogue.py")
+  quick=() on_a_cluster=() shown=" "
+  for name in $("${catalogue[@]}" names); do
+    read -ra first <<<"$("${catalogue[@]}" reproduce "$name")"
+    if [ "${first[0]}" = scenario ]; then on_a_cluster+=("$name") shown+="${first[1]} "; else quick+=("$name"); fi
+  done
+}
+
+# prepare_kafka VERSION FUNCTION...: runs these functions of common.sh, before several scripts would do so at once.
+prepare_kafka() {
+  bash -ec 'source "$0"; version=${1:-$default_version}; for step in "${@:2}"; do "$step"; done' "$drivers/kafka/common.sh" "$@"
+}
+
+# A cluster mostly waits, so several run side by side.
+on_clusters() {
+  prepare_kafka "" use_release_jars
+  each 3 "$@"
+}
+
 gate_findings() {
   needs_java || return 0
   build_release
-  for name in $(python3 -B "$drivers/kafka/fixes/catalogue.py" names) franz-go; do "$drivers/kafka/finding" "$name"; done
+  sort_findings
+  each 1 "$drivers/kafka/finding" "${quick[@]}" franz-go
+  on_clusters "$drivers/kafka/finding" "${on_a_cluster[@]}"
 }
 
 gate_fixes() {
   needs_java || return 0
   build_release
-  "$drivers/kafka/check-fixes"
+  local names
+  mapfile -t names < <(basename -a "$drivers"/kafka/fixes/*.edits | cut -d . -f 1 | uniq)
+  # The checks run side by side, so they must find their tools in place.
+  "$drivers/kafka/fix" all >/dev/null
+  "$drivers/kafka/fix" --compile all >/dev/null
+  prepare_kafka "$("$drivers/kafka/fix" --kafka-version)" use_class_driver use_release_jars use_broker_driver
+  each 3 "$drivers/kafka/check-fixes" all "${names[@]}"
 }
 
 gate_kafkas-tests() {
@@ -306,11 +345,13 @@ gate_kafkas-tests() {
 # Runs the cluster scenarios, except those that the `findings` gate has run.
 gate_scenarios() {
   needs_java || return 0
-  local file name
+  local file name names=()
+  sort_findings
   for file in "$drivers"/kafka-broker/scenarios/*.java; do
     name=$(basename "$file" .java | sed -E 's/(.)([A-Z])/\1-\2/g' | tr '[:upper:]' '[:lower:]')
-    grep -q "\"scenario\", *\"$name\"" model/findings/*.json || "$drivers/kafka-broker/demo" "$name"
+    [[ $shown = *" $name "* ]] || names+=("$name")
   done
+  on_clusters "$drivers/kafka-broker/demo" "${names[@]}"
 }
 
 # Covers the drivers that earlier gates have built.
