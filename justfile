@@ -22,7 +22,7 @@ gallery:
 
 # Measure the traces' branch coverage and killed mutants on Kafka's own code.
 strength:
-    bash .ci/run strength
+    conformance/drivers/kafka/strength/measure.py
 
 # Test the eight example consumers and rewrite docs/clients.md.
 clients:

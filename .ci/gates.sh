@@ -203,7 +203,7 @@ gate_histories-strength() {
 gate_strength() {
   needs_java || return 0
   build_release
-  "$drivers/kafka/strength/measure.py"
+  "$drivers/kafka/strength/measure.py" --no-survivors
 }
 
 gate_kfake() {

@@ -18,7 +18,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-COVERED_BRANCHES = 952
+COVERED_BRANCHES = 953
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[3]
@@ -167,7 +167,9 @@ def print_shares(title: str, rows: list[tuple[str, int, int]]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--survivors", action="store_true", help="run only the mutants in survivors.txt")
+    part = parser.add_mutually_exclusive_group()
+    part.add_argument("--survivors", action="store_true", help="run only the mutants in survivors.txt")
+    part.add_argument("--no-survivors", action="store_true", help="skip those, which are slow and cannot fail the run")
     parser.add_argument("--methods", type=Path, default=METHODS, help="another list in the format of methods.txt")
     parser.add_argument("--sample", type=int, metavar="N", help="run a random sample of N mutants")
     parser.add_argument("--seed", type=int, default=0, help="the seed of that sample (default: 0)")
@@ -204,7 +206,7 @@ def main() -> None:
     # Classes that an earlier run rewrote for another list must not stay on the class path.
     shutil.rmtree(WORK / "mutated", ignore_errors=True)
     mutants = tool("Mutator", arguments.methods, WORK / "mutated")
-    mutants = [row for row in mutants if row[1] in listed or not arguments.survivors]
+    mutants = [row for row in mutants if not (arguments.no_survivors if row[1] in listed else arguments.survivors)]
     if arguments.sample:
         print(f"sampling from {len(mutants)} mutants with seed {arguments.seed}", flush=True)
         random.Random(arguments.seed).shuffle(mutants)
@@ -215,7 +217,7 @@ def main() -> None:
         return
 
     problems = [f"new survivor: {mutant}" for mutant in sorted(survivors - listed)]
-    for mutant in sorted(listed - survivors):
+    for mutant in [] if arguments.no_survivors else sorted(listed - survivors):
         print(f"killed now, so remove it from survivors.txt: {mutant}")
     if sum(row[1] for row in branches) < COVERED_BRANCHES:
         problems.append(f"fewer than {COVERED_BRANCHES} branches are covered; see {WORK}/BranchCoverage.txt")
