@@ -5,9 +5,20 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
-/** Delays a commit of every owner until its partition has a new one. Randomly delayed commits rarely arrive at that moment. */
+/**
+ * Delays a commit of every owner until its partition has a new one, and another until it has returned from there. Randomly
+ * delayed commits rarely arrive at those moments.
+ */
 final class LateCommits {
-    private record Commit(Client sender, int epoch, TopicPartition partition, Supplier<Client> newOwner, Client.Request request) {
+    private static final class Commit {
+        Client sender;
+        int epoch;
+        TopicPartition partition;
+        Supplier<Client> successor;
+        /** Null until the partition has moved. */
+        Client newOwner;
+        Client.Request afterMove;
+        Client.Request afterReturn;
     }
 
     private final MemberChecks members;
@@ -23,9 +34,14 @@ final class LateCommits {
 
     void afterPoll(Seat seat) {
         for (Commit commit : List.copyOf(delayed)) {
-            if (commit.newOwner().get() != null) {
+            if (commit.newOwner == null) {
+                commit.newOwner = commit.successor.get();
+                if (commit.newOwner != null) {
+                    network.send(commit.sender.name + ", from when it owned the partition,", commit.afterMove);
+                }
+            } else if (seat.client == commit.sender && seat.client.epoch != commit.epoch && seat.owned().contains(commit.partition)) {
                 delayed.remove(commit);
-                network.send(commit.sender().name + ", from when it owned the partition,", commit.request());
+                network.send(commit.sender.name + ", from before it lost the partition,", commit.afterReturn);
             }
         }
         Client client = seat.client;
@@ -33,9 +49,15 @@ final class LateCommits {
             return;
         }
         for (TopicPartition partition : seat.owned()) {
-            if (delayed.stream().noneMatch(commit -> commit.sender() == client && commit.epoch() == client.epoch && commit.partition().equals(partition))) {
-                Supplier<Client> newOwner = members.successor(seat, partition);
-                delayed.add(new Commit(client, client.epoch, partition, newOwner, offsets.commit(client, partition, newOwner, null)));
+            if (delayed.stream().noneMatch(commit -> commit.sender == client && commit.epoch == client.epoch && commit.partition.equals(partition))) {
+                Commit commit = new Commit();
+                commit.sender = client;
+                commit.epoch = client.epoch;
+                commit.partition = partition;
+                commit.successor = members.successor(seat, partition);
+                commit.afterMove = offsets.commit(client, partition, commit.successor, null);
+                commit.afterReturn = offsets.commit(client, partition, () -> commit.newOwner, null);
+                delayed.add(commit);
             }
         }
     }

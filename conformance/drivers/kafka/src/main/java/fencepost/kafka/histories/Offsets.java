@@ -119,7 +119,7 @@ final class Offsets {
         }
         if (write.accepted && write.newOwner != null) {
             journal.fail("offsets: a former owner's commit is accepted (" + write.client.protocol() + " member)",
-                write.client.name + " can overwrite the offset of " + partition + ", which " + write.newOwner.name + " consumes now");
+                write.client.name + " can overwrite the offset of " + partition + ", which " + write.newOwner.name + " has taken over");
         }
         return response(code);
     }
