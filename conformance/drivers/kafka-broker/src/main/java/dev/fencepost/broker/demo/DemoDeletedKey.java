@@ -15,12 +15,10 @@ import org.apache.kafka.clients.admin.Admin;
  * limit came first.
  */
 public final class DemoDeletedKey {
-    private static final long LIMIT_MS = 170_000;
-
     private DemoDeletedKey() {}
 
     public static void main(String[] arguments) throws Exception {
-        TimeLimit.set(LIMIT_MS);
+        TimeLimit.set(TimeLimit.DEMO_MS);
         boolean asDescribed;
         try (SingleNodeBroker broker = SingleNodeBroker.start(Map.of(
                 "log.cleaner.dedupe.buffer.size", "1048600", "log.cleaner.backoff.ms", "500"))) {

@@ -17,13 +17,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * <p>Exits with 0 if the bug appeared and the control was clean, with 1 if not, and with 4 at the time limit.
  */
 public final class DemoEarlyAutoCommit {
-    private static final long LIMIT_MS = 220_000;
     private static final String TOPIC = "inputs";
 
     private DemoEarlyAutoCommit() {}
 
     public static void main(String[] arguments) throws Exception {
-        TimeLimit.set(LIMIT_MS);
+        TimeLimit.set(TimeLimit.DEMO_MS);
         int early;
         int control;
         try (SingleNodeBroker broker = SingleNodeBroker.start(Map.of())) {

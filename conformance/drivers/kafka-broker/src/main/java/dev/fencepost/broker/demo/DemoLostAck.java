@@ -14,13 +14,12 @@ import org.apache.kafka.clients.admin.Admin;
  * did not come about in three attempts, and 4 if the time limit came first.
  */
 public final class DemoLostAck {
-    private static final long LIMIT_MS = 220_000;
     private static final int ATTEMPTS = 3;
 
     private DemoLostAck() {}
 
     public static void main(String[] arguments) throws Exception {
-        TimeLimit.set(LIMIT_MS);
+        TimeLimit.set(TimeLimit.DEMO_MS);
         int status;
         try (Cluster cluster = Cluster.start(Map.of())) {
             System.out.println("Apache Kafka " + BrokerJars.version() + ": a controller and the brokers A, B, C at "

@@ -16,7 +16,6 @@ import org.apache.kafka.common.config.ConfigResource;
  * <p>Ends by itself, with 0 if all six runs came out as described, 1 if not, and 4 if the time limit came first.
  */
 public final class DemoMissedDeletion {
-    private static final long LIMIT_MS = 170_000;
     private static final String THROTTLE = "log.cleaner.io.max.bytes.per.second";
     private static final int OWN_KEYS = Integer.MAX_VALUE;
 
@@ -29,7 +28,7 @@ public final class DemoMissedDeletion {
     }
 
     public static void main(String[] arguments) throws Exception {
-        TimeLimit.set(LIMIT_MS);
+        TimeLimit.set(TimeLimit.DEMO_MS);
         boolean expectsFixed = ExpectFixed.isIn(arguments);
         boolean asDescribed;
         try (SingleNodeBroker broker = SingleNodeBroker.start(Map.of(

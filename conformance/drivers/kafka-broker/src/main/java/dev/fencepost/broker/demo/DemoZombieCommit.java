@@ -14,12 +14,10 @@ import org.apache.kafka.clients.admin.Admin;
  * limit came first.
  */
 public final class DemoZombieCommit {
-    private static final long LIMIT_MS = 110_000;
-
     private DemoZombieCommit() {}
 
     public static void main(String[] arguments) throws Exception {
-        TimeLimit.set(LIMIT_MS);
+        TimeLimit.set(TimeLimit.DEMO_MS);
         boolean asDescribed;
         try (DelayingProxy proxy = new DelayingProxy();
                 SingleNodeBroker broker = SingleNodeBroker.startBehind(proxy.port(), Map.of())) {

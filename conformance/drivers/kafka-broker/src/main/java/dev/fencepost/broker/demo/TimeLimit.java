@@ -6,6 +6,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A demonstration that hangs must not stay. */
 final class TimeLimit {
+    /** The same as for a scenario. A busy machine needs several times a demo's usual time. */
+    static final long DEMO_MS = 900_000;
+
     private TimeLimit() {}
 
     /** Ends the process with 4 when the time is over. Exiting runs the hooks that stop the broker and remove its directory. */
