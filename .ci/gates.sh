@@ -56,7 +56,7 @@ gate_manual() {
 
 gate_released() { python3 .ci/released/check.py "${releases[@]}"; }
 
-gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --quiet); }
+gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --locked --quiet); }
 
 # The libraries must build from their packages alone; `installed-package` covers the programs. Cargo assumes that a
 # package never changes, so each run needs its own folder and must remove what it unpacked.
