@@ -41,8 +41,8 @@ class Cluster(NamedTuple):
     image: Image
     is_unclean: bool
     brokers: tuple[Broker, ...]
-    # The sender, epoch and offset of each fetch in flight.
-    fetches: frozenset[tuple[int, int, int]]
+    # The sender, epoch, offset and last fetched epoch of each fetch in flight.
+    fetches: frozenset[tuple[int, ...]]
     # The number of INELIGIBLE_REPLICA responses in flight.
     rejections: int
 
@@ -89,11 +89,12 @@ class ReplicationLink(Link):
     def view(self, state: Json) -> Cluster:
         actors, controller = state["actors"], state["actors"]["controller"]
         messages = [(envelope["src"], *case(envelope["msg"])) for envelope in state["network"]]
+        fetches = [(src, m["sent"]) for src, name, m in messages if name == "Fetch"]
         return Cluster(
             image_of(controller["now"]),
             controller["unclean"],
             tuple(map(broker_of, actors["all"][: actors["count"]])),
-            frozenset((src, m["sent"]["epoch"], m["sent"]["offset"]) for src, name, m in messages if name == "Fetch"),
+            frozenset((src, sent["epoch"], sent["offset"], sent["last"]) for src, sent in fetches),
             sum(
                 name == "AlterPartitionReply" and m["answer"].get("Err") == "IneligibleReplica"
                 for _, name, m in messages
@@ -147,7 +148,7 @@ class ReplicationLink(Link):
         for replica, (old, new) in enumerate(zip(before.brokers, after.brokers, strict=True)):
             if old != new:
                 self.update_broker(replica, old, new, hint)
-        for sender, _, _ in after.fetches - before.fetches:
+        for sender, *_ in after.fetches - before.fetches:
             self.take(spec.send_fetch, sender)
 
     def publish(self, image: Image) -> None:
