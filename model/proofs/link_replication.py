@@ -79,6 +79,7 @@ class ReplicationLink(Link):
         Assumption("no-lost-records", "replication/fixed/general:start.records=1:crashes=0,1:lossy=B"),
         Assumption("records-have-epochs", "replication/fixed/general:writes=1:old_formats=A"),
         Assumption("intact-epoch-cache", "replication/fixed/general:start.records=1:crashes=0,1:damages=B"),
+        Assumption("one-variant", "replication/fixed/old-leader-refuses"),
     )
 
     @staticmethod
@@ -121,6 +122,7 @@ class ReplicationLink(Link):
 
     def start(self, view: Cluster) -> None:
         self.assume("records-have-epochs", not self.bounds["old_formats"])
+        self.assume("one-variant", not any(self.rules["other_variants"]))
         leader, isr = view.image.leader, bits(view.image.isr)
         # No step reads the record that the proof follows.
         self.take(spec.start, leader, only(*isr), self.is_enough(view.image.isr), 0, 0, 0)

@@ -2,13 +2,14 @@
 //!
 //! Each line is a JSON value. The first has the configuration's bounds and rules. After it, an object is a state, and an
 //! array `[FROM, TO, ACTION, EVENTS]` is a step between earlier states. States are numbered from 0, the initial state.
+//! For replication, the rules include `other_variants`: the variant of each broker that does not follow them.
 
 use std::io::{self, BufWriter, StdoutLock, Write};
 
 use fencepost_fixtures::program::ignore_closed_pipe;
 use indexmap::IndexSet;
 use serde::Serialize;
-use serde_json::{Map, json};
+use serde_json::{Map, Value, json};
 use stateright::Model;
 use strum::VariantArray;
 
@@ -30,14 +31,15 @@ use crate::registry::names::Name;
 pub(super) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliError> {
     let question = Question::parse(name)?;
     match Name::of(&question.base).protocol {
-        "fencing" => print(configure::<Fencing>(&question)?, &question, states, path),
-        "compaction" => print(configure::<Compaction>(&question)?, &question, states, path),
+        "fencing" => print(configure::<Fencing>(&question)?, &[], &question, states, path),
+        "compaction" => print(configure::<Compaction>(&question)?, &[], &question, states, path),
         "replication" => {
             let custom = configure::<Replication>(&question)?;
             if custom.subject.protocol.splits_fetches() {
                 return Err(CliError::Usage("no proof is linked to the model with split_fetches"));
             }
-            print(custom, &question, states, path)
+            let others = json!(custom.subject.protocol.setting.others);
+            print(custom, &[("other_variants", others)], &question, states, path)
         }
         _ => Err(CliError::Usage("only fencing, replication and compaction have a proof")),
     }
@@ -45,12 +47,16 @@ pub(super) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliEr
 
 fn print<P: Eventful>(
     custom: Custom<Configuration<P>>,
+    more_rules: &[(&str, Value)],
     question: &Question,
     states: usize,
     path: &Indices,
 ) -> Result<u8, CliError> {
     let values = |keys: &[About]| keys.iter().map(|key| (key.name.clone(), key.value.clone())).collect::<Map<_, _>>();
-    let header = json!({ "bounds": values(&custom.bounds), "rules": values(&custom.rules) });
+    let mut header = json!({ "bounds": values(&custom.bounds), "rules": values(&custom.rules) });
+    for (name, value) in more_rules {
+        header["rules"][name] = value.clone();
+    }
     let world = World::new(custom.subject.protocol);
     let random = question.walks.iter().flat_map(|walks| {
         let steps = usize::try_from(walks.steps).unwrap_or(usize::MAX);
